@@ -23,7 +23,7 @@ jvm_options=(
   --sun-misc-unsafe-memory-access=allow
   --add-opens java.base/jdk.internal.misc=ALL-UNNAMED
   -Xmx512m
-  # Half for clients that do not read, 512 KiB each; the rest for Raft logs and other nodes' connections.
+  # For Raft logs, other nodes' connections, and the buffers of threads that use sockets and disks.
   -XX:MaxDirectMemorySize=1280m
   -XX:+UseParallelGC
   # Calls between nodes wait on virtual threads: who finds an answer wakes the one that waits, not another that does.

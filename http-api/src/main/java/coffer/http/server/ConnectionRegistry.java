@@ -118,6 +118,11 @@ final class ConnectionRegistry {
       return lost;
     }
 
+    /** Whether a request with a valid signature has arrived. */
+    boolean isAuthenticated() {
+      return authenticated;
+    }
+
     /** The client's IP address. */
     String address() {
       return address;

@@ -1,15 +1,18 @@
 package coffer.http.server;
 
+import coffer.http.socket.Acceptor;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.scaladsl.ConnectionContext;
 
 /**
@@ -35,14 +38,16 @@ public final class HttpServer {
 
   /** A running server. */
   public static final class Bound {
-    private final ServerBinding binding;
+    private final Acceptor acceptor;
+    private final ConnectionLayers connections;
 
-    private Bound(ServerBinding binding) {
-      this.binding = binding;
+    private Bound(Acceptor acceptor, ConnectionLayers connections) {
+      this.acceptor = acceptor;
+      this.connections = connections;
     }
 
     public int port() {
-      return binding.localAddress().getPort();
+      return acceptor.port();
     }
 
     /**
@@ -50,7 +55,7 @@ public final class HttpServer {
      * connections at the deadline. Completes when all connections are closed.
      */
     public CompletionStage<Void> terminate(Duration hardDeadline) {
-      return binding.terminate(hardDeadline).thenAccept(terminated -> {});
+      return acceptor.unbind().thenCompose(unbound -> connections.terminate(hardDeadline));
     }
   }
 
@@ -93,12 +98,14 @@ public final class HttpServer {
             http.connections(),
             handler,
             listener);
-    return http.listen(
-            settings.host(),
-            settings.port(),
-            context,
-            (org.apache.pekko.http.scaladsl.settings.ServerSettings) WireSettings.of(classic),
-            exchange::handle)
-        .thenApply(binding -> new Bound(new ServerBinding(binding)));
+    var wire = (org.apache.pekko.http.scaladsl.settings.ServerSettings) WireSettings.of(classic);
+    var layers = new ConnectionLayers(http, context, wire, exchange::handle);
+    try {
+      var address = new InetSocketAddress(settings.host(), settings.port());
+      return CompletableFuture.completedFuture(
+          new Bound(http.listen(address, wire, layers), layers));
+    } catch (IOException failed) {
+      return CompletableFuture.failedFuture(failed);
+    }
   }
 }

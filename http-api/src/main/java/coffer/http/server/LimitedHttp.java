@@ -1,23 +1,20 @@
 package coffer.http.server;
 
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import coffer.http.socket.Acceptor;
+import coffer.http.socket.SocketSelector;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.scaladsl.ConnectionContext;
-import org.apache.pekko.http.scaladsl.Http;
 import org.apache.pekko.http.scaladsl.HttpExt;
 import org.apache.pekko.http.scaladsl.settings.ServerSettings;
-import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.TLSProtocol;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.scaladsl.BidiFlow;
 import org.apache.pekko.util.ByteString;
-import scala.concurrent.Future;
-import scala.jdk.javaapi.FutureConverters;
 
 /**
  * Pekko HTTP's server with {@link RequestLimits} between TLS and the HTTP parser. The public API
@@ -26,13 +23,26 @@ import scala.jdk.javaapi.FutureConverters;
 final class LimitedHttp extends HttpExt {
   private static final Id ID = new Id();
 
+  /** The dispatcher for the turns of the selector, if one is configured. */
+  private static final String SELECTOR = "coffer.selector-dispatcher";
+
+  private static final String OWN_THREAD = "pekko.io.pinned-dispatcher";
+
   private final ReadBufferBudget memory = ReadBufferBudget.ofHeap();
   private final ConnectionRegistry connections;
   private final Traffic traffic = new Traffic();
+  private final ActorSystem actors;
+  private final SocketSelector selector;
 
   private LimitedHttp(ExtendedActorSystem system) {
     super(system.settings().config().getConfig("pekko.http"), system);
-    this.connections = new ConnectionRegistry(WireSettings.connectionsMax(system));
+    this.connections = new ConnectionRegistry(ConnectionLimit.ofThisProcess());
+    this.actors = system;
+    var dispatchers = system.dispatchers();
+    this.selector =
+        SocketSelector.start(
+            dispatchers.lookup(dispatchers.hasDispatcher(SELECTOR) ? SELECTOR : OWN_THREAD));
+    system.registerOnTermination((Runnable) selector::close);
   }
 
   /** The extension ID: one instance per actor system. */
@@ -43,7 +53,7 @@ final class LimitedHttp extends HttpExt {
     }
   }
 
-  static LimitedHttp of(org.apache.pekko.actor.ActorSystem system) {
+  static LimitedHttp of(ActorSystem system) {
     return ID.apply(system);
   }
 
@@ -71,28 +81,14 @@ final class LimitedHttp extends HttpExt {
     return limits.atop(super.sslTlsServerStage(context));
   }
 
-  /** Starts listening. */
-  CompletionStage<Http.ServerBinding> listen(
-      String host,
-      int port,
-      ConnectionContext context,
-      ServerSettings settings,
-      Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
-    return FutureConverters.asJava(
-        bindAndHandleAsyncImpl(
-            request -> toScala(handler.apply(request)),
-            host,
-            port,
-            context,
-            settings,
-            1,
-            system().log(),
-            SystemMaterializer.get(system()).materializer()));
+  ActorSystem actors() {
+    return actors;
   }
 
-  private static Future<org.apache.pekko.http.scaladsl.model.HttpResponse> toScala(
-      CompletionStage<HttpResponse> answer) {
-    return FutureConverters.asScala(
-        answer.thenApply(response -> (org.apache.pekko.http.scaladsl.model.HttpResponse) response));
+  /** Starts listening. */
+  Acceptor listen(InetSocketAddress address, ServerSettings settings, ConnectionLayers layers)
+      throws IOException {
+    var limits = new Acceptor.Limits(settings.backlog(), settings.maxConnections());
+    return Acceptor.bind(selector, address, limits, actors.getDispatcher(), layers);
   }
 }

@@ -120,6 +120,11 @@ final class RequestFraming {
     return at - from;
   }
 
+  /** The number of bytes that are still to come of the current body, or of its current chunk. */
+  long bodyBytesLeft() {
+    return state == State.BODY || state == State.CHUNK_DATA ? left : 0;
+  }
+
   /** The number of missing bytes of a body that is to be passed on together with its head. */
   int missingBodyBytes() {
     return together > 0 && state == State.BODY ? (int) left : 0;

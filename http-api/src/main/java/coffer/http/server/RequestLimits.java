@@ -1,5 +1,6 @@
 package coffer.http.server;
 
+import coffer.http.socket.ReadSize;
 import java.time.Duration;
 import java.util.Objects;
 import org.apache.pekko.Done;
@@ -96,35 +97,11 @@ final class RequestLimits
   @Override
   public GraphStageLogic createLogic(Attributes attributes) {
     var client = attributes.getAttribute(HttpAttributes.RemoteAddress.class);
-    var logic = new Logic(shape, memory, headTimeMax);
+    var readSize = attributes.getAttribute(ReadSize.class).orElseGet(ReadSize::new);
+    var logic = new Logic(shape, memory, headTimeMax, readSize);
     client.ifPresent(remote -> logic.connection = connections.register(remote.address(), logic));
     logic.handle();
     return logic;
-  }
-
-  /** A request head and its partially received body. */
-  private static final class BufferedRequest {
-    private final ByteString head;
-    private final byte[] body;
-    private int filled;
-
-    BufferedRequest(ByteString head, byte[] body) {
-      this.head = head;
-      this.body = body;
-    }
-
-    int missing() {
-      return body.length - filled;
-    }
-
-    void take(byte[] bytes, int from, int length) {
-      System.arraycopy(bytes, from, body, filled, length);
-      filled += length;
-    }
-
-    ByteString bytes() {
-      return head.concat(ByteString.fromArrayUnsafe(body, 0, filled));
-    }
   }
 
   /** Passes data from the inlet to the outlet. */
@@ -140,6 +117,7 @@ final class RequestLimits
     private final AsyncCallback<Done> cutOff = createAsyncCallback(this::fail);
     private final AsyncCallback<Done> end = createAsyncCallback(signal -> completeStage());
     private final RequestFraming framing;
+    private final ReadSize readSize;
     private ConnectionRegistry.@Nullable TrackedConnection connection;
     private TLSProtocol.@Nullable SessionBytes last;
     private byte[] pending = NO_BYTES;
@@ -153,8 +131,10 @@ final class RequestLimits
     Logic(
         FlowShape<TLSProtocol.SslTlsInbound, TLSProtocol.SslTlsInbound> shape,
         ReadBufferBudget memory,
-        Duration headTimeMax) {
+        Duration headTimeMax,
+        ReadSize readSize) {
       super(shape);
+      this.readSize = readSize;
       this.memory = memory;
       this.headTimeMax = headTimeMax;
       this.in = shape.in();
@@ -180,6 +160,7 @@ final class RequestLimits
               if (refused) {
                 pull(in);
               } else if (inbound instanceof TLSProtocol.SessionBytes bytes) {
+                readSize.expect(0);
                 last = bytes;
                 pending = bytes.bytes().toArrayUnsafe();
                 sent = 0;
@@ -203,6 +184,7 @@ final class RequestLimits
               } else {
                 release();
                 if (!hasBeenPulled(in)) {
+                  readSize.expect(mayReadMuch() ? framing.bodyBytesLeft() : 0);
                   pull(in);
                 }
               }
@@ -218,6 +200,13 @@ final class RequestLimits
               }
             }
           });
+    }
+
+    /** Long reads are cheaper, and for signed clients only: they are held like all others. */
+    private boolean mayReadMuch() {
+      return connection != null
+          && connection.isAuthenticated()
+          && memory.hasAmpleSpace(ReadSize.BYTES_MAX);
     }
 
     private void next(TLSProtocol.SessionBytes bytes) {

@@ -47,15 +47,10 @@ final class WireSettings {
         .withTransparentHeadRequests(false)
         .withVerboseErrorMessages(false)
         .withEnableHttp2(false)
-        .withMaxConnections(connectionsMax(system))
+        .withMaxConnections(ConnectionLimit.ofThisProcess())
         .withBacklog(BACKLOG)
         .withParsingErrorHandler(ParseErrors.class.getName())
         .withParserSettings(VerbatimContentType.preservedBy(parser(settings.getParserSettings())));
-  }
-
-  static int connectionsMax(ActorSystem system) {
-    return ConnectionLimit.ofThisProcess(
-        system.settings().config().getBytes("pekko.io.tcp.direct-buffer-size"));
   }
 
   private static ParserSettings parser(ParserSettings settings) {

@@ -10,16 +10,14 @@ final class ConnectionLimitTest {
 
   @Test
   void stalledConnectionsExhaustNoMemory() {
-    assertEquals(1_024, ConnectionLimit.of(512 * MIB, 4_096 * MIB, MIB / 2));
-    assertEquals(640, ConnectionLimit.of(512 * MIB, 1_280 * MIB, MIB));
-    assertEquals(
-        ConnectionLimit.CONNECTIONS_MAX, ConnectionLimit.of(8_192 * MIB, 8_192 * MIB, MIB / 2));
-    assertEquals(1, ConnectionLimit.of(MIB / 4, MIB, MIB));
+    assertEquals(1_024, ConnectionLimit.of(512 * MIB));
+    assertEquals(ConnectionLimit.CONNECTIONS_MAX, ConnectionLimit.of(8_192 * MIB));
+    assertEquals(1, ConnectionLimit.of(MIB / 4));
   }
 
   @Test
   void determinesLimitsOfThisProcess() {
-    int limit = ConnectionLimit.ofThisProcess(MIB / 2);
+    int limit = ConnectionLimit.ofThisProcess();
     assertTrue(limit > 1 && limit <= Runtime.getRuntime().maxMemory() / MIB * 2, limit + "");
   }
 }

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.http.socket.ReadSize;
 import coffer.http.wire.S3Response;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +18,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.http.impl.engine.server.HttpAttributes;
 import org.apache.pekko.http.javadsl.Http;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.RemoteAddress;
+import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.TLSProtocol;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
@@ -149,6 +157,40 @@ final class RequestLimitsTest {
             .get(10, TimeUnit.SECONDS);
     assertEquals(List.of(head, body), passed);
     assertTrue(passed.getFirst().isCompact());
+  }
+
+  @Test
+  void onlySignedClientsGetLongReads() throws Exception {
+    var ample = ReadBufferBudget.ofHeap();
+    assertEquals(ReadSize.BYTES_MAX, nextRead(true, 1_000_000, ample));
+    assertEquals(100_000, nextRead(true, 100_000, ample), "not beyond the body");
+    assertEquals(ReadSize.USUAL_BYTES, nextRead(false, 1_000_000, ample));
+    assertEquals(ReadSize.USUAL_BYTES, nextRead(true, 1_000_000, new ReadBufferBudget(300_000)));
+  }
+
+  /** The size of the read after the head of a request. */
+  private static int nextRead(boolean signed, int bodyBytes, ReadBufferBudget memory)
+      throws Exception {
+    var size = new ReadSize();
+    var connections = new ConnectionRegistry(100);
+    var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+    var request =
+        HttpRequest.create()
+            .addAttribute(AttributeKeys.remoteAddress, RemoteAddress.create(client));
+    var head = ByteString.fromString("PUT / HTTP/1.1\r\nContent-Length: " + bodyBytes + "\r\n\r\n");
+    var next = new CompletableFuture<Integer>();
+    Source.<TLSProtocol.SslTlsInbound>single(new TLSProtocol.SessionBytes(null, head))
+        .concatLazy(
+            Source.lazySource(
+                () -> {
+                  next.complete(size.bytes());
+                  return Source.empty();
+                }))
+        .via(new RequestLimits(memory, connections))
+        .to(Sink.foreach(passed -> connections.of(request).admit(signed)))
+        .addAttributes(Attributes.apply(size).and(new HttpAttributes.RemoteAddress(client)))
+        .run(system);
+    return next.get(10, TimeUnit.SECONDS);
   }
 
   private static List<ByteString> passed(ReadBufferBudget memory, ByteString... reads)

@@ -10,9 +10,8 @@ import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
 
 /**
- * The configurator of {@code pekko.io.tcp.selector-dispatcher}, on which Pekko runs only its NIO
- * selector: idle {@link RequestThreads} run it. The dispatcher's {@code throughput} must be 1, or a
- * second turn would precede the handling of the first one's results.
+ * The configurator of {@code coffer.selector-dispatcher}, which runs only the turns of the selector
+ * of clients' sockets: idle {@link RequestThreads} run them.
  */
 public final class SelectorExecutor extends ExecutorServiceConfigurator {
   private final DispatcherPrerequisites system;
@@ -20,9 +19,6 @@ public final class SelectorExecutor extends ExecutorServiceConfigurator {
   public SelectorExecutor(Config config, DispatcherPrerequisites system) {
     super(config, system);
     this.system = system;
-    if (config.getInt("throughput") != 1) {
-      throw new IllegalArgumentException("the throughput of a selector dispatcher must be 1");
-    }
   }
 
   @Override
