@@ -23,9 +23,9 @@ import org.apache.pekko.util.ByteString;
  * A stream stage that computes and verifies the digests of a request body. The future always
  * completes or fails, and does so before the stream.
  *
- * <p>The digests of long bodies are computed on another thread, while the stream encrypts the data:
- * SHA-256 and CRC take half of the CPU time of a large PUT. At most {@value #PENDING_MAX} pieces
- * wait for their digest.
+ * <p>The digests of long bodies are computed by {@link DigestThreads} if one is idle, while the
+ * stream encrypts the data: SHA-256 and CRC take half of the CPU time of a large PUT. At most
+ * {@value #PENDING_MAX} pieces wait for their digest.
  */
 final class DigestStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   /** For shorter bodies, waking another thread takes as long as the digests. */
@@ -104,14 +104,13 @@ final class DigestStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private void forward(ByteString bytes) {
       digests.admit(bytes.size());
       var array = bytes.toArrayUnsafe();
-      if (concurrent) {
-        var before = pending.isEmpty() ? COMPLETED : pending.getLast();
-        pending.add(
-            before.thenRunAsync(() -> digests.digest(array), materializer().executionContext()));
+      var before = pending.isEmpty() ? COMPLETED : pending.getLast();
+      if (!before.isDone() || concurrent && DigestThreads.SHARED.hasIdle()) {
+        pending.add(before.thenRunAsync(() -> digests.digest(array), DigestThreads.SHARED));
       } else {
         digests.digest(array);
       }
-      push(out, bytes);
+      push(out, ByteString.fromArrayUnsafe(array));
     }
 
     /** Pulls more data or completes the stage, unless it must wait for digests. */
