@@ -27,6 +27,12 @@ public final class SegmentWriter implements AutoCloseable {
   private static final int SEGMENT_BYTES = 16 << 20;
   private static final int GROWTH_BYTES = 1 << 20;
 
+  /**
+   * Linux caches a file in units as large as the writes that made them, and each later entry makes
+   * a whole unit dirty.
+   */
+  private static final int ZEROS_BYTES = 16 << 10;
+
   /** Limit of files kept for reuse: as many as a log has between two snapshots. */
   private static final int SPARES_MAX = 8;
 
@@ -140,7 +146,10 @@ public final class SegmentWriter implements AutoCloseable {
   }
 
   private void grow() throws IOException {
-    write(ByteBuffer.allocate(GROWTH_BYTES), length);
+    var zeros = ByteBuffer.allocate(ZEROS_BYTES);
+    for (int at = 0; at < GROWTH_BYTES; at += ZEROS_BYTES) {
+      write(zeros.clear(), length + at);
+    }
     length += GROWTH_BYTES;
   }
 
