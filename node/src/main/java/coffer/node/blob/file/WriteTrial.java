@@ -9,13 +9,14 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The measurement of which {@link WriteMode} a disk prefers. Direct writes save the kernel a copy;
- * some virtual disks take half as much by them. The result is kept in the file {@code write-mode},
- * which operators may edit or delete.
+ * The measurement of which {@link WriteMode} a disk prefers. Direct writes save the kernel a copy,
+ * and the memory for it; some virtual disks take half as much by them. The result is kept in the
+ * file {@code write-mode}, which operators may edit or delete.
  */
 public final class WriteTrial {
   private static final Logger LOG = LoggerFactory.getLogger(WriteTrial.class);
@@ -23,16 +24,19 @@ public final class WriteTrial {
   private static final String FILE = "write-trial";
   private static final int BYTES = 2 << 20;
   private static final int ALIGNED_BYTES = 4096;
-  private static final int PAIRS = 3;
-  private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(150);
+  private static final int PAIRS = 5;
+  private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1_000);
 
-  /** A difference below this is noise. */
-  private static final double CLEARLY = 0.8;
+  /**
+   * How many times as long a direct write may take. The trial flatters the page cache, which gets
+   * the memory of the file before; under load, new memory costs it a third of a node's CPU time.
+   */
+  private static final double HANDICAP = 1.5;
 
   private WriteTrial() {}
 
   /**
-   * Returns the known result, or measures for about 0.15 s and keeps the result. On a machine that
+   * Returns the known result, or measures for 1 s at most and keeps the result. On a machine that
    * is too busy for that, the next start measures again.
    */
   public static WriteMode of(Path folder) {
@@ -101,14 +105,13 @@ public final class WriteTrial {
     return Optional.of(choose(cached, direct));
   }
 
-  /** Direct writes only if they are clearly faster in every pair. */
+  /** Compares the best times, since whatever else the machine does only adds to them. */
   static WriteMode choose(long[] cached, long[] direct) {
-    for (int pair = 0; pair < cached.length; pair++) {
-      if (direct[pair] > CLEARLY * cached[pair]) {
-        return WriteMode.CACHED;
-      }
-    }
-    return WriteMode.DIRECT;
+    return best(direct) <= HANDICAP * best(cached) ? WriteMode.DIRECT : WriteMode.CACHED;
+  }
+
+  private static long best(long[] nanos) {
+    return LongStream.of(nanos).min().orElseThrow();
   }
 
   private static long nanos(Path file, WriteMode mode, ByteBuffer block) throws IOException {

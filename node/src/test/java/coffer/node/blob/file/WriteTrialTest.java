@@ -13,10 +13,11 @@ final class WriteTrialTest {
   @TempDir Path folder;
 
   @Test
-  void directWritesMustWinEveryTime() {
-    long[] cached = {100, 100, 900};
+  void directWritesAreChosenUnlessMuchSlower() {
+    long[] cached = {900, 100, 110};
     assertEquals(WriteMode.DIRECT, WriteTrial.choose(cached, new long[] {50, 60, 70}));
-    assertEquals(WriteMode.CACHED, WriteTrial.choose(cached, new long[] {50, 90, 70}));
+    assertEquals(WriteMode.DIRECT, WriteTrial.choose(cached, new long[] {800, 700, 140}));
+    assertEquals(WriteMode.CACHED, WriteTrial.choose(cached, new long[] {170, 180, 190}));
   }
 
   @Test
