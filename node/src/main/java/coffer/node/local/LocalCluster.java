@@ -185,7 +185,7 @@ public final class LocalCluster {
           words.addAll(List.of("--join", HOST + ":" + join.seed().clusterPort()));
           words.addAll(List.of("--cluster-id", join.token().clusterId()));
         });
-    var builder = new ProcessBuilder(LocalJvm.command(words));
+    var builder = new ProcessBuilder(LocalJvm.command(words, layout.zones() * layout.nodes()));
     joining.ifPresent(join -> builder.environment().put("COFFER_JOIN_TOKEN", join.token().token()));
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()));
