@@ -18,6 +18,18 @@ public interface BlobReader {
   CompletionStage<byte[]> read(int chunk, int copy, ReadTarget into);
 
   /**
+   * Reads from this node's replica on the calling thread, if its bytes are in memory. The caller
+   * must authenticate them.
+   *
+   * @param from offset in the blob
+   * @param length at most {@link BlobStore#CHUNK_BYTES}
+   * @return false if they are not, for whatever reason; {@link #read} tells it
+   */
+  default boolean readCached(long from, byte[] into, int length) {
+    return false;
+  }
+
+  /**
    * Reports that a replica's bytes failed authentication: it is repaired once another one proves to
    * be good.
    */

@@ -6,6 +6,7 @@ import coffer.kms.envelope.TamperedException;
 import coffer.kms.stage.StageFailure;
 import coffer.node.blob.BlobReader;
 import coffer.node.blob.BlobStore;
+import coffer.node.blob.CiphertextBuffers;
 import coffer.node.blob.ReadTarget;
 import coffer.node.index.record.Extent;
 import java.util.concurrent.CompletableFuture;

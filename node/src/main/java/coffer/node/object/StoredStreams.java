@@ -2,6 +2,7 @@ package coffer.node.object;
 
 import coffer.kms.envelope.DataKeys;
 import coffer.node.blob.BlobStore;
+import coffer.node.blob.CiphertextBuffers;
 import java.security.SecureRandom;
 import java.time.Clock;
 import org.apache.pekko.stream.Materializer;
@@ -25,8 +26,9 @@ public final class StoredStreams {
     ids = new RandomIds(new SecureRandom());
     var memory = StreamBufferBudget.ofHeap();
     ciphers = new StreamCiphers(keys);
-    writer = new StreamWriter(ciphers, blobs, materializer, ids, clock, memory);
-    reader = new StreamReader(ciphers, blobs, memory);
+    var buffers = CiphertextBuffers.ofHeap();
+    writer = new StreamWriter(ciphers, blobs, materializer, ids, clock, memory, buffers);
+    reader = new StreamReader(ciphers, blobs, memory, buffers);
     wrappingKeys = new WrappingKeys(keys, bucketKeys, clock);
   }
 

@@ -6,9 +6,9 @@ import coffer.kms.envelope.Segments;
 import coffer.kms.envelope.StreamEncryptor;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.BlobWriter;
+import coffer.node.blob.CiphertextBuffers;
 import coffer.node.index.record.Extent;
 import coffer.node.placement.Scope;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * Extent.Inline}.
  *
  * <p>A segment is encrypted when the next byte arrives or the stream ends, since the last one is
- * marked as such. When the stream fails or is aborted, its blob is deleted.
+ * marked as such; it is copied only if it does not arrive in one piece. When the stream fails or is
+ * aborted, its blob is deleted.
  */
 final class StreamSink
     extends AbstractGraphStageWithMaterializedValue<
@@ -60,6 +61,7 @@ final class StreamSink
   private final Scope scope;
   private final OptionalLong announced;
   private final StreamBufferBudget memory;
+  private final CiphertextBuffers buffers;
 
   /**
    * @param encryptor a new one; this sink can be materialized once
@@ -72,13 +74,15 @@ final class StreamSink
       BlobStore blobs,
       Scope scope,
       OptionalLong announced,
-      StreamBufferBudget memory) {
+      StreamBufferBudget memory,
+      CiphertextBuffers buffers) {
     this.encryptor = encryptor;
     this.segments = encryptor.segments();
     this.blobs = blobs;
     this.scope = scope;
     this.announced = announced;
     this.memory = memory;
+    this.buffers = buffers;
   }
 
   @Override
@@ -115,14 +119,13 @@ final class StreamSink
     private final long lengthMax = announced.orElse(segments.plainLengthMax());
     private final int segmentLength = (int) Math.min(lengthMax, segments.plainBytes());
     private byte[] segment = NO_BYTES;
-    private final AsyncCallback<byte[]> stored = createAsyncCallback(this::onStored);
+    private final AsyncCallback<Done> stored = createAsyncCallback(signal -> onStored());
     private final AsyncCallback<Throwable> failed = createAsyncCallback(this::fail);
     private int segmentFill;
     private long plainLength;
     private byte[] chunk = NO_BYTES;
     private int chunkFill;
     private long storedBefore;
-    private byte @Nullable [] spare;
     private final AtomicInteger holders = new AtomicInteger(1);
     private long reserved;
     private long asked;
@@ -182,7 +185,6 @@ final class StreamSink
       releaseMemory();
       segment = NO_BYTES;
       chunk = NO_BYTES;
-      spare = null;
       if (!ended) {
         written.completeExceptionally(new S3Exception(S3Error.IncompleteBody));
         if (writer != null) {
@@ -243,7 +245,7 @@ final class StreamSink
         reserved += more;
         return true;
       }
-      // Otherwise the buffer of a chunk in flight will be reused.
+      // Otherwise the next chunk takes the place of one in flight.
       return inFlight == 0;
     }
 
@@ -258,24 +260,29 @@ final class StreamSink
       if (plainLength > lengthMax) {
         throw new S3Exception(S3Error.IncompleteBody);
       }
-      for (ByteBuffer buffer : bytes.getByteBuffers()) {
-        while (buffer.hasRemaining()) {
-          if (segmentFill == segments.plainBytes()) {
-            seal(false);
-          }
-          int taken = Math.min(buffer.remaining(), segments.plainBytes() - segmentFill);
-          buffer.get(segment, segmentFill, taken);
+      var plain = bytes.toArrayUnsafe();
+      int whole = segments.plainBytes();
+      for (int at = 0; at < plain.length; ) {
+        if (segmentFill == whole) {
+          seal(segment, 0, whole, false);
+        }
+        int taken = Math.min(plain.length - at, whole - segmentFill);
+        if (taken == whole && at + taken < plain.length) {
+          seal(plain, at, whole, false);
+        } else {
+          System.arraycopy(plain, at, segment, segmentFill, taken);
           segmentFill += taken;
         }
+        at += taken;
       }
     }
 
-    private void seal(boolean last) {
-      int sealedLength = segmentFill + segments.tagBytes();
+    private void seal(byte[] plain, int offset, int length, boolean last) {
+      int sealedLength = length + segments.tagBytes();
       if (chunk.length < chunkFill + sealedLength) {
         chunk = chunkBuffer(sealedLength);
       }
-      chunkFill += encryptor.seal(segment, 0, segmentFill, last, chunk, chunkFill);
+      chunkFill += encryptor.seal(plain, offset, length, last, chunk, chunkFill);
       segmentFill = 0;
       if (chunkFill == BlobStore.CHUNK_BYTES) {
         store();
@@ -284,13 +291,8 @@ final class StreamSink
 
     /** Sized for the rest of the stream, or a whole chunk if its length is unknown. */
     private byte[] chunkBuffer(int needed) {
-      if (spare != null) {
-        var reused = spare;
-        spare = null;
-        return reused;
-      }
       long rest = storedLength().orElse(Long.MAX_VALUE) - storedBefore;
-      return new byte[(int) Math.max(needed, Math.min(rest, BlobStore.CHUNK_BYTES))];
+      return buffers.take((int) Math.max(needed, Math.min(rest, BlobStore.CHUNK_BYTES)));
     }
 
     private OptionalLong storedLength() {
@@ -302,18 +304,17 @@ final class StreamSink
     private void store() {
       var to = writer == null ? blobs.begin(scope, storedLength()) : writer;
       writer = to;
-      var full = chunk;
       inFlight++;
       storedBefore += chunkFill;
       holders.incrementAndGet();
-      to.append(full, chunkFill)
+      to.append(chunk, chunkFill, buffers::give)
           .whenComplete(
               (nothing, cause) -> {
                 release();
                 if (cause == null) {
                   // Nothing is pulled after the end.
                   if (!ended) {
-                    stored.invoke(full);
+                    stored.invoke(Done.getInstance());
                   }
                 } else {
                   failed.invoke(cause);
@@ -323,10 +324,8 @@ final class StreamSink
       chunkFill = 0;
     }
 
-    private void onStored(byte[] buffer) {
+    private void onStored() {
       inFlight--;
-      boolean mine = writer != null && !writer.keepsBytes();
-      spare = mine && buffer.length == BlobStore.CHUNK_BYTES ? buffer : null;
       pullIfRoom();
     }
 
@@ -334,7 +333,7 @@ final class StreamSink
       if (announced.isPresent() && plainLength != announced.getAsLong()) {
         throw new S3Exception(S3Error.IncompleteBody);
       }
-      seal(true);
+      seal(segment, 0, segmentFill, true);
       if (writer == null && chunkFill <= INLINE_BYTES_MAX) {
         blobs.requireRoom(chunkFill);
         ended = true;

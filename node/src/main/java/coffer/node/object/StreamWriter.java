@@ -8,6 +8,7 @@ import coffer.kms.envelope.KeyBinding;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.StreamEncryptor;
 import coffer.node.blob.BlobStore;
+import coffer.node.blob.CiphertextBuffers;
 import coffer.node.index.record.Extent;
 import coffer.node.object.StreamSink.Written;
 import coffer.node.placement.Scope;
@@ -31,6 +32,7 @@ final class StreamWriter {
   private final RandomIds ids;
   private final Clock clock;
   private final StreamBufferBudget memory;
+  private final CiphertextBuffers buffers;
 
   StreamWriter(
       StreamCiphers ciphers,
@@ -38,13 +40,15 @@ final class StreamWriter {
       Materializer materializer,
       RandomIds ids,
       Clock clock,
-      StreamBufferBudget memory) {
+      StreamBufferBudget memory,
+      CiphertextBuffers buffers) {
     this.ciphers = ciphers;
     this.blobs = blobs;
     this.materializer = materializer;
     this.ids = ids;
     this.clock = clock;
     this.memory = memory;
+    this.buffers = buffers;
   }
 
   /**
@@ -92,7 +96,8 @@ final class StreamWriter {
             ? segment(scope, whole.get(), encryptor)
             : body.bytes()
                 .runWith(
-                    new StreamSink(encryptor, blobs, scope, body.length(), memory), materializer);
+                    new StreamSink(encryptor, blobs, scope, body.length(), memory, buffers),
+                    materializer);
     return proved(scope, body, written);
   }
 

@@ -3,6 +3,7 @@ package coffer.node.peer;
 import coffer.node.peer.PeerHandler.Answer;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 
 /** The decision on a call, made when its head has arrived. */
 sealed interface Admission {
@@ -13,9 +14,11 @@ sealed interface Admission {
   /**
    * The body will be read and handled.
    *
+   * @param array returns an array of the given length for it
    * @param bytesMax limit of its length
    */
-  record Accepted(Handling handling, int bytesMax, boolean lasting) implements Admission {}
+  record Accepted(Handling handling, IntFunction<byte[]> array, int bytesMax, boolean lasting)
+      implements Admission {}
 
   /** The body will be discarded. */
   record Turned(HttpResponseStatus status, String message, boolean lasting) implements Admission {}

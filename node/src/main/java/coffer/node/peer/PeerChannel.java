@@ -157,7 +157,9 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
       return;
     }
     body =
-        admission instanceof Accepted && length > 0 ? new byte[Math.toIntExact(length)] : NO_BYTES;
+        admission instanceof Accepted taken && length > 0
+            ? taken.array().apply(Math.toIntExact(length))
+            : NO_BYTES;
     filled = 0;
     state = State.READING;
   }

@@ -39,6 +39,11 @@ public interface PeerHandler {
     void writeTo(OutputStream body) throws IOException;
   }
 
+  /** Returns the array into which the body of a call is read; all of it is overwritten. */
+  default byte[] arrayFor(int bodyBytes) {
+    return new byte[bodyBytes];
+  }
+
   /** Must not block. A failed stage is answered with 500, without details. */
   CompletionStage<Answer> handle(Call call);
 }

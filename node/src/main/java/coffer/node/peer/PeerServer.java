@@ -121,7 +121,10 @@ public final class PeerServer implements AutoCloseable {
       if (stranger != null) {
         return head.method().equals(HttpMethod.POST)
             ? new Accepted(
-                body -> stranger.handle(from, body), UnauthenticatedHandler.BODY_BYTES_MAX, false)
+                body -> stranger.handle(from, body),
+                byte[]::new,
+                UnauthenticatedHandler.BODY_BYTES_MAX,
+                false)
             : new Turned(HttpResponseStatus.METHOD_NOT_ALLOWED, "", false);
       }
       var known = caller.filter(name -> name.cluster().equals(tls.name().cluster()));
@@ -134,6 +137,7 @@ public final class PeerServer implements AutoCloseable {
           var rest = path.substring(entry.getKey().length());
           return new Accepted(
               body -> handler.handle(new PeerHandler.Call(known.get(), rest, body)),
+              handler::arrayFor,
               PeerCalls.BODY_BYTES_MAX,
               true);
         }

@@ -67,6 +67,11 @@ final class DeferredDisk implements LocalBlobs, AutoCloseable {
   }
 
   @Override
+  public boolean readCached(String blobId, long from, byte[] into, int length) {
+    return disk().readCached(blobId, from, into, length);
+  }
+
+  @Override
   public CompletionStage<byte[]> readVerified(String blobId, int chunk) {
     return disk().readVerified(blobId, chunk);
   }

@@ -42,11 +42,6 @@ public final class MemoryLocalBlobs implements LocalBlobs {
     }
 
     @Override
-    public boolean keepsBytes() {
-      return false;
-    }
-
-    @Override
     public CompletionStage<Void> finish() {
       return CompletableFuture.completedFuture(null);
     }
@@ -73,11 +68,6 @@ public final class MemoryLocalBlobs implements LocalBlobs {
         }
         chunks.add(Arrays.copyOf(bytes, length));
         return CompletableFuture.completedFuture(null);
-      }
-
-      @Override
-      public boolean keepsBytes() {
-        return false;
       }
 
       @Override
@@ -122,6 +112,11 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into) {
     return read(blobId, chunk);
+  }
+
+  @Override
+  public boolean readCached(String blobId, long from, byte[] into, int length) {
+    return false;
   }
 
   @Override

@@ -9,6 +9,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.node.blob.BlobReader;
 import coffer.node.blob.BlobStore;
+import coffer.node.blob.CiphertextBuffers;
 import coffer.node.blob.ReadTarget;
 import coffer.node.index.record.Samples;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import coffer.node.blob.BlobStore;
 import coffer.node.blob.BlobWriter;
 import coffer.node.blob.ReadTarget;
 import coffer.node.placement.Scope;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -27,6 +28,10 @@ final class MemoryBlobStore implements BlobStore {
 
   final List<String> events = Collections.synchronizedList(new ArrayList<>());
   final AtomicInteger reads = new AtomicInteger();
+
+  /** So many bytes at the start of each blob can be read without waiting. */
+  volatile long cachedBytes;
+
   volatile int appendsUntilFull = Integer.MAX_VALUE;
   private final AtomicInteger next = new AtomicInteger();
 
@@ -66,11 +71,6 @@ final class MemoryBlobStore implements BlobStore {
       }
 
       @Override
-      public boolean keepsBytes() {
-        return false;
-      }
-
-      @Override
       public CompletionStage<Void> finish() {
         return appendsUntilFull < 0
             ? CompletableFuture.failedFuture(new S3Exception(S3Error.ServiceUnavailable))
@@ -106,6 +106,17 @@ final class MemoryBlobStore implements BlobStore {
         }
         System.arraycopy(stored, 0, array, 0, stored.length);
         return CompletableFuture.completedFuture(array);
+      }
+
+      @Override
+      public boolean readCached(long from, byte[] into, int length) {
+        if (from + length > cachedBytes || !blobs.containsKey(blobId)) {
+          return false;
+        }
+        var whole = new ByteArrayOutputStream();
+        blobs.get(blobId).forEach(whole::writeBytes);
+        System.arraycopy(whole.toByteArray(), (int) from, into, 0, length);
+        return true;
       }
 
       @Override

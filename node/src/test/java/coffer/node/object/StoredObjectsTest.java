@@ -100,6 +100,10 @@ final class StoredObjectsTest {
       assertArrayEquals(bytes, read("key", 0, length));
       var location = index.objects.values().iterator().next().extents().getFirst().location();
       assertEquals(length + 16 <= 16_384, location instanceof Extent.Inline, "inline");
+      for (int piece : new int[] {SEGMENT, 3 * SEGMENT + 7}) {
+        get(objects.put(put("key", body(bytes, announced, piece))));
+        assertArrayEquals(bytes, read("key", 0, length), "in pieces of " + piece);
+      }
     }
   }
 
@@ -125,8 +129,10 @@ final class StoredObjectsTest {
     }
   }
 
-  @Test
-  void everyRangeIsReadable() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {0, CHUNK + 5 * SEGMENT, 4 * CHUNK})
+  void everyRangeIsReadable(int cachedBytes) throws Exception {
+    blobs.cachedBytes = cachedBytes;
     var bytes = random(3 * CHUNK + 500);
     get(objects.put(put("key", body(bytes, OptionalLong.of(bytes.length), 70_001))));
     var random = new Random(1);
@@ -142,6 +148,7 @@ final class StoredObjectsTest {
         }
       }
     }
+    assertEquals(cachedBytes > bytes.length, blobs.reads.get() == 0, "all from memory");
   }
 
   @Test
@@ -161,8 +168,10 @@ final class StoredObjectsTest {
     assertFalse(Arrays.equals(new byte[100], Arrays.copyOf(stored, 100)));
   }
 
-  @Test
-  void modifiedByteIsDetected() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 4 * CHUNK})
+  void modifiedByteIsDetected(int cachedBytes) throws Exception {
+    blobs.cachedBytes = cachedBytes;
     var bytes = random(2 * CHUNK);
     get(objects.put(put("key", body(bytes, OptionalLong.of(bytes.length), 70_001))));
     blobs.blobs.values().iterator().next().get(1)[12] ^= 1;
@@ -171,8 +180,10 @@ final class StoredObjectsTest {
     assertEquals(S3Error.InternalError, refused(() -> read("key", 0, 2 * CHUNK)));
   }
 
-  @Test
-  void damagedReplicaIsSkippedAndReported() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 4 * CHUNK})
+  void damagedReplicaIsSkippedAndReported(int cachedBytes) throws Exception {
+    blobs.cachedBytes = cachedBytes;
     var bytes = random(3 * CHUNK);
     get(objects.put(put("key", body(bytes, OptionalLong.of(bytes.length), 70_001))));
     var copy = new HashMap<String, List<byte[]>>();

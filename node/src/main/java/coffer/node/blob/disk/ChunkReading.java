@@ -2,6 +2,7 @@ package coffer.node.blob.disk;
 
 import coffer.node.blob.BlobId;
 import coffer.node.blob.file.BlobFiles;
+import coffer.node.blob.file.WriteMode;
 import coffer.node.journal.Journal;
 import coffer.node.journal.Place;
 import java.io.IOException;
@@ -51,8 +52,8 @@ record ChunkReading(boolean verified, Optional<Supplier<byte[]>> into) {
     return journal.read(place, array(place.bodyBytes()));
   }
 
-  byte @Nullable [] of(BlobFiles files, BlobId blob, int chunk) throws IOException {
-    return verified ? files.readChecked(blob, chunk) : files.read(blob, chunk, this::array);
+  byte @Nullable [] of(BlobFiles files, BlobId blob, int chunk, WriteMode mode) throws IOException {
+    return verified ? files.readChecked(blob, chunk, mode) : files.read(blob, chunk, this::array);
   }
 
   private byte[] array(int length) {

@@ -179,7 +179,7 @@ final class ChunkStore implements AutoCloseable {
                 switch (blob.lane()) {
                   case PACKED -> packed.read(db, blob, chunk, how);
                   case LARGE -> how.of(db, db.tables, ChunkLayout.chunkKey(blob, chunk));
-                  case FILE -> how.of(files, blob, chunk);
+                  case FILE -> how.of(files, blob, chunk, writeMode);
                 },
                 blob,
                 chunk));

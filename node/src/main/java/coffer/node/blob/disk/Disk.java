@@ -186,6 +186,12 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   }
 
   @Override
+  public boolean readCached(String blobId, long from, byte[] into, int length) {
+    var blob = BlobId.parse(blobId);
+    return blob.lane() == BlobId.Lane.FILE && store.files().readCached(blob, from, into, length);
+  }
+
+  @Override
   public CompletionStage<byte[]> readVerified(String blobId, int chunk) {
     var blob = BlobId.parse(blobId);
     return actors.ask(actors.reader(), () -> store.readVerified(blob, chunk));

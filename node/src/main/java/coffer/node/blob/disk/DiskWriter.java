@@ -67,11 +67,6 @@ final class DiskWriter implements BlobWriter {
   }
 
   @Override
-  public boolean keepsBytes() {
-    return false;
-  }
-
-  @Override
   public CompletionStage<Void> finish() {
     return actors
         .ask(actor, this::finishIfFree)

@@ -54,6 +54,9 @@ public interface LocalBlobs {
   /** As {@link #read}; a short chunk may be read on the calling thread. */
   CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into);
 
+  /** As {@link coffer.node.blob.BlobReader#readCached}. */
+  boolean readCached(String blobId, long from, byte[] into, int length);
+
   /** As {@link #read}; fails with DAMAGED when the disk has changed the bytes. */
   CompletionStage<byte[]> readVerified(String blobId, int chunk);
 

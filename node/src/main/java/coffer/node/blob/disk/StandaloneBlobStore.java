@@ -60,11 +60,6 @@ public final class StandaloneBlobStore implements BlobStore {
     }
 
     @Override
-    public boolean keepsBytes() {
-      return blob.keepsBytes();
-    }
-
-    @Override
     public CompletionStage<Void> finish() {
       return StorageFailures.translate(blob.finish());
     }
@@ -90,6 +85,11 @@ public final class StandaloneBlobStore implements BlobStore {
     @Override
     public CompletionStage<byte[]> read(int chunk, int copy, ReadTarget into) {
       return StorageFailures.translate(local.read(blobId, chunk, into));
+    }
+
+    @Override
+    public boolean readCached(long from, byte[] into, int length) {
+      return local.readCached(blobId, from, into, length);
     }
 
     @Override

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -39,7 +41,7 @@ public final class BlobFiles {
 
   private final Path folder;
   private final PreparedFiles prepared;
-  private final WriteBuffers buffers = new WriteBuffers();
+  private final BlockBuffers buffers = new BlockBuffers();
 
   private BlobFiles(Path folder) {
     this.folder = folder;
@@ -98,7 +100,7 @@ public final class BlobFiles {
   }
 
   private Path path(BlobId blob) {
-    var part = "%02x".formatted(blob.millis() >>> FOLDER_MILLIS_BITS & 0xff);
+    var part = HexFormat.of().toHexDigits((byte) (blob.millis() >>> FOLDER_MILLIS_BITS));
     return folder.resolve(part).resolve(blob.hex() + SUFFIX);
   }
 
@@ -116,20 +118,68 @@ public final class BlobFiles {
     }
   }
 
-  /** As {@link #read}; fails with {@link Kind#DAMAGED} when the disk has changed the bytes. */
-  public byte @Nullable [] readChecked(BlobId blob, int chunk) throws IOException {
-    try (var file = FileChannel.open(path(blob))) {
+  /**
+   * Reads at most a chunk's length from anywhere in a blob, if the {@link PageCache} has it. Never
+   * blocks; the caller must authenticate the bytes.
+   */
+  public boolean readCached(BlobId blob, long from, byte[] into, int length) {
+    var passage = buffers.take().limit(length);
+    try {
+      boolean found = PageCache.read(path(blob), from, passage);
+      if (found) {
+        passage.get(into, 0, length);
+      }
+      return found;
+    } finally {
+      buffers.give(passage);
+    }
+  }
+
+  /**
+   * As {@link #read}; fails with {@link Kind#DAMAGED} when the disk has changed the bytes.
+   *
+   * @param mode if direct, the chunk comes from the disk itself, and takes no room in the page
+   *     cache from those that clients read
+   */
+  public byte @Nullable [] readChecked(BlobId blob, int chunk, WriteMode mode) throws IOException {
+    var path = path(blob);
+    try (var file = FileChannel.open(path)) {
       var footer = footer(file, blob);
       if (footer.isPresent() && (chunk < 0 || chunk >= footer.get().sums().length)) {
         return null;
       }
-      var bytes = footer.isEmpty() ? null : read(file, chunk, byte[]::new);
+      var bytes =
+          footer.isEmpty()
+              ? null
+              : switch (mode) {
+                case CACHED -> read(file, chunk, byte[]::new);
+                case DIRECT -> readDirect(path, chunk, footer.get().storedBytes());
+              };
       if (bytes == null || !footer.get().matches(chunk, bytes)) {
         throw new ChunkStoreException(Kind.DAMAGED, "the file of blob " + blob + " is damaged");
       }
       return bytes;
     } catch (NoSuchFileException absent) {
       return null;
+    }
+  }
+
+  /** Reads the whole blocks around a chunk; null if the file ends before it does. */
+  private byte @Nullable [] readDirect(Path path, int chunk, long storedBytes) throws IOException {
+    long from = (long) chunk * BlobStore.CHUNK_BYTES;
+    var bytes = new byte[(int) Math.min(BlobStore.CHUNK_BYTES, storedBytes - from)];
+    int before = (int) (from % BlockBuffers.BLOCK_BYTES);
+    int end = before + bytes.length;
+    var blocks = buffers.take();
+    try (var file = WriteMode.DIRECT.open(path, StandardOpenOption.READ)) {
+      blocks.limit(Math.ceilDiv(end, BlockBuffers.BLOCK_BYTES) * BlockBuffers.BLOCK_BYTES);
+      if (file.read(blocks, from - before) < end) {
+        return null;
+      }
+      blocks.get(before, bytes);
+      return bytes;
+    } finally {
+      buffers.give(blocks);
     }
   }
 
@@ -152,7 +202,12 @@ public final class BlobFiles {
 
   /** Number of the blob's chunks; 0 if it is missing or its footer is damaged. */
   public int held(BlobId blob) throws IOException {
-    try (var file = FileChannel.open(path(blob))) {
+    var path = path(blob);
+    // Every blob that another node sends is asked for first, and an exception takes longer.
+    if (!Files.exists(path)) {
+      return 0;
+    }
+    try (var file = FileChannel.open(path)) {
       return footer(file, blob).map(footer -> footer.sums().length).orElse(0);
     } catch (NoSuchFileException absent) {
       return 0;

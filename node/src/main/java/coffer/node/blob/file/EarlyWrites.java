@@ -2,7 +2,6 @@ package coffer.node.blob.file;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
@@ -30,27 +29,19 @@ final class EarlyWrites {
   private final MethodHandle start;
   private final MethodHandle close;
 
-  @SuppressWarnings("restricted")
-  private EarlyWrites(Linker linker) {
+  private EarlyWrites() {
     var number = ValueLayout.JAVA_INT;
     var offset = ValueLayout.JAVA_LONG;
-    open = function(linker, "open", FunctionDescriptor.of(number, ValueLayout.ADDRESS, number));
+    open = CLibrary.function("open", FunctionDescriptor.of(number, ValueLayout.ADDRESS, number));
     start =
-        function(
-            linker,
-            "sync_file_range",
-            FunctionDescriptor.of(number, number, offset, offset, number));
-    close = function(linker, "close", FunctionDescriptor.of(number, number));
-  }
-
-  @SuppressWarnings("restricted")
-  private static MethodHandle function(Linker linker, String name, FunctionDescriptor type) {
-    return linker.downcallHandle(linker.defaultLookup().find(name).orElseThrow(), type);
+        CLibrary.function(
+            "sync_file_range", FunctionDescriptor.of(number, number, offset, offset, number));
+    close = CLibrary.function("close", FunctionDescriptor.of(number, number));
   }
 
   private static Optional<EarlyWrites> link() {
     try {
-      return Optional.of(new EarlyWrites(Linker.nativeLinker()));
+      return Optional.of(new EarlyWrites());
     } catch (RuntimeException unsupported) {
       LOG.debug("no early writes on this system", unsupported);
       return Optional.empty();

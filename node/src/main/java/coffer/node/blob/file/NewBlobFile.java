@@ -19,8 +19,8 @@ public final class NewBlobFile implements AutoCloseable {
   private final Path path;
   private final FileChannel channel;
   private final WriteMode mode;
-  private final WriteBuffers buffers;
-  private final byte[] rest = new byte[WriteBuffers.BLOCK_BYTES];
+  private final BlockBuffers buffers;
+  private final byte[] rest = new byte[BlockBuffers.BLOCK_BYTES];
   private int restBytes;
   private long written;
 
@@ -33,7 +33,7 @@ public final class NewBlobFile implements AutoCloseable {
   /**
    * @param path of an empty file
    */
-  NewBlobFile(BlobId blob, Path path, WriteMode mode, WriteBuffers buffers) throws IOException {
+  NewBlobFile(BlobId blob, Path path, WriteMode mode, BlockBuffers buffers) throws IOException {
     this.blob = blob;
     this.path = path;
     this.mode = mode;
@@ -67,7 +67,7 @@ public final class NewBlobFile implements AutoCloseable {
 
   /** A single chunk is written by the final flush alone. */
   private void beginWrites() {
-    long whole = written - written % WriteBuffers.BLOCK_BYTES;
+    long whole = written - written % BlockBuffers.BLOCK_BYTES;
     if (mode == WriteMode.CACHED && whole > begun) {
       EarlyWrites.start(path, begun, whole - begun);
       begun = whole;

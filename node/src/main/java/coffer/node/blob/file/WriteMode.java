@@ -12,7 +12,7 @@ public enum WriteMode {
   /** Through the kernel's page cache. */
   CACHED(1, 128 << 10),
   /** Past it, with {@code O_DIRECT}: in whole blocks, from memory that is aligned to them. */
-  DIRECT(WriteBuffers.BLOCK_BYTES, BlobStore.CHUNK_BYTES);
+  DIRECT(BlockBuffers.BLOCK_BYTES, BlobStore.CHUNK_BYTES);
 
   /** The JDK's option for {@code O_DIRECT}, which is not part of the platform's specification. */
   private static final String OPTION = "com.sun.nio.file.ExtendedOpenOption";
@@ -29,9 +29,13 @@ public enum WriteMode {
   }
 
   FileChannel open(Path path) throws IOException {
+    return open(path, StandardOpenOption.WRITE);
+  }
+
+  FileChannel open(Path path, StandardOpenOption access) throws IOException {
     return this == CACHED
-        ? FileChannel.open(path, StandardOpenOption.WRITE)
-        : FileChannel.open(path, StandardOpenOption.WRITE, direct());
+        ? FileChannel.open(path, access)
+        : FileChannel.open(path, access, direct());
   }
 
   private static OpenOption direct() throws IOException {

@@ -75,6 +75,11 @@ public final class ChunkCalls {
         && peer.unanswered.get() <= bytesUnansweredMax;
   }
 
+  /** Whether so many bytes are in flight to the node that writers should let it catch up. */
+  boolean backlogged(Member member) {
+    return peer(member).unanswered.get() >= bytesUnansweredMax / 4;
+  }
+
   /**
    * Sends a chunk.
    *

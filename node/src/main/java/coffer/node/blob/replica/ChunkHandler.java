@@ -3,6 +3,7 @@ package coffer.node.blob.replica;
 import coffer.kms.stage.StageFailure;
 import coffer.node.blob.BlobWriter;
 import coffer.node.blob.ChunkStoreException;
+import coffer.node.blob.CiphertextBuffers;
 import coffer.node.blob.disk.DamageReports;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.blob.replica.ChunkRequest.Abandon;
@@ -53,6 +54,7 @@ public final class ChunkHandler implements PeerHandler {
   private final LongSupplier nanoTime;
   private final long bytesMax;
   private final AtomicLong bytesWaiting = new AtomicLong();
+  private final CiphertextBuffers buffers = CiphertextBuffers.ofHeap();
 
   /** Blobs being written, by id, least recently used first. */
   private final Map<String, Open> open = new LinkedHashMap<>(64, 0.75f, true);
@@ -87,6 +89,11 @@ public final class ChunkHandler implements PeerHandler {
   public static ChunkHandler over(LocalBlobs local, DamageReports suspects) {
     return new ChunkHandler(
         local, suspects, System::nanoTime, Runtime.getRuntime().maxMemory() / 8);
+  }
+
+  @Override
+  public byte[] arrayFor(int bodyBytes) {
+    return buffers.take(bodyBytes);
   }
 
   @Override
@@ -139,7 +146,7 @@ public final class ChunkHandler implements PeerHandler {
         return refused(write.chunk() == 0 ? ChunkPaths.BUSY : ChunkPaths.OUT_OF_ORDER);
       }
       blob.chunks++;
-      var appended = blob.blob.append(bytes, bytes.length);
+      var appended = blob.blob.append(bytes, bytes.length, buffers::give);
       // Queue both now, so that nothing comes between them.
       var done =
           write.last() ? appended.thenCombine(end(write.blobId(), blob), (a, b) -> b) : appended;

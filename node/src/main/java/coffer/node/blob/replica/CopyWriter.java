@@ -20,6 +20,9 @@ sealed interface CopyWriter {
    */
   void abandon();
 
+  /** Whether its node is far behind with the chunks of all blobs together. */
+  boolean backlogged();
+
   /** A replica on this node's disk. */
   record Local(BlobWriter blob) implements CopyWriter {
     @Override
@@ -47,6 +50,11 @@ sealed interface CopyWriter {
     public void abandon() {
       blob.abandon();
     }
+
+    @Override
+    public boolean backlogged() {
+      return false;
+    }
   }
 
   /** A replica on another node. */
@@ -65,6 +73,11 @@ sealed interface CopyWriter {
     @Override
     public void abandon() {
       calls.abandon(member, blobId);
+    }
+
+    @Override
+    public boolean backlogged() {
+      return calls.backlogged(member);
     }
   }
 }

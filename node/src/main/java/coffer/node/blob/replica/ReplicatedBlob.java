@@ -4,11 +4,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.blob.BlobWriter;
-import coffer.node.blob.ChunkStoreException;
-import coffer.node.blob.ChunkStoreException.Kind;
-import coffer.node.blob.StorageFailures;
 import coffer.node.peer.Member;
-import coffer.node.peer.PeerException;
 import coffer.node.placement.Placement;
 import coffer.node.placement.Placement.Plan;
 import java.util.ArrayDeque;
@@ -16,8 +12,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,19 +22,20 @@ import org.slf4j.LoggerFactory;
 /**
  * The writer of a replicated blob, which sends each chunk to several nodes at once, with one call
  * at a time to each. A chunk is acknowledged, and the blob durable, once a quorum confirms it; the
- * other replicas continue. A replica that fails or lags is dropped, and later restored by its node;
- * before the second chunk, another node replaces it.
+ * other replicas continue. A replica that fails, or lags for longer than {@link Stragglers} allows,
+ * is dropped, and later restored by its node; before the second chunk, another node replaces it.
  */
 final class ReplicatedBlob implements BlobWriter {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedBlob.class);
 
-  /** Number of chunks that a replica may lag before it is dropped. */
+  /** Number of chunks that a replica may lag before the blob waits for it. */
   static final int BEHIND_MAX = 4;
 
   private final String blobId;
   private final OptionalInt chunks;
   private final Plan plan;
   private final Function<Member, CopyWriter> opener;
+  private final Stragglers stragglers;
   private final List<Member> spares;
   private final List<Copy> copies = new ArrayList<>();
   private final List<Piece> unsettled = new ArrayList<>();
@@ -54,39 +51,26 @@ final class ReplicatedBlob implements BlobWriter {
   private int appended;
   private @Nullable S3Exception failure;
 
-  /** A chunk, or the end, to be sent to every replica. */
-  private static final class Piece {
-    private final int number;
-    private final byte @Nullable [] bytes;
-    private final int length;
-    private final boolean last;
-    private final CompletableFuture<Void> done = new CompletableFuture<>();
-    private final List<Member> acks = new ArrayList<>();
-
-    private Piece(int number, byte @Nullable [] bytes, int length, boolean last) {
-      this.number = number;
-      this.bytes = bytes;
-      this.length = length;
-      this.last = last;
-    }
-
-    private CompletionStage<Void> sendTo(CopyWriter copy) {
-      return bytes == null ? copy.finish(number) : copy.write(number, bytes, length, last);
-    }
-  }
-
   /** One replica; guarded by the blob. */
   private static final class Copy {
     private final Member member;
     private final CopyWriter writer;
+    private final Stragglers.Patience patience;
     private final Deque<Piece> waiting = new ArrayDeque<>();
     private boolean sending;
     private boolean dropped;
     private boolean abandoned;
 
-    private Copy(Member member, CopyWriter writer) {
+    private Copy(Member member, CopyWriter writer, Stragglers.Patience patience) {
+      this.patience = patience;
       this.member = member;
       this.writer = writer;
+    }
+
+    private void stop() {
+      dropped = true;
+      waiting.clear();
+      patience.end();
     }
 
     private Member member() {
@@ -105,13 +89,21 @@ final class ReplicatedBlob implements BlobWriter {
       Plan plan,
       List<Member> targets,
       List<Member> spares,
-      Function<Member, CopyWriter> opener) {
+      Function<Member, CopyWriter> opener,
+      Stragglers stragglers) {
+    this.stragglers = stragglers;
     this.blobId = blobId;
     this.chunks = chunks;
     this.plan = plan;
     this.opener = opener;
     this.spares = new ArrayList<>(spares);
-    targets.forEach(target -> copies.add(new Copy(target, opener.apply(target))));
+    targets.forEach(this::open);
+  }
+
+  private Copy open(Member node) {
+    var copy = new Copy(node, opener.apply(node), stragglers.with(node));
+    copies.add(copy);
+    return copy;
   }
 
   @Override
@@ -120,18 +112,19 @@ final class ReplicatedBlob implements BlobWriter {
   }
 
   @Override
-  public boolean keepsBytes() {
-    return true;
+  public CompletionStage<Void> append(byte[] bytes, int length) {
+    return append(bytes, length, unused -> {});
   }
 
   @Override
-  public CompletionStage<Void> append(byte[] bytes, int length) {
+  public CompletionStage<Void> append(byte[] bytes, int length, Consumer<byte[]> reuse) {
     Piece piece;
     synchronized (this) {
       int number = appended++;
       boolean last = chunks.isPresent() && chunks.getAsInt() == appended;
-      piece = new Piece(number, bytes, length, last);
-      if (number > 0) {
+      piece = new Piece(number, bytes, length, last, reuse);
+      if (number > 0 && replay != null) {
+        replay.forEach(Piece::release);
         replay = null;
       }
       add(piece);
@@ -144,7 +137,7 @@ final class ReplicatedBlob implements BlobWriter {
   public CompletionStage<Void> finish() {
     Piece piece;
     synchronized (this) {
-      piece = ending == null ? new Piece(appended, null, 0, true) : ending;
+      piece = ending == null ? Piece.end(appended) : ending;
       if (ending == null) {
         add(piece);
       }
@@ -176,14 +169,15 @@ final class ReplicatedBlob implements BlobWriter {
     unsettled.add(piece);
     for (var copy : copies) {
       if (!copy.dropped) {
-        copy.waiting.add(piece);
-        if (copy.waiting.size() > BEHIND_MAX && enoughWithout(copy)) {
-          LOG.debug("blob {}: dropped the slow replica on node {}", blobId, copy.member.nodeId());
-          drop(copy);
-        }
-        send(copy);
+        queue(copy, piece);
       }
     }
+  }
+
+  private void queue(Copy copy, Piece piece) {
+    piece.copies++;
+    copy.waiting.add(piece);
+    send(copy);
   }
 
   private void send(Copy copy) {
@@ -208,13 +202,63 @@ final class ReplicatedBlob implements BlobWriter {
       } else if (!copy.dropped) {
         copy.waiting.poll();
         piece.acks.add(copy.member);
-        if (enough(piece.acks) && unsettled.remove(piece)) {
-          effects.add(() -> piece.done.complete(null));
+        if (replay == null || piece.last) {
+          piece.release();
         }
+        copy.patience.end();
         send(copy);
       }
+      settle();
     }
     carryOut();
+  }
+
+  /** Acknowledges the pieces that a quorum has confirmed, unless a replica is to catch up. */
+  private void settle() {
+    for (var pieces = unsettled.iterator(); pieces.hasNext(); ) {
+      var piece = pieces.next();
+      if (enough(piece.acks) && !awaitsStraggler(piece)) {
+        pieces.remove();
+        effects.add(() -> piece.done.complete(null));
+      }
+    }
+  }
+
+  /**
+   * Begins to wait for the replicas that are too far behind a piece, or drops them. The last piece
+   * waits only for a node with a backlog, which would otherwise grow with each new blob.
+   */
+  private boolean awaitsStraggler(Piece piece) {
+    boolean awaits = false;
+    for (var copy : copies) {
+      var oldest = copy.waiting.peek();
+      boolean behind =
+          oldest != null
+              && (piece.last
+                  ? copy.writer.backlogged()
+                  : piece.number - oldest.number >= BEHIND_MAX);
+      if (behind && copy.patience.await(() -> tooLate(copy))) {
+        awaits = true;
+      } else if (behind && !piece.last) {
+        dropSlow(copy);
+      }
+    }
+    return awaits;
+  }
+
+  private void tooLate(Copy copy) {
+    synchronized (this) {
+      copy.patience.end();
+      settle();
+    }
+    carryOut();
+  }
+
+  private void dropSlow(Copy copy) {
+    if (enoughWithout(copy)) {
+      LOG.debug("blob {}: dropped the slow replica on node {}", blobId, copy.member.nodeId());
+      drop(copy);
+    }
   }
 
   private void failed(Copy copy, Piece piece, Throwable cause) {
@@ -224,8 +268,7 @@ final class ReplicatedBlob implements BlobWriter {
     LOG.debug(
         "blob {}: replica on node {} failed: {}", blobId, copy.member.nodeId(), cause.toString());
     causes.add(cause);
-    copy.dropped = true;
-    copy.waiting.clear();
+    copy.stop();
     if (!piece.last) {
       // The last piece may have been carried out all the same, and a surplus replica does no harm.
       abandon(copy);
@@ -233,9 +276,9 @@ final class ReplicatedBlob implements BlobWriter {
     if (replay != null && !spares.isEmpty()) {
       replace(copy.member, replay);
     }
-    boolean ended = ending != null && !unsettled.contains(ending);
+    boolean ended = ending != null && enough(ending.acks);
     if (!ended && !enough(copies.stream().filter(one -> !one.dropped).map(Copy::member).toList())) {
-      failAll(error());
+      failAll(ReplicaFailures.error(causes));
     }
   }
 
@@ -243,15 +286,12 @@ final class ReplicatedBlob implements BlobWriter {
     var others = copies.stream().filter(one -> !one.dropped).map(Copy::member).toList();
     var spare = Placement.standIn(spares, gone, others);
     spares.remove(spare);
-    var copy = new Copy(spare, opener.apply(spare));
-    copies.add(copy);
-    copy.waiting.addAll(pieces);
-    send(copy);
+    var copy = open(spare);
+    pieces.forEach(piece -> queue(copy, piece));
   }
 
   private void drop(Copy copy) {
-    copy.dropped = true;
-    copy.waiting.clear();
+    copy.stop();
     abandon(copy);
   }
 
@@ -284,23 +324,6 @@ final class ReplicatedBlob implements BlobWriter {
   private boolean enough(List<Member> members) {
     return members.size() >= plan.acks()
         && members.stream().map(Member::zone).distinct().count() >= plan.ackZones();
-  }
-
-  private S3Exception error() {
-    var error = new S3Exception(S3Error.ServiceUnavailable);
-    for (var cause : causes) {
-      switch (cause) {
-        case PeerException peer when peer.status() == ChunkPaths.BUSY -> {
-          return new S3Exception(S3Error.SlowDown);
-        }
-        case ChunkStoreException local when local.kind() == Kind.BUSY -> {
-          return new S3Exception(S3Error.SlowDown);
-        }
-        case ChunkStoreException local -> error = StorageFailures.refused(local);
-        default -> LOG.debug("blob {} failed: {}", blobId, cause.toString());
-      }
-    }
-    return error;
   }
 
   private void carryOut() {

@@ -39,6 +39,7 @@ public final class ReplicatedBlobStore implements BlobStore {
   private final Members members;
   private final FileSupport files;
   private final DamageReports suspects;
+  private final Stragglers stragglers;
 
   /**
    * @param files the layouts of blobs that other nodes support
@@ -50,6 +51,17 @@ public final class ReplicatedBlobStore implements BlobStore {
       Members members,
       FileSupport files,
       DamageReports suspects) {
+    this(local, calls, members, files, suspects, Stragglers.timed());
+  }
+
+  ReplicatedBlobStore(
+      LocalBlobs local,
+      ChunkCalls calls,
+      Members members,
+      FileSupport files,
+      DamageReports suspects,
+      Stragglers stragglers) {
+    this.stragglers = stragglers;
     this.files = files;
     this.local = local;
     this.standalone = new StandaloneBlobStore(local);
@@ -89,7 +101,13 @@ public final class ReplicatedBlobStore implements BlobStore {
             ? OptionalInt.of(ChunkLayout.chunksFor(storedBytes.getAsLong()))
             : OptionalInt.empty();
     return new ReplicatedBlob(
-        blobId, chunks, plan, targets, spares, member -> copy(member, blobId, storedBytes));
+        blobId,
+        chunks,
+        plan,
+        targets,
+        spares,
+        member -> copy(member, blobId, storedBytes),
+        stragglers);
   }
 
   /**

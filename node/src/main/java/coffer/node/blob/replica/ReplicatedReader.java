@@ -67,6 +67,11 @@ final class ReplicatedReader implements BlobReader {
             failed -> CompletableFuture.failedFuture(error(copy, StageFailure.cause(failed))));
   }
 
+  @Override
+  public boolean readCached(long from, byte[] into, int length) {
+    return isSelf(order.getFirst()) && local.readCached(blobId, from, into, length);
+  }
+
   /**
    * Translates a failure. Missing and damaged replicas are recorded for {@link #proved}; other
    * failures may be temporary.

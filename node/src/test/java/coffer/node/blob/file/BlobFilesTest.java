@@ -2,8 +2,10 @@ package coffer.node.blob.file;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.blob.BlobId;
 import coffer.node.blob.BlobId.Lane;
@@ -23,8 +25,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -56,12 +62,12 @@ final class BlobFilesTest {
       for (int chunk = 0; chunk < chunks; chunk++) {
         var part = part(bytes, chunk);
         assertArrayEquals(part, files.read(blob, chunk, byte[]::new));
-        assertArrayEquals(part, files.readChecked(blob, chunk));
+        assertArrayEquals(part, checked(blob, chunk));
       }
       for (int none : new int[] {-1, chunks, chunks + 1}) {
         assertNull(files.read(blob, none, byte[]::new));
       }
-      assertNull(files.readChecked(blob, chunks));
+      assertNull(checked(blob, chunks));
       assertEquals(chunks, files.held(blob));
     }
     open();
@@ -70,10 +76,29 @@ final class BlobFilesTest {
       files.delete(blob);
       files.delete(blob);
       assertNull(files.read(blob, 0, byte[]::new));
-      assertNull(files.readChecked(blob, 0));
+      assertNull(checked(blob, 0));
       assertEquals(0, files.held(blob));
     }
     assertEquals(Map.of(), listed());
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void bytesInMemoryAreReadWithoutWaiting() throws IOException {
+    assertTrue(PageCache.LINKED.join().isPresent());
+    var bytes = random(2 * CHUNK);
+    var blob = write(newId(), bytes, WriteMode.CACHED);
+    var read = new byte[70_000];
+    boolean found = files.readCached(blob, CHUNK - 5, read, read.length);
+    var kind = Files.getFileStore(folder).type();
+    // Some file systems, tmpfs among them, have no such reads.
+    assertTrue(found || !Set.of("ext4", "xfs").contains(kind), kind);
+    if (found) {
+      assertArrayEquals(Arrays.copyOfRange(bytes, CHUNK - 5, CHUNK - 5 + read.length), read);
+    }
+    assertFalse(files.readCached(blob, 2L * CHUNK - 5, read, read.length), "beyond its end");
+    files.delete(blob);
+    assertFalse(files.readCached(blob, 0, read, read.length));
   }
 
   @Test
@@ -82,11 +107,11 @@ final class BlobFilesTest {
     var before = files.read(blob, 0, byte[]::new);
     try (var again = files.create(blob, WriteMode.CACHED)) {
       again.append(random(9), 9);
-      assertArrayEquals(before, files.readChecked(blob, 0));
+      assertArrayEquals(before, checked(blob, 0));
     }
-    assertArrayEquals(before, files.readChecked(blob, 0));
+    assertArrayEquals(before, checked(blob, 0));
     write(blob, random(9), WriteMode.CACHED);
-    assertArrayEquals(random(9), files.readChecked(blob, 0));
+    assertArrayEquals(random(9), checked(blob, 0));
   }
 
   /** A file's last name is not flushed, but its first one and its content are. */
@@ -101,9 +126,9 @@ final class BlobFilesTest {
     open();
     assertEquals(Map.of(lost, 3, replaced, 1), listed());
     for (int chunk = 0; chunk < 3; chunk++) {
-      assertArrayEquals(part(random(2 * CHUNK + 5), chunk), files.readChecked(lost, chunk));
+      assertArrayEquals(part(random(2 * CHUNK + 5), chunk), checked(lost, chunk));
     }
-    assertArrayEquals(random(70), files.readChecked(replaced, 0));
+    assertArrayEquals(random(70), checked(replaced, 0));
   }
 
   /** The disk may have kept the end of a file that was not flushed, and not what is before. */
@@ -135,7 +160,7 @@ final class BlobFilesTest {
         if (chunk == damaged) {
           assertDamaged(blob, chunk);
         } else {
-          assertArrayEquals(part(random(length), chunk), files.readChecked(blob, chunk));
+          assertArrayEquals(part(random(length), chunk), checked(blob, chunk));
         }
       }
     }
@@ -182,8 +207,18 @@ final class BlobFilesTest {
   }
 
   private void assertDamaged(BlobId blob, int chunk) {
-    var damaged = assertThrows(ChunkStoreException.class, () -> files.readChecked(blob, chunk));
-    assertEquals(Kind.DAMAGED, damaged.kind());
+    for (var mode : WriteMode.values()) {
+      var damaged =
+          assertThrows(ChunkStoreException.class, () -> files.readChecked(blob, chunk, mode));
+      assertEquals(Kind.DAMAGED, damaged.kind());
+    }
+  }
+
+  /** The chunk, which the page cache and the disk itself must agree on. */
+  private byte @Nullable [] checked(BlobId blob, int chunk) throws IOException {
+    var direct = files.readChecked(blob, chunk, WriteMode.DIRECT);
+    assertArrayEquals(direct, files.readChecked(blob, chunk, WriteMode.CACHED));
+    return direct;
   }
 
   private Map<BlobId, Integer> listed() throws IOException {

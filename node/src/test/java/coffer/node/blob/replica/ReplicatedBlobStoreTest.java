@@ -170,7 +170,6 @@ final class ReplicatedBlobStoreTest {
     var lone = new MemoryCluster(1, 1, Clock.systemUTC());
     var node = lone.nodes.getFirst();
     var blob = node.blobs.begin(REGION, OptionalLong.of(100));
-    assertFalse(blob.keepsBytes());
     get(blob.append(bytes(100, 1), 100));
     get(blob.finish());
     var reader = node.blobs.open(REGION, blob.blobId());

@@ -1,11 +1,10 @@
-package coffer.node.object;
+package coffer.node.blob;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import coffer.kms.envelope.Segments;
-import coffer.node.blob.BlobStore;
 import org.junit.jupiter.api.Test;
 
 final class CiphertextBuffersTest {

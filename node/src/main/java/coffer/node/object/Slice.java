@@ -1,0 +1,81 @@
+package coffer.node.object;
+
+import coffer.kms.envelope.Segments;
+import coffer.kms.envelope.StreamDecryptor;
+import coffer.kms.envelope.TamperedException;
+import coffer.node.index.record.Extent;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.pekko.util.ByteString;
+
+/** A range of the plaintext of one extent. */
+record Slice(Extent extent, long from, long length) {
+
+  /** The slices of the bytes {@code [from, from + length)} of the concatenated extents. */
+  static List<Slice> of(List<Extent> extents, long from, long length) {
+    if (extents.size() == 1) {
+      return List.of(new Slice(extents.getFirst(), from, length));
+    }
+    var slices = new ArrayList<Slice>();
+    long start = 0;
+    for (var extent : extents) {
+      long end = start + extent.plainLength();
+      long sliceFrom = Math.max(from, start);
+      long sliceEnd = Math.min(from + length, end);
+      if (sliceFrom < sliceEnd) {
+        slices.add(new Slice(extent, sliceFrom - start, sliceEnd - sliceFrom));
+      }
+      start = end;
+    }
+    return slices;
+  }
+
+  /** The rest after the first bytes. */
+  Slice drop(long bytes) {
+    return new Slice(extent, from + bytes, length - bytes);
+  }
+
+  /** The segments that overlap the slice. */
+  Segments.Range segments(StreamDecryptor decryptor) {
+    return decryptor.segments().range(extent.plainLength(), from, length);
+  }
+
+  /**
+   * Decrypts the slice's part of some consecutive segments into one array.
+   *
+   * @param stored begins with the segment {@code storedFirst}
+   * @param storedCount number of segments in it, unless the extent ends before
+   */
+  ByteString decrypt(StreamDecryptor decryptor, byte[] stored, long storedFirst, int storedCount)
+      throws TamperedException {
+    long plainLength = extent.plainLength();
+    var segments = decryptor.segments();
+    var range = segments(decryptor);
+    long first = Math.max(range.firstIndex(), storedFirst);
+    long last = Math.min(range.lastIndex(), storedFirst + storedCount - 1);
+    long begin = Math.max(from, first * segments.plainBytes());
+    long end = Math.min(from + length, (last + 1) * segments.plainBytes());
+    var plain = new byte[(int) (end - begin)];
+    for (long index = first; index <= last; index++) {
+      int offset = (int) (Segments.storedOffset(index) - Segments.storedOffset(storedFirst));
+      int sealed = segments.storedLengthOf(index, plainLength);
+      if (offset + sealed > stored.length) {
+        throw new TamperedException("truncated chunk");
+      }
+      boolean lastOfAll = segments.isLast(index, plainLength);
+      long start = index * segments.plainBytes();
+      if (start >= begin && start + sealed - segments.tagBytes() <= end) {
+        decryptor.open(index, stored, offset, sealed, lastOfAll, plain, (int) (start - begin));
+      } else {
+        // The range covers only part of the segment, which is authenticated as a whole all the
+        // same.
+        var segment = decryptor.open(index, stored, offset, sealed, lastOfAll);
+        int skip = (int) Math.max(0, begin - start);
+        int to = (int) (start + skip - begin);
+        System.arraycopy(
+            segment, skip, plain, to, Math.min(segment.length - skip, plain.length - to));
+      }
+    }
+    return ByteString.fromArrayUnsafe(plain);
+  }
+}
