@@ -22,7 +22,7 @@ final class Stragglers {
   static final Duration WAIT_MAX = Duration.ofSeconds(1);
 
   /** How long nobody waits for a node that has exhausted the patience. */
-  static final Duration IMPATIENCE = Duration.ofSeconds(30);
+  static final Duration IMPATIENCE = Duration.ofSeconds(10);
 
   /** A timer, as {@link Timeouts#unless}. */
   @FunctionalInterface
