@@ -54,7 +54,7 @@ final class PeerConnection {
       throw new IOException("unknown host");
     }
     channel.socket().connect(address, timeoutMillis);
-    records = new RecordSocket(channel.socket());
+    records = new RecordSocket(channel.socket(), channel);
     var made =
         (SSLSocket)
             tls.context().getSocketFactory().createSocket(records, to.host(), to.port(), true);
@@ -85,12 +85,16 @@ final class PeerConnection {
             + body.length
             + "\r\n\r\n";
     if (body.length > BUFFER_BYTES) {
-      records.collect();
+      records.inBatches(() -> write(head, body));
+    } else {
+      write(head, body);
     }
+  }
+
+  private void write(String head, byte[] body) throws IOException {
     out.write(head.getBytes(StandardCharsets.US_ASCII));
     out.write(body);
     out.flush();
-    records.sendCollected();
   }
 
   AnswerHead readHead() throws IOException {

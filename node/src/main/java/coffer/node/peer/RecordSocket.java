@@ -9,6 +9,11 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connected socket under a TLS connection. The JDK writes each TLS record of 16 KiB by itself,
@@ -16,8 +21,14 @@ import java.net.SocketException;
  * and reads ahead. Used by one thread at a time, except {@link #close}.
  */
 final class RecordSocket extends Socket {
-  /** Eight full records. */
-  private static final int BATCH_BYTES = 8 * (16 * 1024 + 64);
+  /** 32 full records: each write wakes the other node. */
+  private static final int BATCH_BYTES = 32 * (16 * 1024 + 64);
+
+  /**
+   * Batches that no connection is filling, the last one used first. There are as many as long
+   * bodies were ever sent at the same time.
+   */
+  private static final Deque<ByteBuffer> SPARE_BATCHES = new ConcurrentLinkedDeque<>();
 
   private static final int READ_BYTES = 64 * 1024;
 
@@ -25,63 +36,61 @@ final class RecordSocket extends Socket {
   private final InputStream in;
   private final Records out;
 
-  RecordSocket(Socket socket) throws IOException {
+  /**
+   * @param channel of the socket; it takes a batch in one write
+   */
+  RecordSocket(Socket socket, WritableByteChannel channel) throws IOException {
     this.socket = socket;
     in = new BufferedInputStream(socket.getInputStream(), READ_BYTES);
-    out = new Records(socket.getOutputStream());
+    out = new Records(socket.getOutputStream(), channel);
   }
 
-  /** Collects the records that follow, until {@link #sendCollected}. */
-  void collect() {
-    out.collecting = true;
+  /** The writes of a long body to the TLS connection above. */
+  @FunctionalInterface
+  interface Writes {
+    void run() throws IOException;
   }
 
-  void sendCollected() throws IOException {
-    out.collecting = false;
-    out.flush();
+  /** Sends the records that the writes make in batches, the last one at their end. */
+  void inBatches(Writes writes) throws IOException {
+    var spare = SPARE_BATCHES.poll();
+    var batch = spare == null ? ByteBuffer.allocateDirect(BATCH_BYTES) : spare;
+    out.batch = batch;
+    try {
+      writes.run();
+      out.send(batch);
+    } finally {
+      out.batch = null;
+      SPARE_BATCHES.push(batch.clear());
+    }
   }
 
   private static final class Records extends FilterOutputStream {
-    private byte[] batch = {};
-    private int filled;
-    private boolean collecting;
+    private final WritableByteChannel channel;
+    private @Nullable ByteBuffer batch;
 
-    private Records(OutputStream out) {
+    private Records(OutputStream out, WritableByteChannel channel) {
       super(out);
+      this.channel = channel;
     }
 
     @Override
     public void write(byte[] record, int offset, int length) throws IOException {
-      if (!collecting) {
+      if (batch == null) {
         out.write(record, offset, length);
         return;
       }
-      if (batch.length == 0) {
-        batch = new byte[BATCH_BYTES];
+      if (length > batch.remaining()) {
+        send(batch);
       }
-      if (filled + length > batch.length) {
-        writeBatch();
-      }
-      if (length > batch.length) {
-        out.write(record, offset, length);
-        return;
-      }
-      System.arraycopy(record, offset, batch, filled, length);
-      filled += length;
+      batch.put(record, offset, length);
     }
 
-    private void writeBatch() throws IOException {
-      int length = filled;
-      filled = 0;
-      out.write(batch, 0, length);
-    }
-
-    /** The TLS connection flushes after each record. */
-    @Override
-    public void flush() throws IOException {
-      if (!collecting && filled > 0) {
-        writeBatch();
+    private void send(ByteBuffer records) throws IOException {
+      for (records.flip(); records.hasRemaining(); ) {
+        channel.write(records);
       }
+      records.clear();
     }
   }
 

@@ -2,12 +2,15 @@ package coffer.node.peer;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -43,32 +46,69 @@ final class RecordSocketTest {
     }
   }
 
+  private final Kept kept = new Kept();
+
+  private RecordSocket socket() throws IOException {
+    return new RecordSocket(
+        kept,
+        new WritableByteChannel() {
+          @Override
+          public int write(ByteBuffer batch) throws IOException {
+            var bytes = new byte[batch.remaining()];
+            batch.get(bytes);
+            kept.getOutputStream().write(bytes);
+            return bytes.length;
+          }
+
+          @Override
+          public boolean isOpen() {
+            return true;
+          }
+
+          @Override
+          public void close() {}
+        });
+  }
+
   @Test
   void recordsOfLongBodiesAreWrittenTogether() throws IOException {
-    var kept = new Kept();
-    var socket = new RecordSocket(kept);
+    var socket = socket();
     var expected = new ByteArrayOutputStream();
-    socket.collect();
-    for (int count = 0; count < 20; count++) {
-      var record = new byte[RECORD];
-      Arrays.fill(record, (byte) count);
-      expected.writeBytes(record);
-      socket.getOutputStream().write(record, 0, RECORD);
-      socket.getOutputStream().flush();
-    }
-    socket.sendCollected();
+    socket.inBatches(
+        () -> {
+          for (int count = 0; count < 70; count++) {
+            var record = new byte[RECORD];
+            Arrays.fill(record, (byte) count);
+            expected.writeBytes(record);
+            socket.getOutputStream().write(record, 0, RECORD);
+            socket.getOutputStream().flush();
+          }
+        });
     assertArrayEquals(expected.toByteArray(), kept.bytes.toByteArray());
     assertEquals(3, kept.writes.size());
   }
 
   @Test
   void otherRecordsAreWrittenAtOnce() throws IOException {
-    var kept = new Kept();
-    var socket = new RecordSocket(kept);
+    var socket = socket();
     socket.getOutputStream().write(new byte[100], 0, 100);
     assertEquals(1, kept.writes.size());
-    socket.collect();
-    socket.sendCollected();
+    socket.inBatches(() -> {});
     assertEquals(1, kept.writes.size());
+  }
+
+  @Test
+  void recordsOfAFailedCallReachNoOtherConnection() throws IOException {
+    var failing = socket();
+    assertThrows(
+        IOException.class,
+        () ->
+            failing.inBatches(
+                () -> {
+                  failing.getOutputStream().write(new byte[100], 0, 100);
+                  throw new IOException("closed");
+                }));
+    socket().inBatches(() -> {});
+    assertEquals(0, kept.bytes.size());
   }
 }
