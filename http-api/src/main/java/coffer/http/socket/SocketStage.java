@@ -126,6 +126,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
               if (!(cause instanceof NonFailureCancellation)) {
                 reset(cause);
               } else if (unwritten.isEmpty()) {
+                close();
                 completeStage();
               }
             }
@@ -230,7 +231,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
     }
 
     private void broken(IOException cause) {
-      failStage(new StreamTcpException("the connection broke: " + cause.getMessage()));
+      reset(new StreamTcpException("the connection broke: " + cause.getMessage()));
     }
 
     private void reset(Throwable cause) {
@@ -239,11 +240,19 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       } catch (IOException closed) {
         LOG.trace("cannot reset a connection", closed);
       }
+      close();
       failStage(cause);
     }
 
     @Override
     public void postStop() {
+      close();
+    }
+
+    /**
+     * Also called ahead of {@link #postStop}, which waits for Pekko HTTP's delayed cancellation.
+     */
+    private void close() {
       unwritten = ByteString.emptyByteString();
       ahead = null;
       selector.close(socket);
