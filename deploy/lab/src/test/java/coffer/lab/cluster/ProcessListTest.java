@@ -38,6 +38,10 @@ final class ProcessListTest {
     try {
       long pid = Long.parseLong(parent.inputReader().readLine());
       list.add(pid);
+      // While the parent is still a shell, it would notice.
+      while (!parent.info().command().orElse("").endsWith("sleep")) {
+        Thread.sleep(5);
+      }
       ProcessHandle.of(pid).orElseThrow().destroyForcibly();
       while (!list.running().isEmpty()) {
         Thread.sleep(5);
