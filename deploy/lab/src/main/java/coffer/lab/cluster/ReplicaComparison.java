@@ -2,6 +2,7 @@ package coffer.lab.cluster;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,9 @@ import java.util.TreeSet;
 final class ReplicaComparison {
   private static final int REPLICAS = 3;
   private static final String REGION = "region";
+
+  /** Every stored byte is read and hashed, gigabytes after a long run. */
+  private static final Duration READING_MAX = Duration.ofMinutes(30);
 
   private record Rows(String applied, String digest) {}
 
@@ -39,7 +43,7 @@ final class ReplicaComparison {
   void add(NodeId node, ProductCommand product, Path data) throws IOException {
     var digests = product.withMain("coffer.node.digest.Digests");
     var words = digests.words(List.of(), List.of(data.toString()));
-    var result = SystemCommand.attempt(Map.of(), words);
+    var result = SystemCommand.attempt(Map.of(), words, READING_MAX);
     if (result.exit() != 0) {
       throw new IOException(node + ": " + result.output());
     }

@@ -20,13 +20,19 @@ public final class SystemCommand {
   /** Runs a command and returns its result, also if it fails. */
   public static Result attempt(Map<String, String> environment, List<String> command)
       throws IOException {
+    return attempt(environment, command, TIMEOUT);
+  }
+
+  /** As {@link #attempt(Map, List)}, for a command that may take longer than a minute. */
+  static Result attempt(Map<String, String> environment, List<String> command, Duration timeout)
+      throws IOException {
     var builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(environment);
     var process = builder.start();
     process.getOutputStream().close();
     // Kills a command that hangs, which also ends the reading of its output.
     var ended =
-        process.onExit().orTimeout(TIMEOUT.toSeconds(), java.util.concurrent.TimeUnit.SECONDS);
+        process.onExit().orTimeout(timeout.toSeconds(), java.util.concurrent.TimeUnit.SECONDS);
     var watched =
         ended.whenComplete(
             (done, late) -> {
@@ -37,7 +43,7 @@ public final class SystemCommand {
     try {
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       boolean late = watched.handle((done, failure) -> failure != null).join();
-      var reason = late ? "ended after " + TIMEOUT.toSeconds() + " s without a result\n" : "";
+      var reason = late ? "ended after " + timeout.toSeconds() + " s without a result\n" : "";
       return new Result(process.waitFor(), (reason + output).strip());
     } catch (InterruptedException interrupted) {
       process.destroyForcibly();
