@@ -39,7 +39,7 @@ public final class ReplicatedBlobStore implements BlobStore {
   private final Members members;
   private final FileSupport files;
   private final DamageReports suspects;
-  private final Stragglers stragglers;
+  private final Stragglers stragglers = Stragglers.timed();
 
   /**
    * @param files the layouts of blobs that other nodes support
@@ -51,17 +51,6 @@ public final class ReplicatedBlobStore implements BlobStore {
       Members members,
       FileSupport files,
       DamageReports suspects) {
-    this(local, calls, members, files, suspects, Stragglers.timed());
-  }
-
-  ReplicatedBlobStore(
-      LocalBlobs local,
-      ChunkCalls calls,
-      Members members,
-      FileSupport files,
-      DamageReports suspects,
-      Stragglers stragglers) {
-    this.stragglers = stragglers;
     this.files = files;
     this.local = local;
     this.standalone = new StandaloneBlobStore(local);
