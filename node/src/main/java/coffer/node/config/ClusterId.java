@@ -3,6 +3,9 @@ package coffer.node.config;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
@@ -12,6 +15,8 @@ import java.util.zip.CRC32C;
  */
 final class ClusterId {
   private static final int RANDOM_BYTES = 12;
+  private static final Pattern FORM = Pattern.compile("[0-9a-f]{32}");
+  private static final String EXPECTED = "the 32 hex digits that coffer status shows as cluster";
 
   private ClusterId() {}
 
@@ -20,6 +25,33 @@ final class ClusterId {
     new SecureRandom().nextBytes(bytes);
     var random = HexFormat.of().formatHex(bytes);
     return random + checksum(random);
+  }
+
+  /**
+   * The id that the command line or else the file gives. The node that is asked judges the one for
+   * {@code --join}.
+   *
+   * @throws StartException if it cannot be an id
+   */
+  static Optional<String> given(NodeOptions options, SettingsFile file) {
+    var configured = file.find("cluster-id").map(ClusterId::of);
+    var option = options.clusterId().map(ClusterId::normalized);
+    if (option.isPresent() && options.join().isEmpty() && !FORM.matcher(option.get()).matches()) {
+      throw new StartException("--cluster-id needs " + EXPECTED);
+    }
+    return option.or(() -> configured);
+  }
+
+  private static String of(Setting setting) {
+    var id = normalized(setting.text());
+    if (!FORM.matcher(id).matches()) {
+      throw setting.invalid(EXPECTED);
+    }
+    return id;
+  }
+
+  private static String normalized(String written) {
+    return written.strip().toLowerCase(Locale.ROOT);
   }
 
   /** Whether new buckets of the cluster block public access by default. */

@@ -41,28 +41,29 @@ public record ClusterSettings(String host, OptionalInt port, Optional<Join> join
   }
 
   /**
+   * @param clusterId from the command line or the file
    * @throws StartException for invalid or incomplete options
    */
-  static Optional<ClusterSettings> of(NodeOptions options, Environment environment) {
+  static Optional<ClusterSettings> of(
+      NodeOptions options, Optional<String> clusterId, Environment environment) {
     options.clusterPort().ifPresent(port -> check(port >= 1 && port <= PORT_MAX, "--cluster-port"));
     if (options.clusterHost().isEmpty()) {
       check(options.clusterPort().isEmpty() && options.join().isEmpty(), "--cluster-host");
       return Optional.empty();
     }
-    var join = options.join().map(address -> join(options, address, environment));
+    var join = options.join().map(address -> join(options, address, clusterId, environment));
     return Optional.of(
         new ClusterSettings(options.clusterHost().orElseThrow(), options.clusterPort(), join));
   }
 
-  private static Join join(NodeOptions options, String address, Environment environment) {
+  private static Join join(
+      NodeOptions options, String address, Optional<String> clusterId, Environment environment) {
     var colon = address.lastIndexOf(':');
     check(colon > 0, "--join");
     var port = OptionNumber.parse("--join", address.substring(colon + 1), 1, PORT_MAX);
     var id =
-        options
-            .clusterId()
-            .orElseThrow(
-                () -> new StartException("--join needs --cluster-id: coffer status shows it"));
+        clusterId.orElseThrow(
+            () -> new StartException("--join needs --cluster-id: coffer status shows it"));
     var token = options.token().map(String::strip).or(() -> environment.text("COFFER_JOIN_TOKEN"));
     return new Join(address.substring(0, colon), port, id, token);
   }

@@ -72,7 +72,9 @@ public final class NodeOptions {
   @Option(
       names = "--cluster-id",
       paramLabel = "ID",
-      description = "id of the cluster to join, as printed by coffer init and coffer status")
+      description =
+          "id of the store, as printed by coffer init and coffer status: the data folder must"
+              + " belong to it, or with --join be new")
   private @Nullable String clusterId;
 
   @Option(

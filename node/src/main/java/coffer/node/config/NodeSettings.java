@@ -34,6 +34,8 @@ import java.util.stream.Stream;
  * @param newBucketOwnership see {@code Gateway.Settings}
  * @param cluster empty for a standalone node, and for one whose data folder has its place in the
  *     cluster
+ * @param store the id of the store that the data folder must belong to, standalone or a cluster:
+ *     {@code --cluster-id}, with or without {@code --join}; empty for any, or a new one
  */
 public record NodeSettings(
     Path data,
@@ -57,7 +59,8 @@ public record NodeSettings(
     boolean strictSessions,
     Optional<Boolean> newBucketsUnblocked,
     ObjectOwnership newBucketOwnership,
-    Optional<ClusterSettings> cluster) {
+    Optional<ClusterSettings> cluster,
+    Optional<String> store) {
 
   /**
    * The intervals of lifecycle processing and garbage collection.
@@ -89,6 +92,56 @@ public record NodeSettings(
     fileSystems = Map.copyOf(fileSystems);
   }
 
+  /** Settings that name no store but the one to join. */
+  public NodeSettings(
+      Path data,
+      String host,
+      int port,
+      String zone,
+      String region,
+      boolean tls,
+      List<String> domains,
+      String account,
+      Optional<Credentials> rootCredentials,
+      RootKeySource rootKey,
+      boolean s3,
+      List<Account> accounts,
+      Lifecycle lifecycle,
+      Rotation audit,
+      Optional<AccessLogSettings> accessLog,
+      int metricsBuckets,
+      Map<String, Path> fileSystems,
+      long indexCache,
+      boolean strictSessions,
+      Optional<Boolean> newBucketsUnblocked,
+      ObjectOwnership newBucketOwnership,
+      Optional<ClusterSettings> cluster) {
+    this(
+        data,
+        host,
+        port,
+        zone,
+        region,
+        tls,
+        domains,
+        account,
+        rootCredentials,
+        rootKey,
+        s3,
+        accounts,
+        lifecycle,
+        audit,
+        accessLog,
+        metricsBuckets,
+        fileSystems,
+        indexCache,
+        strictSessions,
+        newBucketsUnblocked,
+        newBucketOwnership,
+        cluster,
+        cluster.flatMap(ClusterSettings::join).map(ClusterSettings.Join::clusterId));
+  }
+
   /**
    * Resolves the settings: the command line takes precedence over environment, configuration file
    * and defaults. The default zone is that of an existing data folder.
@@ -99,6 +152,7 @@ public record NodeSettings(
     var environment = Environment.of(variables);
     var file = SettingsFile.read(options.config());
     var data = options.data().or(() -> file.path("data")).orElse(DATA).toAbsolutePath();
+    var store = ClusterId.given(options, file);
     var settings =
         new NodeSettings(
             data,
@@ -126,7 +180,8 @@ public record NodeSettings(
             file.flag("strict-sessions"),
             file.optionalFlag("new-buckets-unblocked"),
             file.newBucketOwnership(),
-            ClusterSettings.of(options, environment));
+            ClusterSettings.of(options, store, environment),
+            store);
     settings.check(file);
     return settings;
   }
@@ -155,7 +210,8 @@ public record NodeSettings(
         strictSessions,
         newBucketsUnblocked,
         newBucketOwnership,
-        cluster);
+        cluster,
+        store);
   }
 
   /** Combines the domains of the command line and the file, without duplicates. */

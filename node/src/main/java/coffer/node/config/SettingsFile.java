@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * <pre>
  * data = /var/lib/coffer, host = 127.0.0.1, port = 9000, zone = zone1-az1, region = us-east-1
  * tls = false, domains = [s3.example.org], account = "000000000000"
+ * cluster-id = "0f3c5a1e9b7d4c2a8e6f1b3d5c7a9e01"
  * root-key-file = /etc/coffer/root-key
  * root-key-seal { transit { url = "https://vault:8200", key = coffer, token-file = /etc/coffer/token } }
  * s3 = true
@@ -53,6 +54,7 @@ final class SettingsFile {
   private static final Set<String> KNOWN =
       Set.of(
           "data",
+          "cluster-id",
           "host",
           "port",
           "zone",

@@ -14,7 +14,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +67,44 @@ final class NodeSettingsTest {
     var join = settings.cluster().orElseThrow().join().orElseThrow();
     assertEquals("::1", join.host());
     assertThrows(StartException.class, join::tokenToJoin);
+  }
+
+  @Test
+  void clusterIdWithoutJoinNamesTheStoreOfAStandaloneNode() {
+    var id = ClusterId.generate();
+    var settings = settings(Map.of(), "serve", "--cluster-id", id.toUpperCase(Locale.ROOT));
+    assertEquals(Optional.of(id), settings.store());
+    assertEquals(Optional.of(id), settings.withPort(1).store());
+    assertEquals(Optional.empty(), settings.cluster());
+    assertEquals(Optional.empty(), settings(Map.of(), "serve").store());
+  }
+
+  /** Unquoted, the last two begin as numbers do. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "f0000000000000000000000000000001",
+        "00000000000000000000000000000001",
+        "00000000000000000000000000001e10"
+      })
+  void clusterIdOfTheFileAlsoServesJoining(String id) throws IOException {
+    var file = write("cluster-id = " + id).toString();
+    assertEquals(Optional.of(id), settings(Map.of(), "serve", "--config", file).store());
+    var joining =
+        settings(Map.of(), "serve", "--config", file, "--cluster-host", "a", "--join", "b:7350");
+    assertEquals(id, joining.cluster().orElseThrow().join().orElseThrow().clusterId());
+    var other = ClusterId.generate();
+    assertEquals(
+        Optional.of(other),
+        settings(Map.of(), "serve", "--config", file, "--cluster-id", other).store());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "ID", "f000000000000000000000000000001"})
+  void malformedClusterIdIsRefused(String id) throws IOException {
+    assertThrows(StartException.class, () -> settings(Map.of(), "serve", "--cluster-id", id));
+    var file = write("cluster-id = \"" + id + "\"").toString();
+    assertThrows(StartException.class, () -> settings(Map.of(), "serve", "--config", file));
   }
 
   @Test
