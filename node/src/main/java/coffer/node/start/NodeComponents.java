@@ -4,6 +4,7 @@ import coffer.node.backup.GarbageHold;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.bucket.ShardedBuckets.BucketActors;
+import coffer.node.check.FolderCommands;
 import coffer.node.clock.NodeClock;
 import coffer.node.index.IndexNode;
 import coffer.node.tls.ClusterAuthority;
@@ -20,6 +21,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param others empty for a standalone node
  * @param hold keeps garbage for backups
  * @param time the trusted time for expiry, and the clock for timestamps
+ * @param commands answers {@code check} and {@code doctor} at the folder's socket
  */
 record NodeComponents(
     ActorSystem<?> system,
@@ -30,4 +32,19 @@ record NodeComponents(
     Optional<ClusterAuthority> authority,
     Optional<ClusterServices> others,
     GarbageHold hold,
-    NodeClock time) {}
+    NodeClock time,
+    FolderCommands commands) {
+
+  NodeComponents(
+      ActorSystem<?> system,
+      BucketActors buckets,
+      IndexNode index,
+      LocalBlobs disk,
+      BlobStore blobs,
+      Optional<ClusterAuthority> authority,
+      Optional<ClusterServices> others,
+      GarbageHold hold,
+      NodeClock time) {
+    this(system, buckets, index, disk, blobs, authority, others, hold, time, new FolderCommands());
+  }
+}
