@@ -103,7 +103,7 @@ final class ConfigurationText {
 
     @Override
     public ConfigObject include(ConfigIncludeContext context, String what) {
-      var included = file.resolveSibling(what);
+      var included = file.resolveSibling(UserPath.of(what));
       if (!Files.isRegularFile(included)) {
         return ConfigFactory.parseFileAnySyntax(included.toFile(), context.parseOptions()).root();
       }

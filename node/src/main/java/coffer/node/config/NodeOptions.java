@@ -85,6 +85,7 @@ public final class NodeOptions {
 
   /** Parses the options of {@code coffer serve}. */
   public static NodeOptions parse(String... arguments) {
+    DataOption.requireOnce(List.of(arguments));
     return CommandLine.populateCommand(new NodeOptions(), arguments);
   }
 
@@ -93,8 +94,10 @@ public final class NodeOptions {
    * cache: loading them would slow down every start of a node.
    *
    * @return empty if the arguments are not just known options with separate values
+   * @throws StartException for several data folders
    */
   public static Optional<NodeOptions> parsePlain(List<String> arguments) {
+    DataOption.requireOnce(arguments);
     var options = new NodeOptions();
     for (int at = 0; at < arguments.size(); at++) {
       var name = arguments.get(at);
@@ -151,7 +154,7 @@ public final class NodeOptions {
   }
 
   Optional<Path> data() {
-    return Optional.ofNullable(data).map(Path::of);
+    return Optional.ofNullable(data).map(UserPath::of);
   }
 
   OptionalInt port() {
@@ -167,7 +170,7 @@ public final class NodeOptions {
   }
 
   Optional<Path> config() {
-    return Optional.ofNullable(config).map(Path::of);
+    return Optional.ofNullable(config).map(UserPath::of);
   }
 
   List<String> domains() {

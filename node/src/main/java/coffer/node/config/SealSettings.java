@@ -105,7 +105,8 @@ final class SealSettings {
   }
 
   private static Path path(Setting setting) {
-    return Path.of(text(setting)).toAbsolutePath();
+    text(setting);
+    return setting.path().toAbsolutePath();
   }
 
   private static String text(Setting setting) {

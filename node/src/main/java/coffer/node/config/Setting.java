@@ -6,9 +6,11 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * A value of the configuration file. Errors name its file and line, its name, the value unless it
@@ -19,6 +21,7 @@ import java.util.Locale;
 record Setting(String name, ConfigValue value) {
   private static final String KEY = "it";
   private static final int SHOWN_CHARS_MAX = 60;
+  private static final Pattern ZERO = Pattern.compile("0+(\\.0+)?");
 
   /** Typographic quotes, which word processors and chat programs insert. */
   private static final String TYPOGRAPHIC =
@@ -140,14 +143,35 @@ record Setting(String name, ConfigValue value) {
     }
   }
 
-  /** Parses a duration such as {@code 90s} or {@code 1 h}; the default unit is milliseconds. */
+  /**
+   * Parses a duration such as {@code 90s} or {@code 1 h}. Only 0 needs no unit: HOCON would take 24
+   * for milliseconds.
+   */
   Duration duration() {
     var expected = "a duration in ms, s, m, h or d, for example 1h";
-    text(expected);
+    var text = text(expected).strip();
+    Duration duration;
     try {
-      return wrapped().getDuration(KEY);
-    } catch (ConfigException noDuration) {
+      duration = wrapped().getDuration(KEY);
+    } catch (ConfigException | ArithmeticException noDuration) {
       throw invalid(expected);
+    }
+    if (!Character.isLetter(text.charAt(text.length() - 1)) && !ZERO.matcher(text).matches()) {
+      throw invalid("a unit after the number: ms, s, m, h or d");
+    }
+    if (duration.isNegative()) {
+      throw invalid("a duration that is not negative");
+    }
+    return duration;
+  }
+
+  /** Parses a path, which may begin with {@code ~}. */
+  Path path() {
+    var text = text();
+    try {
+      return UserPath.of(text);
+    } catch (StartException wrong) {
+      throw new StartException(place() + ": " + name + ": " + wrong.getMessage());
     }
   }
 
