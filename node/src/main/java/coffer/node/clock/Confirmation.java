@@ -1,11 +1,10 @@
 package coffer.node.clock;
 
+import coffer.node.mark.RequestFile;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The operator's confirmation that a running node's clock is right: a file in the data folder,
@@ -15,7 +14,6 @@ import java.util.concurrent.locks.LockSupport;
 public final class Confirmation {
   static final String NAME = "clock-is-right";
   private static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final long POLL_NS = 50_000_000;
 
   private Confirmation() {}
 
@@ -29,25 +27,12 @@ public final class Confirmation {
   }
 
   static boolean ask(Path folder, Duration patience) throws IOException {
-    var file = folder.resolve(NAME);
-    try {
-      Files.createFile(file);
-    } catch (FileAlreadyExistsException another) {
-      // Another request is pending.
-    }
-    long deadline = System.nanoTime() + patience.toNanos();
-    while (Files.exists(file)) {
-      if (System.nanoTime() - deadline > 0) {
-        return !Files.deleteIfExists(file);
-      }
-      LockSupport.parkNanos(POLL_NS);
-    }
-    return true;
+    return new RequestFile(folder.resolve(NAME)).ask(patience);
   }
 
   /** Removes a pending confirmation; returns whether there was one. */
   static boolean take(Path folder) throws IOException {
-    return Files.exists(folder.resolve(NAME)) && Files.deleteIfExists(folder.resolve(NAME));
+    return new RequestFile(folder.resolve(NAME)).take();
   }
 
   /** Discards a confirmation that was requested while no node was running. */

@@ -6,6 +6,7 @@ import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.http.logfile.Rotation;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.node.index.database.RowCache;
+import coffer.node.quarantine.Quarantine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,9 +70,25 @@ public record NodeSettings(
    * @param day length of a day in lifecycle rules; below 24 hours for tests only
    * @param garbageInterval between two runs of the garbage collection
    * @param garbageGrace how long deleted objects keep their blobs, for reads in progress
+   * @param quarantine how long blobs that no row names are kept, in running time of the node
    */
   public record Lifecycle(
-      Duration interval, Duration day, Duration garbageInterval, Duration garbageGrace) {}
+      Duration interval,
+      Duration day,
+      Duration garbageInterval,
+      Duration garbageGrace,
+      Duration quarantine) {
+    /** With the usual quarantine. */
+    public Lifecycle(
+        Duration interval, Duration day, Duration garbageInterval, Duration garbageGrace) {
+      this(interval, day, garbageInterval, garbageGrace, Quarantine.USUAL_PERIOD);
+    }
+
+    /** Whether rules expire objects sooner than their days say. */
+    public boolean dayIsShortened() {
+      return day.compareTo(Duration.ofDays(1)) < 0;
+    }
+  }
 
   /**
    * The default data folder; in a checkout, the launcher sets it to {@code data}, which Git

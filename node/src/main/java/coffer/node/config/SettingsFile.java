@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * access-log { enabled = false, folder = "", file-size = 256 MiB, file-age = 0, kept-files = 10 }
  * metrics { buckets = 0 }
  * file-systems = [{ name = reports, folder = /srv/reports }]
- * lifecycle { interval = 1h, day = 24h, garbage-interval = 1m, garbage-grace = 10m }
+ * lifecycle { interval = 1h, day = 24h, garbage-interval = 1m, garbage-grace = 10m, quarantine = 1d }
  * accounts = [{
  *   id = "000000000000"
  *   keys = [{ access-key-id = AK, secret-access-key = S }]
@@ -81,7 +81,8 @@ final class SettingsFile {
 
   private static final ConfigObject LIFECYCLE =
       ConfigFactory.parseString(
-              "interval = 1h, day = 24h, garbage-interval = 1m, garbage-grace = 10m")
+              "interval = 1h, day = 24h, garbage-interval = 1m, garbage-grace = 10m, quarantine ="
+                  + " 1d")
           .root();
 
   private static final ConfigObject AUDIT =
@@ -151,7 +152,7 @@ final class SettingsFile {
   }
 
   Optional<Path> path(String name) {
-    return text(name).map(Path::of);
+    return find(name).map(Setting::path);
   }
 
   OptionalInt port(String name) {
@@ -196,12 +197,13 @@ final class SettingsFile {
         positive(lifecycle.apply("interval")),
         positive(lifecycle.apply("day")),
         positive(lifecycle.apply("garbage-interval")),
-        lifecycle.apply("garbage-grace").duration());
+        lifecycle.apply("garbage-grace").duration(),
+        lifecycle.apply("quarantine").duration());
   }
 
   private static Duration positive(Setting setting) {
     var duration = setting.duration();
-    if (!duration.isPositive()) {
+    if (duration.toMillis() < 1) {
       throw setting.invalid("a positive duration, for example 1h");
     }
     return duration;
@@ -216,10 +218,10 @@ final class SettingsFile {
    */
   Optional<AccessLogSettings> accessLog(Path data) {
     var log = group("access-log", ACCESS_LOG);
-    var folder = log.apply("folder").text();
+    var folder = log.apply("folder");
     var settings =
         new AccessLogSettings(
-            folder.isEmpty() ? data : Path.of(folder).toAbsolutePath(), rotation(log));
+            folder.text().isEmpty() ? data : folder.path().toAbsolutePath(), rotation(log));
     return log.apply("enabled").flag() ? Optional.of(settings) : Optional.empty();
   }
 
@@ -254,7 +256,7 @@ final class SettingsFile {
       if (!name.text().matches("[a-z0-9]([a-z0-9-]{0,48}[a-z0-9])?")) {
         throw name.invalid("up to 50 lower-case letters, digits and hyphens");
       }
-      var folder = Path.of(section.require("folder").text()).toAbsolutePath();
+      var folder = section.require("folder").path().toAbsolutePath();
       if (folders.put(name.text(), folder) != null) {
         throw name.invalid("a name of its own for each file system");
       }

@@ -10,14 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The garbage collection of blobs. Blocks.
@@ -25,13 +21,9 @@ import org.slf4j.LoggerFactory;
  * <p>Garbage listed by the index is kept for a grace period, since reads in progress may still need
  * it; for {@link #SHORT_GRACE} only while this node's disk has little room left, since else writes
  * would be refused on a disk full of garbage. The leader at that time dated it, so a node deletes
- * garbage only after it has led for the whole period itself, by a clock that did not jump. Blobs
- * that are unknown to the index are left over from writes that a crash interrupted; only those
- * present at start are considered, after the grace period, so that none belongs to a write that is
- * still being committed.
+ * garbage only after it has led for the whole period itself, by a clock that did not jump.
  */
 final class GarbageCollection {
-  private static final Logger LOG = LoggerFactory.getLogger(GarbageCollection.class);
   private static final int BATCH = 500;
 
   /** Enough for most reads in progress. */
@@ -116,34 +108,5 @@ final class GarbageCollection {
   /** A date in the future comes from another node's clock, before this node led. */
   private static boolean isDue(Garbage garbage, Instant now, Duration kept) {
     return !garbage.since().isAfter(now.minus(kept)) || garbage.since().isAfter(now.plus(kept));
-  }
-
-  /**
-   * The blobs in the store, listed before anything is written; pass them to {@link #sweep} after
-   * the grace period.
-   */
-  Set<String> present() {
-    return local.blobs().toCompletableFuture().join().keySet();
-  }
-
-  /**
-   * Deletes those of {@code atStart} that the index does not refer to. A restore that was
-   * interrupted and is repeated uses such blobs.
-   *
-   * @return their number
-   */
-  int sweep(Set<String> atStart) {
-    var unknown = new HashSet<>(atStart);
-    if (!unknown.isEmpty()) {
-      index.forEachBlob((group, blob) -> unknown.remove(blob));
-    }
-    if (held.getAsBoolean()) {
-      return 0;
-    }
-    if (!unknown.isEmpty()) {
-      local.delete(List.copyOf(unknown)).toCompletableFuture().join();
-      LOG.info("deleted {} blobs of interrupted writes", unknown.size());
-    }
-    return unknown.size();
   }
 }

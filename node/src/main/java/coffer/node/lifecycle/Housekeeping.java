@@ -3,12 +3,18 @@ package coffer.node.lifecycle;
 import coffer.http.bucket.Bucket;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.clock.DurationText;
 import coffer.node.clock.NodeClock;
+import coffer.node.clock.SteadyClock;
 import coffer.node.config.NodeSettings;
 import coffer.node.dispatch.RepeatedTask;
 import coffer.node.index.ObjectIndex;
+import coffer.node.quarantine.Quarantine;
+import coffer.node.quarantine.References;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +47,48 @@ public final class Housekeeping implements AutoCloseable {
    *
    * @param ours the buckets whose rules this node carries out now
    * @param held whether garbage must stay, for a backup or restore
-   * @param sweep whether to delete unreferenced blobs; in a cluster the repair does that
+   * @param sweep where to put unreferenced blobs; empty in a cluster, where the repair finds them
+   */
+  public Housekeeping(
+      ObjectIndex index,
+      BlobStore blobs,
+      LocalBlobs local,
+      Set<String> accounts,
+      Predicate<Bucket> ours,
+      BooleanSupplier held,
+      Optional<Quarantine> sweep,
+      NodeSettings.Lifecycle settings,
+      NodeClock time) {
+    if (settings.dayIsShortened()) {
+      LOG.warn(
+          "lifecycle.day is {}, not 24 h: lifecycle rules delete objects sooner than their days"
+              + " say; this is for trying rules out",
+          text(settings.day()));
+    }
+    var garbage =
+        new GarbageCollection(
+            index, blobs, local, held, settings.garbageGrace(), time.dates(), System::nanoTime);
+    sweep
+        .map(
+            into ->
+                new StandaloneSweep(local, into, held, settings.garbageGrace(), System::nanoTime))
+        .ifPresent(search -> every(SOON, "sweep", search::run));
+    every(settings.garbageInterval(), "garbage", garbage::collect);
+    every(SCARCE_INTERVAL, "garbage while room is scarce", garbage::collectIfScarce);
+    every(
+        settings.interval(),
+        "lifecycle",
+        () ->
+            time.agreed()
+                .ifPresent(
+                    now -> new LifecycleRun(index, accounts, ours, settings.day(), now).run()));
+    once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts));
+  }
+
+  /**
+   * As the other constructor, with a quarantine that begins anew with the process.
+   *
+   * @param sweep whether to look for unreferenced blobs
    */
   public Housekeeping(
       ObjectIndex index,
@@ -53,26 +100,28 @@ public final class Housekeeping implements AutoCloseable {
       boolean sweep,
       NodeSettings.Lifecycle settings,
       NodeClock time) {
-    var garbage =
-        new GarbageCollection(
-            index, blobs, local, held, settings.garbageGrace(), time.dates(), System::nanoTime);
-    if (sweep) {
-      var atStart = garbage.present();
-      thread.schedule(
-          new RepeatedTask("sweep", () -> garbage.sweep(atStart)),
-          settings.garbageGrace().toMillis(),
-          TimeUnit.MILLISECONDS);
-    }
-    every(settings.garbageInterval(), "garbage", garbage::collect);
-    every(SCARCE_INTERVAL, "garbage while room is scarce", garbage::collectIfScarce);
-    every(
-        settings.interval(),
-        "lifecycle",
-        () ->
-            time.agreed()
-                .ifPresent(
-                    now -> new LifecycleRun(index, accounts, ours, settings.day(), now).run()));
-    once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts));
+    this(
+        index,
+        blobs,
+        local,
+        accounts,
+        ours,
+        held,
+        sweep ? Optional.of(quarantine(index, local, time)) : Optional.empty(),
+        settings,
+        time);
+  }
+
+  private static String text(Duration day) {
+    return day.toMinutes() > 0 ? DurationText.text(day.toMillis()) : day.toMillis() + " ms";
+  }
+
+  private static Quarantine quarantine(ObjectIndex index, LocalBlobs local, NodeClock time) {
+    var references =
+        new References(
+            () -> CompletableFuture.completedFuture(null),
+            seen -> index.forEachBlob((group, blob) -> seen.accept(blob)));
+    return new Quarantine(local, references, SteadyClock.from(time.dates()));
   }
 
   /** Runs a task shortly after the start, and retries it until it succeeds. */

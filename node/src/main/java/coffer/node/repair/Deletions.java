@@ -3,12 +3,17 @@ package coffer.node.repair;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
+import coffer.node.quarantine.Quarantine;
+import coffer.node.quarantine.References;
 import coffer.node.repair.Comparison.Blob;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +28,7 @@ final class Deletions {
   private final LocalBlobs local;
   private final Members members;
   private final Confirmation confirmation;
+  private final Quarantine quarantine;
   private final Duration grace;
   private final UnreferencedBlobs unreferencedBlobs;
   private final ComparisonSchedule schedule;
@@ -35,14 +41,27 @@ final class Deletions {
       LocalBlobs local,
       Members members,
       Confirmation confirmation,
+      Quarantine quarantine,
       Duration grace,
       ComparisonSchedule schedule) {
     this.local = local;
     this.members = members;
     this.confirmation = confirmation;
+    this.quarantine = quarantine;
     this.grace = grace;
     this.unreferencedBlobs = new UnreferencedBlobs(grace);
     this.schedule = schedule;
+  }
+
+  /** A quarantine without a file. */
+  static Quarantine quarantine(
+      LocalBlobs local,
+      BlobReferences index,
+      Supplier<CompletionStage<Void>> barrier,
+      InstantSource steady) {
+    var references =
+        new References(barrier, seen -> index.forEachBlob((scope, blob) -> seen.accept(blob)));
+    return new Quarantine(local, references, steady);
   }
 
   /** Deletes blobs that belong on other nodes, once these hold them and the members are settled. */
@@ -58,22 +77,35 @@ final class Deletions {
     if (kept.size() < surplus.size()) {
       schedule.again();
     }
-    delete("that other nodes hold", kept.stream().map(Blob::blobId).toList());
+    if (!kept.isEmpty()) {
+      local.delete(kept.stream().map(Blob::blobId).toList()).toCompletableFuture().join();
+      deleted.addAndGet(kept.size());
+      LOG.info("deleted {} blobs that other nodes hold", kept.size());
+    }
   }
 
-  /** Deletes blobs that no row refers to, when {@link UnreferencedBlobs} allows it. */
-  void deleteUnknown(Set<String> unknown, Instant now) {
-    delete("that nothing refers to", unreferencedBlobs.due(unknown, local::isOpen, now));
-    if (unreferencedBlobs.waiting()) {
+  /**
+   * Hands the blobs that no row refers to, and that no write can still commit, to the quarantine.
+   *
+   * @param held whether a backup or restore needs such blobs
+   */
+  void sweep(Comparison found, BooleanSupplier held, Instant now) {
+    if (held.getAsBoolean()) {
+      return;
+    }
+    var unknown = found.unknown();
+    var leftBehind = unreferencedBlobs.leftBehind(unknown, local::isOpen, now);
+    long blobs = (long) found.referred() + unknown.size();
+    deleted.addAndGet(quarantine.sweep(unknown, leftBehind, blobs, held).size());
+    if (unreferencedBlobs.waiting(leftBehind)) {
       schedule.by(now.plus(grace).plus(BEHIND_GRACE));
     }
   }
 
-  private void delete(String which, List<String> blobIds) {
-    if (!blobIds.isEmpty()) {
-      local.delete(blobIds).toCompletableFuture().join();
-      deleted.addAndGet(blobIds.size());
-      LOG.info("deleted {} blobs {}", blobIds.size(), which);
+  /** Requests a comparison if the quarantine of some blobs is over. */
+  void remind(BooleanSupplier held) {
+    if (!held.getAsBoolean() && quarantine.isDue()) {
+      schedule.within(BEHIND_GRACE);
     }
   }
 

@@ -8,6 +8,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.placement.Placement;
 import coffer.node.placement.Scope;
+import coffer.node.quarantine.Quarantine;
 import coffer.node.repair.Comparison.Blob;
 import coffer.node.repair.RateLimit.Sleeper;
 import java.time.Clock;
@@ -35,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * The repair of a node's blobs. It checks that newly committed blobs have arrived, compares the
  * index with the local blobs at start, when the members change and every hour, scrubs everything
  * stored, and fetches missing or damaged blobs from other nodes. It deletes blobs that belong on
- * other nodes once these hold them, and blobs that no row refers to.
+ * other nodes once these hold them, and quarantines blobs that no row refers to.
  */
 public final class Healing implements DamageReports, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Healing.class);
@@ -93,6 +94,7 @@ public final class Healing implements DamageReports, AutoCloseable {
       Members members,
       BlobReferences index,
       Supplier<CompletionStage<Void>> barrier,
+      Quarantine quarantine,
       HealingSettings settings,
       Clock clock) {
     this(
@@ -101,10 +103,31 @@ public final class Healing implements DamageReports, AutoCloseable {
         members,
         index,
         barrier,
+        quarantine,
         settings,
         clock,
         Executors.newFixedThreadPool(
             settings.parallel(), Thread.ofPlatform().name("coffer-repair-", 0).daemon().factory()));
+  }
+
+  /** With a quarantine that begins anew with the process. */
+  public Healing(
+      LocalBlobs local,
+      ChunkCalls calls,
+      Members members,
+      BlobReferences index,
+      Supplier<CompletionStage<Void>> barrier,
+      HealingSettings settings,
+      Clock clock) {
+    this(
+        local,
+        calls,
+        members,
+        index,
+        barrier,
+        Deletions.quarantine(local, index, barrier, clock),
+        settings,
+        clock);
   }
 
   Healing(
@@ -113,6 +136,7 @@ public final class Healing implements DamageReports, AutoCloseable {
       Members members,
       BlobReferences index,
       Supplier<CompletionStage<Void>> barrier,
+      Quarantine quarantine,
       HealingSettings settings,
       Clock clock,
       Executor copying) {
@@ -132,7 +156,7 @@ public final class Healing implements DamageReports, AutoCloseable {
             () -> schedule.within(LOST_AGAIN));
     missing = new MissingBlobs(local, index, members, repairs, this::stillOpen);
     confirmation = new Confirmation(calls);
-    deletions = new Deletions(local, members, confirmation, settings.grace(), schedule);
+    deletions = new Deletions(local, members, confirmation, quarantine, settings.grace(), schedule);
     var slow = new RateLimit(settings.scrubBytesPerSecond(), System::nanoTime, Sleeper.THREAD);
     scrub = new Scrub(local, slow, this::damaged, clock);
     this.copying = copying;
@@ -225,6 +249,7 @@ public final class Healing implements DamageReports, AutoCloseable {
     var now = clock.instant();
     schedule.membersAre(members.all(), now);
     followUp(now);
+    deletions.remind(garbageIsNeeded);
     // Blobs that are being copied would be found missing again.
     if (schedule.due(now) && repairs.waiting() == 0) {
       schedule.begun(now);
@@ -259,9 +284,7 @@ public final class Healing implements DamageReports, AutoCloseable {
     // A blob may have been finished while the rows were read.
     long absent = missing.fetchAll(found.missing());
     deletions.deleteSurplus(found.surplus(), now);
-    if (!garbageIsNeeded.getAsBoolean()) {
-      deletions.deleteUnknown(found.unknown(), now);
-    }
+    deletions.sweep(found, garbageIsNeeded, now);
     repairs.retryDamaged();
     schedule.ended(now);
     if (absent > 0) {

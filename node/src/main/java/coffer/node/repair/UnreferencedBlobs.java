@@ -3,9 +3,8 @@ package coffer.node.repair;
 import coffer.node.blob.disk.LocalBlobs;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -25,14 +24,14 @@ final class UnreferencedBlobs {
   }
 
   /**
-   * The blobs to delete now.
+   * The blobs that no write can still commit.
    *
    * @param unknown all blobs that no row refers to
    * @param open whether a blob is being written
    */
-  List<String> due(Set<String> unknown, Predicate<String> open, Instant now) {
+  Set<String> leftBehind(Set<String> unknown, Predicate<String> open, Instant now) {
     since.keySet().retainAll(unknown);
-    var due = new ArrayList<String>();
+    var leftBehind = new HashSet<String>();
     for (var blob : unknown) {
       if (open.test(blob)) {
         since.remove(blob);
@@ -42,14 +41,14 @@ final class UnreferencedBlobs {
       boolean seenLong = first != null && !now.isBefore(first.plus(grace));
       boolean old = !now.isBefore(Instant.ofEpochMilli(LocalBlobs.millisOf(blob)).plus(grace));
       if (seenLong && old) {
-        due.add(blob);
+        leftBehind.add(blob);
       }
     }
-    return due;
+    return leftBehind;
   }
 
-  /** Whether blobs are waiting for their grace to end. */
-  boolean waiting() {
-    return !since.isEmpty();
+  /** Whether other blobs than those left behind are waiting for their grace to end. */
+  boolean waiting(Set<String> leftBehind) {
+    return since.size() > leftBehind.size();
   }
 }

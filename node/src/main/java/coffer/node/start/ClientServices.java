@@ -24,6 +24,7 @@ import coffer.node.object.StoredStreams;
 import coffer.node.object.StoredUploads;
 import coffer.node.peer.Member;
 import coffer.node.placement.Scope;
+import coffer.node.quarantine.Quarantine;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -72,6 +73,7 @@ final class ClientServices {
       RootKey rootKey,
       Credentials rootCredentials,
       boolean newBucketsUnblocked) {
+    var quarantine = base.others().map(ClusterServices::quarantine).orElseGet(this::ownQuarantine);
     var keys =
         new KeyServices(
             settings,
@@ -134,13 +136,19 @@ final class ClientServices {
                     settings.domains()),
                 new AccessPoints(index.keyRing(), index::requireAccessPoints),
                 fileSystems()));
-    keys.addTo(housekeeping(keys.accountIds()));
+    keys.addTo(housekeeping(keys.accountIds(), quarantine));
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);
     deliveries.inventory(keys.accountIds());
     // Other nodes of the cluster may have S3, and this one their objects.
     return keys.listen(
         settings.s3() ? gateway::handle : new KeyServiceGateway(services)::handle,
         Optional.of(deliveries.logs(metrics, clock)));
+  }
+
+  private Quarantine ownQuarantine() {
+    var kept = NodeQuarantine.start(settings, base.index(), base.disk(), clock);
+    stopWith.accept("quarantine", kept);
+    return kept.quarantine();
   }
 
   private Set<String> zones() {
@@ -172,7 +180,7 @@ final class ClientServices {
     }
   }
 
-  private Housekeeping housekeeping(Set<String> accounts) {
+  private Housekeeping housekeeping(Set<String> accounts, Quarantine quarantine) {
     var index = base.index().index();
     var housekeeping =
         new Housekeeping(
@@ -182,7 +190,7 @@ final class ClientServices {
             accounts,
             bucket -> index.leads(Scope.of(bucket).id()),
             base.hold()::inForce,
-            base.others().isEmpty(),
+            base.others().isEmpty() ? Optional.of(quarantine) : Optional.empty(),
             settings.lifecycle(),
             base.time());
     housekeeping.every(

@@ -19,6 +19,8 @@ import coffer.node.log.raft.LeadershipTransfer;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.placement.Scope;
+import coffer.node.quarantine.KeptQuarantine;
+import coffer.node.quarantine.Quarantine;
 import coffer.node.repair.Healing;
 import coffer.node.repair.HealingSettings;
 import coffer.node.status.ClusterStatusSource;
@@ -81,6 +83,7 @@ final class ClusterServices implements AutoCloseable {
   private volatile long unmoved = 1;
   private final Clock clock;
   private final SteadyClock steady;
+  private final KeptQuarantine quarantine;
   private final Healing healing;
   private final IndexCatchUp catchUp;
   private final ChunkHandler chunks;
@@ -105,6 +108,7 @@ final class ClusterServices implements AutoCloseable {
     steady = SteadyClock.from(clock);
     members = index.members().orElseThrow();
     var chunkCalls = ChunkCalls.over(peering.calls());
+    quarantine = NodeQuarantine.start(settings, index, disk, clock);
     healing =
         new Healing(
             disk,
@@ -112,6 +116,7 @@ final class ClusterServices implements AutoCloseable {
             members,
             new IndexedBlobs(index.index()),
             this::barrier,
+            quarantine(),
             HealingSettings.usual(settings.lifecycle().garbageGrace()),
             steady);
     files =
@@ -168,6 +173,7 @@ final class ClusterServices implements AutoCloseable {
     var replicas = index.replicas();
     var topology = new TopologyKeeper(members, replicas.getFirst().log(), replicas.getLast().log());
     parts.push(topology::close);
+    parts.push(quarantine::close);
     parts.push(healing::close);
     events.onBlob((group, blob) -> healing.applied(Scope.parse(group), blob));
     events.onReload(healing::requestComparison);
@@ -297,6 +303,10 @@ final class ClusterServices implements AutoCloseable {
     if (peering.listensAt(port)) {
       thread.execute(this::announce);
     }
+  }
+
+  Quarantine quarantine() {
+    return quarantine.quarantine();
   }
 
   Members members() {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class GarbageCollectionTest {
@@ -78,10 +77,8 @@ final class GarbageCollectionTest {
     settle();
     held = true;
     assertEquals(0, blob.collect());
-    assertEquals(0, blob.sweep(Set.of("lost")));
     held = false;
     assertEquals(1, blob.collect());
-    assertEquals(1, blob.sweep(Set.of("lost")));
   }
 
   @Test
@@ -103,14 +100,6 @@ final class GarbageCollectionTest {
     assertEquals(List.of("young"), garbage.stream().map(Garbage::runId).toList());
   }
 
-  @Test
-  void onlyUnreferencedBlobsFromBeforeStartAreDeleted() {
-    var atStart = blob.present();
-    stored.add("new");
-    assertEquals(1, blob.sweep(atStart));
-    assertEquals(Set.of("old", "young", "used", "new"), stored);
-  }
-
   private ObjectIndex index() {
     return (ObjectIndex)
         Proxy.newProxyInstance(
@@ -125,11 +114,6 @@ final class GarbageCollectionTest {
                     var done = (List<?>) arguments[1];
                     garbage.removeIf(one -> done.contains(one.runId()));
                     yield CompletableFuture.completedFuture(null);
-                  }
-                  case "forEachBlob" -> {
-                    var each = (ObjectIndex.BlobVisitor) arguments[0];
-                    List.of("old", "young", "used").forEach(blob -> each.visit("region", blob));
-                    yield null;
                   }
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
@@ -154,11 +138,7 @@ final class GarbageCollectionTest {
             new Class<?>[] {LocalBlobs.class},
             (proxy, method, arguments) ->
                 switch (method.getName()) {
-                  case "delete" -> deleted((List<?>) arguments[0]);
                   case "isRoomScarce" -> scarce;
-                  case "blobs" ->
-                      CompletableFuture.completedFuture(
-                          stored.stream().collect(Collectors.toMap(blob -> blob, blob -> 1)));
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
   }

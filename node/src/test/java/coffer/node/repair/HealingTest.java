@@ -12,6 +12,7 @@ import coffer.node.blob.replica.MemoryCluster.Node;
 import coffer.node.peer.Member;
 import coffer.node.placement.Placement;
 import coffer.node.placement.Scope;
+import coffer.node.quarantine.Quarantine;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -252,7 +253,7 @@ final class HealingTest {
   }
 
   @Test
-  void unreferencedBlobIsDeletedAfterGracePeriod() {
+  void unreferencedBlobIsDeletedAfterGracePeriodAndQuarantine() {
     var blob = write(100);
     var node = holder(blob, 0);
     now = now.plus(Duration.ofHours(5));
@@ -264,6 +265,13 @@ final class HealingTest {
     healing(node).tick();
     assertTrue(node.disk.blobs.containsKey(blob), "old, and closed a moment ago");
     now = now.plus(GRACE).plusSeconds(20);
+    healing(node).tick();
+    now = now.plus(Quarantine.USUAL_PERIOD).minusSeconds(1);
+    healing(node).tick();
+    assertTrue(node.disk.blobs.containsKey(blob), "in quarantine");
+    now = now.plusSeconds(1);
+    healing(node).tick();
+    now = now.plusSeconds(20);
     healing(node).tick();
     assertFalse(node.disk.blobs.containsKey(blob));
   }
@@ -363,6 +371,8 @@ final class HealingTest {
                   beforeRowsAreRead.run();
                   return CompletableFuture.completedFuture(null);
                 },
+                Deletions.quarantine(
+                    made.disk, references, () -> CompletableFuture.completedFuture(null), clock),
                 HealingSettings.usual(GRACE),
                 clock,
                 Runnable::run));
