@@ -5,6 +5,7 @@ name: coffer
 x-environment: &environment
   COFFER_ROOT_ACCESS_KEY_ID: ${COFFER_ROOT_ACCESS_KEY_ID:?}
   COFFER_ROOT_SECRET_ACCESS_KEY: ${COFFER_ROOT_SECRET_ACCESS_KEY:?}
+  COFFER_JOIN_TOKEN: ${COFFER_JOIN_TOKEN:-}
 
 x-node: &node
   image: ${COFFER_IMAGE:-coffer}
@@ -37,4 +38,5 @@ services:
     ports: ["127.0.0.1:9002:9000"]
     volumes: ["zone3:/data", "join:/join:ro"]
 
+# "join" has the id of the cluster: while it exists, a node with an empty volume founds no other.
 volumes: { zone1: , zone2: , zone3: , join:  }

@@ -19,8 +19,11 @@ rollout: []
 # Secret with access-key-id, secret-access-key and passphrase, made before the installation. Without the passphrase
 # nothing can be read again.
 rootSecret: coffer-root
-# Secret with which nodes without data join the cluster; "join-secret" in any pod prints a new one.
+# Secret with which nodes without data join the cluster; "join-secret" in any pod prints a new one, and a ConfigMap
+# with the cluster's id whose name ends in -store. While either exists, a pod with an empty volume founds no other cluster.
 joinSecret: coffer-join
+# The same protection from the values: the id that "coffer status" shows, in quotes. Empty at the installation.
+clusterId: ""
 
 # Content of coffer.conf, kept in a Secret: accounts, users, domains.
 config: ""

@@ -1,6 +1,9 @@
 {{- $name := include "coffer.name" . }}
 {{- $founder := printf "%s-%s-0" $name (first .Values.zones).name }}
 {{- $scheme := ternary "HTTPS" "HTTP" .Values.tls }}
+{{- if and .Values.clusterId (not (regexMatch "^[0-9a-f]{32}$" (toString .Values.clusterId))) }}
+{{- fail "clusterId needs the 32 hex digits that coffer status shows, in quotes" }}
+{{- end }}
 {{- range $zone := .Values.zones }}
 ---
 apiVersion: apps/v1
@@ -79,6 +82,9 @@ spec:
             - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
             - { name: FOUNDER, value: {{ $founder }} }
             - { name: JOIN_ADDRESS, value: "{{ $name }}-join:7350" }
+            {{- with $.Values.clusterId }}
+            - { name: CLUSTER_ID, value: {{ . | quote }} }
+            {{- end }}
             - name: COFFER_ROOT_ACCESS_KEY_ID
               valueFrom: { secretKeyRef: { name: {{ $.Values.rootSecret }}, key: access-key-id } }
             - name: COFFER_ROOT_SECRET_ACCESS_KEY
@@ -117,6 +123,7 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: join, mountPath: /join, readOnly: true }
+            - { name: store, mountPath: /store, readOnly: true }
             - { name: tmp, mountPath: /tmp }
             {{- if $.Values.config }}
             - { name: config, mountPath: /etc/coffer, readOnly: true }
@@ -124,6 +131,7 @@ spec:
       volumes:
         # Absent until the cluster is founded.
         - { name: join, secret: { secretName: {{ $.Values.joinSecret }}, optional: true } }
+        - { name: store, configMap: { name: {{ $.Values.joinSecret }}-store, optional: true } }
         - { name: tmp, emptyDir: {} }
         {{- if $.Values.config }}
         - { name: config, secret: { secretName: {{ $name }}-config } }

@@ -32,6 +32,7 @@ final class FolderOptions {
         "--cluster-port",
         "--join",
         "--cluster-id",
+        "--cluster-id-file",
         "--token"
       },
       hidden = true)

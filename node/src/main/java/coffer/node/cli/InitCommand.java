@@ -23,7 +23,9 @@ final class InitCommand implements Runnable {
 
   @Override
   public void run() {
-    var token = ClusterFolder.init(NodeSettings.of(options, System.getenv()), OffsetClock.system());
+    var settings = NodeSettings.of(options, System.getenv());
+    var token = ClusterFolder.init(settings, OffsetClock.system());
+    options.clusterIdFile().ifPresent(file -> file.remember(settings.data()));
     System.out.println("cluster " + token.clusterId());
     System.out.println("token " + token.token());
   }

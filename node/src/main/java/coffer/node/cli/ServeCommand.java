@@ -4,7 +4,9 @@ import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.RootCredentials;
+import coffer.node.config.StartException;
 import coffer.node.start.FolderRestore;
+import coffer.node.start.Node;
 import coffer.node.start.NodeSupervisor;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +52,7 @@ public final class ServeCommand implements Runnable {
     System.out.println("coffer: data in " + settings.data());
     var systemd = SystemdNotifier.ofThisProcess();
     var running = new NodeSupervisor(settings, OffsetClock.system());
-    var started = running.start();
+    var started = start(running, settings);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(running, systemd), "coffer-stop"));
     if (!systemd.isPresent() && !OUTPUT_KEPT) {
       started.rootCredentials().filter(RootCredentials::fresh).ifPresent(ServeCommand::showNew);
@@ -65,6 +67,18 @@ public final class ServeCommand implements Runnable {
         .ifPresent(kept -> System.out.println("  set -a; . " + kept.file() + "; set +a"));
     started.authority().ifPresent(file -> System.out.println("  export AWS_CA_BUNDLE=" + file));
     systemd.ready();
+  }
+
+  private Node.Started start(NodeSupervisor node, NodeSettings settings) {
+    var idFile = options.clusterIdFile();
+    Node.Started started;
+    try {
+      started = node.start();
+    } catch (StartException refusal) {
+      throw idFile.map(file -> file.explained(refusal, settings)).orElse(refusal);
+    }
+    idFile.ifPresent(file -> file.remember(settings.data()));
+    return started;
   }
 
   private static void showNew(RootCredentials created) {

@@ -1,6 +1,7 @@
 package coffer.node.config;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -28,26 +29,28 @@ final class ClusterId {
   }
 
   /**
-   * The id that the command line or else the file gives. The node that is asked judges the one for
-   * {@code --join}.
+   * The id that the command line gives, else the configuration, else the {@link ClusterIdFile}. The
+   * node that is asked judges the one for {@code --join}.
    *
    * @throws StartException if it cannot be an id
    */
-  static Optional<String> given(NodeOptions options, SettingsFile file) {
+  static Optional<String> given(NodeOptions options, SettingsFile file, Path data) {
     var configured = file.find("cluster-id").map(ClusterId::of);
     var option = options.clusterId().map(ClusterId::normalized);
     if (option.isPresent() && options.join().isEmpty() && !FORM.matcher(option.get()).matches()) {
       throw new StartException("--cluster-id needs " + EXPECTED);
     }
-    return option.or(() -> configured);
+    var remembered = options.clusterIdFile().flatMap(kept -> kept.read(data));
+    return option.or(() -> configured).or(() -> remembered);
   }
 
   private static String of(Setting setting) {
-    var id = normalized(setting.text());
-    if (!FORM.matcher(id).matches()) {
-      throw setting.invalid(EXPECTED);
-    }
-    return id;
+    return parse(setting.text()).orElseThrow(() -> setting.invalid(EXPECTED));
+  }
+
+  /** Empty if the text is no id. */
+  static Optional<String> parse(String written) {
+    return Optional.of(normalized(written)).filter(FORM.asMatchPredicate());
   }
 
   private static String normalized(String written) {

@@ -78,6 +78,13 @@ public final class NodeOptions {
   private @Nullable String clusterId;
 
   @Option(
+      names = "--cluster-id-file",
+      paramLabel = "FILE",
+      description =
+          "file apart from the data in which the first start records that id for later ones")
+  private @Nullable String clusterIdFile;
+
+  @Option(
       names = "--token",
       paramLabel = "TOKEN",
       description = "join token; use COFFER_JOIN_TOKEN to keep it out of the process list")
@@ -124,6 +131,7 @@ public final class NodeOptions {
       case "--cluster-port" -> clusterPort = value;
       case "--join" -> join = value;
       case "--cluster-id" -> clusterId = value;
+      case "--cluster-id-file" -> clusterIdFile = value;
       case "--token" -> token = value;
       default -> {
         return false;
@@ -195,6 +203,11 @@ public final class NodeOptions {
 
   Optional<String> clusterId() {
     return Optional.ofNullable(clusterId);
+  }
+
+  /** The file in which the node remembers its store. */
+  public Optional<ClusterIdFile> clusterIdFile() {
+    return Optional.ofNullable(clusterIdFile).map(UserPath::of).map(ClusterIdFile::new);
   }
 
   Optional<String> token() {

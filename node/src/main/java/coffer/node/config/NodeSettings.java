@@ -169,7 +169,7 @@ public record NodeSettings(
     var environment = Environment.of(variables);
     var file = SettingsFile.read(options.config());
     var data = options.data().or(() -> file.path("data")).orElse(DATA).toAbsolutePath();
-    var store = ClusterId.given(options, file);
+    var store = ClusterId.given(options, file, data);
     var settings =
         new NodeSettings(
             data,
