@@ -3,6 +3,7 @@ package coffer.node.repair;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
+import coffer.node.placement.Placement;
 import coffer.node.quarantine.Quarantine;
 import coffer.node.quarantine.References;
 import coffer.node.repair.Comparison.Blob;
@@ -73,7 +74,9 @@ final class Deletions {
       schedule.onceSettled();
       return;
     }
-    var kept = confirmation.confirmed(surplus, members.all());
+    var all = members.all();
+    var elsewhere = surplus.stream().filter(blob -> belongsElsewhere(blob, all)).toList();
+    var kept = confirmation.confirmed(elsewhere, all);
     if (kept.size() < surplus.size()) {
       schedule.again();
     }
@@ -82,6 +85,16 @@ final class Deletions {
       deleted.addAndGet(kept.size());
       LOG.info("deleted {} blobs that other nodes hold", kept.size());
     }
+  }
+
+  /**
+   * The members may have changed since the comparison: this node must not confirm its own copy, nor
+   * take it for confirmed because there is nobody to ask.
+   */
+  private boolean belongsElsewhere(Blob blob, List<Member> all) {
+    var targets = Placement.targets(blob.scope(), blob.blobId(), all);
+    return !targets.isEmpty()
+        && targets.stream().noneMatch(target -> Placement.same(target, members.self()));
   }
 
   /**

@@ -1,0 +1,50 @@
+package coffer.node.repair;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.blob.replica.MemoryCluster;
+import coffer.node.blob.replica.MemoryCluster.Node;
+import coffer.node.placement.Scope;
+import coffer.node.quarantine.Quarantine;
+import coffer.node.quarantine.References;
+import coffer.node.repair.Comparison.Blob;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Tests of copies that a comparison took for surplus, by members that are no longer the same. */
+final class DeletionsTest {
+  private final Clock clock = Clock.systemUTC();
+  private final Node node = new MemoryCluster(1, 1, clock).nodes.getFirst();
+  private final String blob = node.disk.newBlobId(OptionalLong.of(1), true);
+
+  @Test
+  void nodeDoesNotConfirmItsOwnCopy() {
+    assertKept(new Scope.Region());
+  }
+
+  @Test
+  void copyWithoutAnyTargetIsKept() {
+    assertKept(new Scope.Zone("without-nodes"));
+  }
+
+  private void assertKept(Scope scope) {
+    node.disk.blobs.put(blob, List.of(new byte[1]));
+    var references = new References(() -> CompletableFuture.completedFuture(null), seen -> {});
+    var deletions =
+        new Deletions(
+            node.disk,
+            node,
+            new Confirmation(node.calls),
+            new Quarantine(node.disk, references, clock),
+            Duration.ZERO,
+            new ComparisonSchedule(Duration.ofHours(1), Duration.ZERO, clock));
+    deletions.deleteSurplus(List.of(new Blob(scope, blob)), clock.instant());
+    assertTrue(node.disk.blobs.containsKey(blob));
+    assertEquals(0, deletions.count());
+  }
+}
