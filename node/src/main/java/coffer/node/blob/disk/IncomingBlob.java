@@ -47,7 +47,7 @@ final class IncomingBlob implements OpenBlob {
 
   @Override
   public void abandon() {
-    if (!here) {
+    if (begun && !here) {
       blob.abandon();
     }
   }

@@ -12,6 +12,9 @@ final class PackedBlob implements OpenBlob {
   private final JournaledBlob blob;
   private int appended;
 
+  /** Until then the store has an earlier replica, if any, which is not this writer's to delete. */
+  private boolean begun;
+
   PackedBlob(ChunkStore store, PackedBlobs blobs, BlobId id, int chunks) {
     this.store = store;
     this.blobs = blobs;
@@ -29,6 +32,7 @@ final class PackedBlob implements OpenBlob {
       throw new IllegalStateException("more chunks than announced");
     }
     store.requireRoom(length);
+    begun = true;
     store.use(
         db -> {
           blobs.append(blob, appended, bytes, length);
@@ -64,7 +68,9 @@ final class PackedBlob implements OpenBlob {
   public void abandon() {
     store.use(
         db -> {
-          blobs.delete(db, blob.id());
+          if (begun) {
+            blobs.delete(db, blob.id());
+          }
           return blob;
         });
   }

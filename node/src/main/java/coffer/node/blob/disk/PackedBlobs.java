@@ -41,6 +41,7 @@ final class PackedBlobs implements AutoCloseable {
   private final Map<BlobId, JournaledBlob> journaled = new HashMap<>();
 
   private final Watermark watermark;
+  private final DeletedRecords deleted;
   private final Journal journal;
   private final JournalBackpressure room;
 
@@ -50,6 +51,7 @@ final class PackedBlobs implements AutoCloseable {
   private PackedBlobs(Path folder, ChunkDatabase db, Runnable onFull, Watermark watermark)
       throws IOException, RocksDBException {
     this.watermark = watermark;
+    deleted = new DeletedRecords(folder.resolveSibling("deleted"));
     journal =
         Journal.open(
             folder,
@@ -58,6 +60,7 @@ final class PackedBlobs implements AutoCloseable {
             (place, head) -> replay(db, place, JournaledBlob.Head.of(head)),
             onFull);
     room = new JournalBackpressure(journal);
+    deleted.keepOnly(journal.full());
     // Records may not have been synced before the restart, but are now.
     journaled.values().stream().filter(JournaledBlob::allThere).forEach(JournaledBlob::whole);
   }
@@ -73,6 +76,9 @@ final class PackedBlobs implements AutoCloseable {
   }
 
   private void replay(ChunkDatabase db, Place place, JournaledBlob.Head head) throws IOException {
+    if (deleted.has(head.blob(), place)) {
+      return;
+    }
     var blob = journaled.get(head.blob());
     if (head.chunk() == 0) {
       blob = new JournaledBlob(head.blob(), head.chunks());
@@ -221,12 +227,13 @@ final class PackedBlobs implements AutoCloseable {
     journaled.forEach((id, blob) -> found.put(id, blob.isWhole() ? blob.chunks() : 0));
   }
 
-  /** Not synced: the garbage collection at start repeats a deletion that was lost in a crash. */
+  /** Not synced: the quarantine takes a blob whose deletion was lost in a crash. */
   void delete(ChunkDatabase db, BlobId id) throws RocksDBException {
     synchronized (this) {
       var blob = journaled.remove(id);
       if (blob != null) {
         blob.deleted();
+        deleted.add(blob);
       }
       var row = db.rocks.get(db.rows, id.bytes());
       if (row == null) {
@@ -260,6 +267,7 @@ final class PackedBlobs implements AutoCloseable {
     settle(db, number, chunks);
     journal.retire(number);
     room.released();
+    deleted.drop(number);
     return true;
   }
 
