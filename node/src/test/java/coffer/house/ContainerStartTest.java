@@ -1,0 +1,99 @@
+package coffer.house;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests of the commands that the container's {@code start} runs, by what its volumes hold. The
+ * volumes are folders of the test, and {@code coffer} only notes its arguments.
+ */
+final class ContainerStartTest {
+  private static final String COFFER =
+      """
+      #!/usr/bin/env bash
+      echo "$*" >> calls
+      [[ "$1" != token ]] || echo fresh
+      if [[ "$1" == init ]]; then
+        [[ "$*" != *--cluster-id* ]] || exit 1
+        mkdir -p data/node && echo cluster=NEW > data/node/identity
+      fi
+      """;
+
+  @TempDir Path root;
+
+  @Test
+  void founderWithoutAnyIdFoundsAndRecordsIt() throws Exception {
+    Files.createDirectory(root.resolve("join"));
+    assertEquals(List.of("init", "token", "serve --host 0.0.0.0"), start(0, "member"));
+    assertEquals("NEW\n", Files.readString(root.resolve("join/cluster")));
+  }
+
+  @Test
+  void founderWithAnEmptyVolumeFoundsNoSecondCluster() throws Exception {
+    write("store/cluster", "OLD");
+    assertEquals(List.of("init --cluster-id OLD"), start(1, "member"));
+  }
+
+  @Test
+  void founderWithAnEmptyVolumeAndATokenJoins() throws Exception {
+    write("join/cluster", "OLD");
+    write("join/token", "token");
+    var calls = start(0, "member");
+    assertEquals(1, calls.size());
+    assertTrue(calls.getFirst().contains("--cluster-id OLD --join 127.0.0.1:"), calls::toString);
+    assertEquals("OLD", Files.readString(root.resolve("join/cluster")));
+  }
+
+  @Test
+  void volumeOfAnotherStoreDoesNotReplaceTheId() throws Exception {
+    write("join/cluster", "OLD");
+    write("data/node/cluster", "place");
+    write("data/node/identity", "cluster=OTHER\n");
+    assertEquals(List.of("serve --host 0.0.0.0 --cluster-id OLD"), start(0, "member"));
+    assertEquals("OLD", Files.readString(root.resolve("join/cluster")));
+  }
+
+  @Test
+  void standaloneNodeIsToldItsStore() throws Exception {
+    write("store/cluster", "OLD");
+    assertEquals(List.of("serve --host 0.0.0.0 --cluster-id OLD"), start(0, "serve"));
+  }
+
+  private List<String> start(int exitCode, String command) throws Exception {
+    assertTrue(write("coffer", COFFER).toFile().setExecutable(true));
+    var script = Files.readString(Path.of("..", "deploy", "container", "start"));
+    write("start", script.replaceAll("(?<= )/(data|join|store)\\b", "./$1"));
+    var builder = new ProcessBuilder("bash", "start", command).directory(root.toFile());
+    try (var other = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      var environment = builder.environment();
+      environment.put("PATH", root + ":" + System.getenv("PATH"));
+      environment.put("HOSTNAME", "first");
+      environment.put("FOUNDER", "first");
+      environment.put("JOIN_ADDRESS", "127.0.0.1:" + other.getLocalPort());
+      var process = builder.start();
+      try {
+        assertTrue(process.waitFor(Duration.ofMinutes(1)), "start waits");
+        assertEquals(exitCode, process.exitValue());
+      } finally {
+        process.destroy();
+      }
+    }
+    return Files.readAllLines(root.resolve("calls"));
+  }
+
+  private Path write(String name, String content) throws IOException {
+    var file = root.resolve(name);
+    Files.createDirectories(file.resolveSibling(""));
+    return Files.writeString(file, content);
+  }
+}
