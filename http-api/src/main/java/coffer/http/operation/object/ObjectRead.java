@@ -209,6 +209,7 @@ public final class ObjectRead {
     if (request.first("x-amz-checksum-mode").filter("ENABLED"::equalsIgnoreCase).isPresent()) {
       headers.putAll(ChecksumHeaders.headers(slice.checksum()));
     }
+    headers.putAll(StoredContext.headers(call, info.encryption()));
     if (ObjectLockConfiguration.isOn(bucket)) {
       addLock(headers, call, bucket, info);
     }
