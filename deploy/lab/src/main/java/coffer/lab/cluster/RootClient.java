@@ -79,6 +79,15 @@ public final class RootClient {
     return send("s3", method, path, Map.of(), body);
   }
 
+  /**
+   * Returns a GET of S3 at the first endpoint, whose body the caller reads as a stream.
+   *
+   * @param headers with names in lower case
+   */
+  public HttpURLConnection get(String path, Map<String, String> headers) throws IOException {
+    return signed(endpoints.getFirst(), "s3", "GET", path, headers, new byte[0]);
+  }
+
   private Answer send(
       String service, String method, String path, Map<String, String> headers, String body)
       throws IOException {
@@ -102,17 +111,7 @@ public final class RootClient {
       String body)
       throws IOException {
     var bytes = body.getBytes(StandardCharsets.UTF_8);
-    var connection = (HttpURLConnection) endpoint.resolve(path).toURL().openConnection();
-    connection.setConnectTimeout(CONNECT_MS);
-    connection.setReadTimeout(READ_MS);
-    connection.setRequestMethod(method);
-    connection.setRequestProperty("User-Agent", USER_AGENT);
-    var signed = new TreeMap<>(headers);
-    signed.put("x-amz-date", TIME.format(Instant.now()));
-    signed.put("x-amz-content-sha256", hash(bytes));
-    signed.forEach(connection::setRequestProperty);
-    signed.put("host", endpoint.getAuthority());
-    connection.setRequestProperty("Authorization", authorization(service, method, path, signed));
+    var connection = signed(endpoint, service, method, path, headers, bytes);
     try {
       if (bytes.length > 0) {
         connection.setDoOutput(true);
@@ -127,6 +126,28 @@ public final class RootClient {
     } finally {
       connection.disconnect();
     }
+  }
+
+  private HttpURLConnection signed(
+      URI endpoint,
+      String service,
+      String method,
+      String path,
+      Map<String, String> headers,
+      byte[] body)
+      throws IOException {
+    var connection = (HttpURLConnection) endpoint.resolve(path).toURL().openConnection();
+    connection.setConnectTimeout(CONNECT_MS);
+    connection.setReadTimeout(READ_MS);
+    connection.setRequestMethod(method);
+    connection.setRequestProperty("User-Agent", USER_AGENT);
+    var signed = new TreeMap<>(headers);
+    signed.put("x-amz-date", TIME.format(Instant.now()));
+    signed.put("x-amz-content-sha256", hash(body));
+    signed.forEach(connection::setRequestProperty);
+    signed.put("host", endpoint.getAuthority());
+    connection.setRequestProperty("Authorization", authorization(service, method, path, signed));
+    return connection;
   }
 
   private String authorization(
