@@ -1,8 +1,8 @@
-/** Objects: listings, facts, copies and deletion. */
+/** Objects: listings, headers, tags and deletion. */
 
 import {decodeKey, deleteObjects} from './buckets.js';
-import {encode} from './sigv4.js';
-import {isDirectory, s3, s3Xml} from './s3.js';
+import {ServiceError} from './request.js';
+import {s3, s3Xml} from './s3.js';
 import {all, first, parseXml, text, xml} from './xml.js';
 
 /**
@@ -121,47 +121,37 @@ export async function deleteFolder(bucket, prefix, progress, signal) {
 
 /** @typedef {{bucket: string, key: string, versionId?: string}} Place */
 
-/**
- * Copies an object of any size.
- *
- * @param {Place} source
- * @param {Place} target
- * @param {Record<string, string | undefined>} [headers]
- */
-export async function copyObject(source, target, headers = {}) {
-  const path = `/${encode(source.bucket)}/${encode(source.key)}`;
-  const version = source.versionId ? `?versionId=${encode(source.versionId)}` : '';
-  await s3Xml({
-    bucket: target.bucket,
-    key: target.key,
-    method: 'PUT',
-    headers: {'x-amz-copy-source': path + version, ...headers},
-  });
+/** The failure to read an object under SSE-C. */
+export class CustomerKeyError extends Error {
+  constructor() {
+    super(
+      'This object is encrypted with a key of its owner’s (SSE-C), which the console does not have. ' +
+        'Read or copy it with a client that sends the key.',
+    );
+  }
 }
 
 /**
- * Moves an object. Within a directory bucket it is renamed, which copies nothing.
+ * The headers of an object, with its encryption context. Fails with ServiceError or CustomerKeyError.
  *
- * @param {Place} source
- * @param {Place} target
+ * @param {Place} place
+ * @param {Record<string, string>} [asked] further headers of the request
  */
-export async function moveObject(source, target) {
-  if (source.bucket === target.bucket && isDirectory(source.bucket)) {
-    await s3({
-      ...target,
-      method: 'PUT',
-      query: {renameObject: ''},
-      headers: {'x-amz-rename-source': '/' + encode(source.key)},
+export async function readHeaders({versionId, ...place}, asked = {}) {
+  const call = {...place, query: {versionId}, headers: {'x-coffer-encryption-context-mode': 'ENABLED', ...asked}};
+  const head = async () => (await s3({...call, method: 'HEAD'})).headers;
+  return head().catch(async (error) => {
+    if (!(error instanceof ServiceError && error.status === 400)) {
+      throw error;
+    }
+    // HEAD has no body that would tell a missing key from expired credentials, which this GET renews.
+    await s3({...call, headers: {range: 'bytes=0-0'}}).catch((told) => {
+      if (told.code !== 'InvalidRange') {
+        throw told.code === 'InvalidRequest' ? new CustomerKeyError() : told;
+      }
     });
-    return;
-  }
-  await copyObject(source, target);
-  try {
-    await deleteObjects(source.bucket, [{key: source.key}]);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : error;
-    throw new Error(`The object was copied, but the old one was not deleted: ${reason}`);
-  }
+    return head();
+  });
 }
 
 /** @typedef {{key: string, value: string}} Tag */

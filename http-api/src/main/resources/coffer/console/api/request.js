@@ -80,11 +80,17 @@ export function signed(call, credentials) {
   }
   const scope = {region: REGION, service: call.service, time};
   const request = {method: call.method ?? 'GET', path, query, headers, payload};
-  const {host, ...sent} = headers;
+  const {host, ...rest} = headers;
+  const sent = Object.fromEntries(Object.entries(rest).map(([name, value]) => [name, asBytes(value)]));
   return {
     url: path + (query.length > 0 ? '?' + encodeQuery(query) : ''),
     headers: {...sent, authorization: authorization(request, credentials, scope)},
   };
+}
+
+/** Browsers send a byte for each character of a header, and the node reads UTF-8. @param {string} value */
+function asBytes(value) {
+  return String.fromCharCode(...new TextEncoder().encode(value));
 }
 
 /**
@@ -124,7 +130,9 @@ export async function perform(call, credentials) {
       headers,
       body: call.body,
       signal: call.signal,
-      cache: 'no-store',
+      // With no-store, browsers add Cache-Control: no-cache, which S3 would store with a new object. They
+      // never answer a PUT or POST from their cache.
+      cache: call.method === 'PUT' || call.method === 'POST' ? 'force-cache' : 'no-store',
       credentials: 'omit',
     }).catch((failure) => {
       throw failure.name === 'AbortError' ? failure : unreachable();

@@ -12,9 +12,12 @@ import {PageElement} from './view.js';
  * @property {string} [action] what the button says that submits; without it there is only Close
  * @property {boolean} [danger] whether the action destroys something
  * @property {(data: FormData, refresh: () => void) => Promise<unknown>} [submit] its failure is shown and the
- *     dialog stays; `refresh` shows progress
+ *     dialog stays, as it does for `STAY_OPEN`; `refresh` shows progress
  * @property {boolean} [wide]
  */
+
+/** What `submit` returns if the content has a further question now. */
+export const STAY_OPEN = Symbol('stay open');
 
 class Dialog extends PageElement {
   static properties = {error: {state: true}, busy: {state: true}};
@@ -46,13 +49,16 @@ class Dialog extends PageElement {
     this.error = undefined;
     this.busy = true;
     try {
-      await this.options.submit?.(new FormData(form), () => this.requestUpdate());
-      this.submitted = true;
-      this.dialog().close();
+      if ((await this.options.submit?.(new FormData(form), () => this.requestUpdate())) !== STAY_OPEN) {
+        this.submitted = true;
+        this.dialog().close();
+      }
     } catch (error) {
       this.error = error;
     }
     this.busy = false;
+    await this.updateComplete;
+    [...this.querySelectorAll('[role=alert]')].at(-1)?.scrollIntoView({block: 'nearest'});
   }
 
   closed() {
@@ -104,6 +110,17 @@ export function openDialog(options) {
   dialog.options = options;
   document.body.append(dialog);
   return new Promise((resolve) => (dialog.done = resolve));
+}
+
+/**
+ * Says why something cannot be done, in place of its dialog.
+ *
+ * @param {string} title
+ * @param {unknown} error
+ * @returns {Promise<undefined>}
+ */
+export async function showFailure(title, error) {
+  await openDialog({title, content: () => errorBox(error)});
 }
 
 /**

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import coffer.clients.DirectoryBuckets;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
@@ -110,6 +111,35 @@ final class ConsoleIT {
     steps.restoreVersion();
     steps.copyAndMove();
     steps.handleOddKeys();
+  }
+
+  @Test
+  void copiesKeepEverythingOrSaySo() throws Exception {
+    try (var s3 = browser.s3()) {
+      var steps = new KeepingSteps(browser, s3);
+      steps.keepEverything();
+      steps.keepText();
+      steps.hearWhatTheBucketLacks();
+      steps.hearWhatCannotBeCopied();
+      steps.hearWhatIsHidden();
+    }
+  }
+
+  @Test
+  void copiesReplaceOnlyWhatWasAgreed() throws Exception {
+    try (var s3 = browser.s3()) {
+      var renaming = new ReplacingSteps(browser, s3, DirectoryBuckets.create(s3, "replacing"));
+      renaming.moveOverAnother();
+      renaming.loseRacesToWrite();
+      s3.createBucket(bucket -> bucket.bucket("replacing"));
+      var copying = new ReplacingSteps(browser, s3, "replacing");
+      copying.moveOverAnother();
+      copying.loseRacesToWrite();
+      copying.loseRaceToDelete();
+      copying.restoreWithoutVersioning();
+    } finally {
+      browser.page().unrouteAll();
+    }
   }
 
   @Test

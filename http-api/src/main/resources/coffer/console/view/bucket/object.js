@@ -2,8 +2,10 @@
 
 import {html, nothing} from 'lit';
 import {deleteObjects} from '../../api/buckets.js';
-import {copyObject, listVersions, readTags, writeTags} from '../../api/objects.js';
-import {isDirectory, s3} from '../../api/s3.js';
+import {ENCRYPTIONS} from '../../api/copy-plan.js';
+import {metadataOf} from '../../api/metadata.js';
+import {listVersions, readHeaders, readTags, writeTags} from '../../api/objects.js';
+import {isDirectory} from '../../api/s3.js';
 import {address} from '../../routes.js';
 import {confirmDanger, openDialog} from '../../ui/dialog.js';
 import {bytes, dateTime, number} from '../../ui/format.js';
@@ -13,17 +15,13 @@ import {View} from '../../ui/view.js';
 import './preview.js';
 import {previewType} from './preview.js';
 import {relocate} from './relocate.js';
+import {editMetadata, restoreVersion} from './rewrite.js';
 import {download, share} from './share.js';
 import {tagFields} from './tags.js';
 import {folderTrail} from './trail.js';
 
 /** @typedef {import('../../api/objects.js').Entry} Entry */
 /** @typedef {import('../../api/objects.js').Tag} Pair */
-
-const META = 'x-amz-meta-';
-const SYSTEM = ['cache-control', 'content-disposition', 'content-encoding', 'content-language', 'expires'];
-/** @type {Record<string, string>} */
-const ENCRYPTIONS = {AES256: 'SSE-S3', 'aws:kms': 'SSE-KMS', 'aws:kms:dsse': 'DSSE-KMS'};
 
 class BucketObject extends View {
   static properties = {head: {state: true}, tags: {state: true}, versions: {state: true}};
@@ -49,14 +47,14 @@ class BucketObject extends View {
   }
 
   async load() {
-    const {versionId, ...place} = this.place;
+    const {place} = this;
     this.head = undefined;
     this.tags = [];
     this.versions = [];
     const general = !isDirectory(place.bucket);
     const headers = {'x-amz-checksum-mode': 'ENABLED'};
     const [head, versions, tags] = await Promise.allSettled([
-      s3({...place, method: 'HEAD', query: {versionId}, headers}),
+      readHeaders(place, headers),
       general ? listVersions(place.bucket, place.key) : [],
       general ? readTags(this.place) : [],
     ]);
@@ -65,20 +63,12 @@ class BucketObject extends View {
     if (head.status === 'rejected') {
       throw head.reason;
     }
-    this.head = head.value.headers;
+    this.head = head.value;
   }
 
   /** @param {string} name */
   header(name) {
     return this.head?.get(name) ?? '';
-  }
-
-  /** The metadata of the user and the headers that are kept with the object. @returns {Pair[]} */
-  get metadata() {
-    return [...(this.head?.entries() ?? [])]
-      .filter(([name]) => name.startsWith(META) || SYSTEM.includes(name))
-      .filter(([name, value]) => name !== 'cache-control' || value !== 'no-cache')
-      .map(([name, value]) => ({key: name.replace(META, ''), value}));
   }
 
   back() {
@@ -115,8 +105,14 @@ class BucketObject extends View {
   /** @param {Entry} version */
   async restore(version) {
     const {bucket, key} = this.place;
-    await copyObject({bucket, key, versionId: version.versionId}, {bucket, key});
-    notify('Restored: this version is the latest now.');
+    if (await restoreVersion({bucket, key, versionId: version.versionId})) {
+      notify('Restored: this version is the latest now.');
+      await this.showLatest();
+    }
+  }
+
+  async showLatest() {
+    const {bucket, key} = this.place;
     location.hash = address(['buckets', bucket], {key});
     await this.reload();
   }
@@ -135,34 +131,8 @@ class BucketObject extends View {
   }
 
   async editMetadata() {
-    const pairs = this.metadata;
-    let type = this.header('content-type');
-    const saved = await openDialog({
-      title: 'Metadata',
-      action: 'Save',
-      content: (refresh) =>
-        html`<label class="field">
-            <span>Content type</span>
-            <input
-              spellcheck="false"
-              .value=${type}
-              @input=${(/** @type {InputEvent} */ event) =>
-                (type = /** @type {HTMLInputElement} */ (event.target).value)}
-            />
-          </label>
-          ${tagFields(pairs, refresh, 'entry')}
-          <p class="faint">The object is copied onto itself, which gives it a new time of change.</p>`,
-      submit: () => {
-        const headers = pairs.map(({key, value}) => [SYSTEM.includes(key) ? key : META + key, value]);
-        return copyObject(this.place, this.place, {
-          'x-amz-metadata-directive': 'REPLACE',
-          'content-type': type || undefined,
-          ...Object.fromEntries(headers),
-        });
-      },
-    });
-    if (saved) {
-      await this.reload();
+    if (await editMetadata(this.place)) {
+      await this.showLatest();
     }
   }
 
@@ -205,7 +175,7 @@ class BucketObject extends View {
           Share
         </button>
         <button @click=${() => this.relocate('copy')}>Copy</button>
-        <button @click=${() => this.relocate('move')}>Move</button>
+        ${versionId ? nothing : html`<button @click=${() => this.relocate('move')}>Move</button>`}
         <button @click=${() => this.delete(versionId)}>Delete</button>
       </div>
       ${this.problem()} ${this.head ? this.found() : nothing} ${this.history()}`;
@@ -226,7 +196,7 @@ class BucketObject extends View {
         <header><h2>Facts</h2></header>
         <div>${pairsOf(this.facts())}</div>
       </section>
-      ${this.pairs('Metadata', this.metadata, () => this.editMetadata())}
+      ${this.pairs('Metadata', metadataOf(this.head ?? new Headers()), () => this.editMetadata())}
       ${general ? this.pairs('Tags', this.tags, () => this.editTags()) : nothing}`;
   }
 

@@ -1,10 +1,12 @@
 /** The dialog that copies or moves an object. */
 
 import {html, nothing} from 'lit';
-import {copyObject, moveObject} from '../../api/objects.js';
-import {isDirectory, listBuckets} from '../../api/s3.js';
-import {openDialog} from '../../ui/dialog.js';
+import {renames} from '../../api/copy.js';
+import {readHeaders} from '../../api/objects.js';
+import {listBuckets} from '../../api/s3.js';
+import {openDialog, showFailure} from '../../ui/dialog.js';
 import {notify} from '../../ui/notify.js';
+import {CopyReview} from './copy-review.js';
 
 /** @typedef {import('../../api/objects.js').Place} Place */
 
@@ -16,13 +18,20 @@ import {notify} from '../../ui/notify.js';
  * @returns {Promise<Place | undefined>}
  */
 export async function relocate(how, source) {
+  const verb = how === 'copy' ? 'Copy' : 'Move';
+  const title = `${verb} object`;
+  const seen = await readHeaders(source).catch((error) => showFailure(title, error));
+  if (!seen) {
+    return undefined;
+  }
   const lists = await Promise.allSettled([listBuckets('s3'), listBuckets('s3express')]);
   const names = lists.flatMap((list) => (list.status === 'fulfilled' ? list.value : []));
   const buckets = new Set([source.bucket, ...names.map(({name}) => name)]);
   const target = {bucket: source.bucket, key: source.key};
-  const verb = how === 'copy' ? 'Copy' : 'Move';
+  const wish = {source, target, seen, move: how === 'move', defaultEncryption: false};
+  const review = new CopyReview();
   const done = await openDialog({
-    title: `${verb} object`,
+    title,
     action: verb,
     content: (refresh) =>
       html`<label class="field">
@@ -30,6 +39,8 @@ export async function relocate(how, source) {
           <select
             @change=${(/** @type {Event} */ event) => {
               target.bucket = /** @type {HTMLSelectElement} */ (event.target).value;
+              wish.defaultEncryption &&= target.bucket !== source.bucket;
+              review.clear();
               refresh();
             }}
           >
@@ -46,23 +57,40 @@ export async function relocate(how, source) {
             spellcheck="false"
             required
             .value=${target.key}
-            @input=${(/** @type {InputEvent} */ event) =>
-              (target.key = /** @type {HTMLTextAreaElement} */ (event.target).value)}
+            @input=${(/** @type {InputEvent} */ event) => {
+              target.key = /** @type {HTMLTextAreaElement} */ (event.target).value;
+              review.clear();
+              refresh();
+            }}
           ></textarea>
           <span class="faint">Folders are separated by slashes.</span>
         </label>
-        ${how === 'move'
-          ? html`<p class="faint">
-              ${target.bucket === source.bucket && isDirectory(source.bucket)
-                ? 'The object is renamed in one step: nothing is copied.'
-                : 'The object is copied, then deleted here.'}
-            </p>`
-          : nothing}`,
+        ${target.bucket === source.bucket
+          ? nothing
+          : html`<label class="check">
+              <input
+                type="checkbox"
+                @change=${(/** @type {Event} */ event) => {
+                  wish.defaultEncryption = /** @type {HTMLInputElement} */ (event.target).checked;
+                  review.clear();
+                  refresh();
+                }}
+              />
+              Use the default encryption of that bucket
+            </label>`}
+        <p class="faint">
+          ${renames(wish)
+            ? 'The object is renamed in one step: nothing is copied.'
+            : `The object is copied with its encryption, metadata, tags, ACL and locks${wish.move ? ', then deleted here' : ''}.
+              You are asked first if anything would be lost or replaced.`}
+        </p>
+        ${review.render()}`,
     submit: async () => {
       if (target.bucket === source.bucket && target.key === source.key) {
         throw new Error('Choose another bucket or key.');
       }
-      await (how === 'copy' ? copyObject(source, target) : moveObject(source, target));
+      // The fields stay editable while the request is under way.
+      return review.submit({...wish, target: {...target}});
     },
   });
   if (!done) {
