@@ -40,6 +40,11 @@ final class LabFolder {
     return path().resolve("lab.log");
   }
 
+  /** The folder with the output of each node. */
+  Path nodeLogs() {
+    return path().resolve("logs");
+  }
+
   ControlSocket control() {
     return new ControlSocket(path().resolve("control"));
   }
@@ -77,6 +82,24 @@ final class LabFolder {
     if (!Files.exists(path())) {
       return false;
     }
+    endProcesses();
+    FolderTree.delete(path());
+    return true;
+  }
+
+  /** Ends the processes of a lab that did not start, and deletes all but its logs. */
+  void clearButLogs() throws IOException, InterruptedException {
+    endProcesses();
+    try (var files = Files.list(path())) {
+      for (var file : files.filter(one -> !one.equals(log()) && !one.equals(nodeLogs())).toList()) {
+        FolderTree.delete(file);
+      }
+    }
+    // It marks the folder as a lab's, which may be cleared.
+    new ProcessList(path()).create();
+  }
+
+  private void endProcesses() throws IOException, InterruptedException {
     requireOwn();
     var list = new ProcessList(path());
     // It ends its nodes. Those of a killed one are left.
@@ -85,8 +108,6 @@ final class LabFolder {
     list.running().forEach(ProcessHandle::destroyForcibly);
     await(() -> list.running().isEmpty());
     list.removeTraces();
-    FolderTree.delete(path());
-    return true;
   }
 
   private interface Ended {

@@ -1,10 +1,13 @@
 package coffer.lab.command;
 
+import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /** The entry point of {@code coffer lab}. */
@@ -17,6 +20,8 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     usageHelpWidth = 100,
     mixinStandardHelpOptions = true,
+    scope = ScopeType.INHERIT,
+    versionProvider = Version.class,
     footer = {"", "Manual: docs/lab.md"},
     subcommands = {
       UpCommand.class,
@@ -40,7 +45,12 @@ public final class Main implements Callable<Integer> {
   }
 
   static int run(String... arguments) {
-    return new CommandLine(new Main())
+    var commands = new CommandLine(new Main());
+    // As in clock-jump z1n1 -10m.
+    Objects.requireNonNull(commands.getSubcommands().get("inject"))
+        .setUnmatchedOptionsArePositionalParams(true);
+    return commands
+        .registerConverter(Path.class, HomePath::of)
         .setExecutionExceptionHandler(
             (failed, line, result) -> {
               System.err.println("coffer lab: " + explained(failed));

@@ -122,7 +122,8 @@ final class RunCommand implements Callable<Integer> {
 
   private Scenario read(Topology topology) throws IOException {
     try {
-      return ScenarioLibrary.read(scenarioName, new FaultSyntax(topology), seed);
+      return ScenarioLibrary.read(
+          HomePath.of(scenarioName).toString(), new FaultSyntax(topology), seed);
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(spec.commandLine(), wrong.getMessage(), wrong);
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     name = "up",
     description = {
       "Starts a lab in the background, and prints its endpoints.",
-      "What a killed lab has left is cleared first."
+      "What an earlier lab has left is cleared first. If it does not start, its logs are kept."
     },
     sortOptions = false)
 final class UpCommand implements Callable<Integer> {
@@ -59,20 +59,28 @@ final class UpCommand implements Callable<Integer> {
       throw new IOException("a lab is running: coffer lab status shows it, down ends it");
     }
     if (folder.clear()) {
-      System.out.println("lab: cleared what a killed lab had left");
+      System.out.println("lab: cleared what an earlier lab had left");
     }
     folder.create();
     long start = System.nanoTime();
     try {
       await(startSupervisor());
     } catch (IOException failed) {
-      folder.clear();
-      throw failed;
+      folder.clearButLogs();
+      throw new IOException(failed.getMessage() + "\n" + keptLogs(), failed);
     }
     System.out.println(
         "lab: ready after " + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s");
     System.out.print(folder.control().ask("status"));
     return 0;
+  }
+
+  private String keptLogs() {
+    var ofNodes = Files.isDirectory(folder.nodeLogs()) ? " and " + folder.nodeLogs() : "";
+    return "The logs are kept in "
+        + folder.log()
+        + ofNodes
+        + ", until the next lab up or lab down.";
   }
 
   private void require(boolean valid, String message) {

@@ -22,7 +22,13 @@ record SharedLab(LocalLab running, LabRecord record, Path folder) implements Aut
       var folder = Files.createTempDirectory("coffer-lab-");
       var record = new LabRecord(folder.resolve("requests.jsonl"));
       var settings = new LocalLab.Settings(topology, folder.resolve("lab"), product, 0, SEED);
-      return new SharedLab(LocalLab.start(settings, record.observers()), record, folder);
+      try {
+        return new SharedLab(LocalLab.start(settings, record.observers()), record, folder);
+      } catch (IOException failed) {
+        record.close();
+        var logs = settings.folder().resolve("logs");
+        throw new IOException(failed.getMessage() + "; the logs are kept in " + logs, failed);
+      }
     } catch (IOException failed) {
       throw new IllegalStateException("the lab did not start: " + failed.getMessage(), failed);
     } catch (InterruptedException stopped) {

@@ -38,6 +38,24 @@ final class LabFolderTest {
   }
 
   @Test
+  void keepsOnlyTheLogsOfALabThatDidNotStart() throws IOException, InterruptedException {
+    var folder = new LabFolder(temporary.resolve("lab"));
+    folder.create();
+    var supervisor = sleeping();
+    folder.add(supervisor.pid());
+    var data = Files.createDirectories(folder.path().resolve("z1n1/data"));
+    var log = Files.createDirectories(folder.nodeLogs()).resolve("z1n1.log");
+    Files.writeString(log, "why");
+
+    folder.clearButLogs();
+
+    assertFalse(supervisor.isAlive());
+    assertFalse(Files.exists(data));
+    assertTrue(Files.exists(log));
+    assertTrue(folder.clear());
+  }
+
+  @Test
   void sparesFolderWithoutLab() throws IOException {
     Files.writeString(temporary.resolve("diary"), "mine");
     var folder = new LabFolder(temporary);
