@@ -13,13 +13,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A client of the pages below {@code /-/lab/}. */
 public final class LabClient {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration READING_ALL = Duration.ofHours(1);
   private static final Duration LAST_REQUESTS = Duration.ofSeconds(5);
   private static final Duration STEP = Duration.ofMillis(20);
 
@@ -74,18 +74,24 @@ public final class LabClient {
 
   /** Returns the acknowledged objects that are not there, with what was found. */
   public List<String> missingObjects() throws IOException {
-    var missing = new ArrayList<String>();
-    JSON.readTree(send("POST", "objects", ""))
-        .path("missing")
-        .forEach(one -> missing.add(one.asText()));
-    return missing;
+    return checkObjects().missing();
+  }
+
+  /** Reads all acknowledged objects, and compares them with what was written. */
+  public CheckedObjects checkObjects() throws IOException {
+    return JSON.readValue(send("POST", "objects", "", READING_ALL), CheckedObjects.class);
   }
 
   private String send(String method, String page, String body) throws IOException {
+    return send(method, page, body, PATIENCE);
+  }
+
+  private String send(String method, String page, String body, Duration patience)
+      throws IOException {
     var request =
         HttpRequest.newBuilder(endpoint.resolve("/-/lab/" + page))
             .method(method, BodyPublishers.ofString(body))
-            .timeout(PATIENCE)
+            .timeout(patience)
             .build();
     try {
       var answer = client.send(request, BodyHandlers.ofString());

@@ -1,7 +1,9 @@
 package coffer.lab.control;
 
 import coffer.lab.Lab;
+import coffer.lab.cluster.ClusterUnderTest.Credentials;
 import coffer.lab.cluster.NodeId;
+import coffer.lab.cluster.RootClient;
 import coffer.lab.fault.FaultForm;
 import coffer.lab.fault.FaultForms;
 import coffer.lab.fault.FaultSyntax;
@@ -65,7 +67,7 @@ final class LabPages implements LocalPages {
             case "POST faults" ->
                 json(described(lab.inject(new FaultSyntax(lab.topology()).parse(request.body()))));
             case "DELETE faults" -> healed();
-            case "POST objects" -> json(new ObjectCheck(lab).missing(recorder.written()));
+            case "POST objects" -> json(checkObjects());
             default -> null;
           });
     } catch (IllegalArgumentException wrong) {
@@ -78,6 +80,13 @@ final class LabPages implements LocalPages {
   private Report report() throws IOException {
     recorder.flush();
     return recorder.report(history.get());
+  }
+
+  private CheckedObjects checkObjects() throws IOException {
+    var root = lab.credentials();
+    var credentials = new Credentials(root.accessKeyId(), root.secretAccessKey());
+    return new ObjectCheck(new RootClient(List.of(lab.endpoint()), credentials))
+        .check(recorder.written());
   }
 
   /** Begins the report and the random decisions anew. */

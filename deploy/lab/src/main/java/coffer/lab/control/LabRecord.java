@@ -29,6 +29,7 @@ public final class LabRecord implements AutoCloseable {
   }
 
   private synchronized void changed(InjectedFault fault) {
+    recorder.changed(fault);
     faults.put(fault.number(), fault);
     if (faults.size() > FAULTS_MAX) {
       faults.pollFirstEntry();

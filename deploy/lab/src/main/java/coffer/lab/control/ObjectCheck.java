@@ -1,39 +1,57 @@
 package coffer.lab.control;
 
-import coffer.lab.Lab;
-import coffer.lab.cluster.ClusterUnderTest.Credentials;
 import coffer.lab.cluster.RootClient;
+import coffer.lab.gateway.Content;
+import coffer.lab.gateway.CustomerKey;
 import coffer.lab.report.WrittenObjects;
+import coffer.lab.report.WrittenObjects.Name;
+import coffer.lab.report.WrittenObjects.State;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 
-/** The check that all objects are there that S3 has acknowledged. */
+/** The check that all objects that S3 has acknowledged can be read, and are what was written. */
 final class ObjectCheck {
   private static final int AT_ONCE = 16;
 
+  /** A cluster that has just healed may refuse a read; one that has lost data refuses them all. */
+  private static final int RETRIES_OF_OBJECT = 3;
+
+  private static final int RETRIES_MAX = 10 * AT_ONCE;
+  private static final Duration RETRY_AFTER = Duration.ofMillis(500);
+  private static final int ERROR_BYTES_MAX = 2048;
+  private static final Pattern CODE = Pattern.compile("<Code>([^<]+)</Code>");
+
   private final RootClient client;
+  private final AtomicInteger retries = new AtomicInteger();
 
   /**
-   * @param missing objects that are not there, or not as they were written, with the answer
+   * @param wrong what is wrong with an object; empty if nothing is
+   * @param passing whether another read may find something else
    */
-  record Result(int checked, List<String> missing) {}
+  private record Finding(String wrong, boolean passing) {}
 
-  ObjectCheck(Lab lab) {
-    var root = lab.credentials();
-    var credentials = new Credentials(root.accessKeyId(), root.secretAccessKey());
-    this.client = new RootClient(List.of(lab.endpoint()), credentials);
+  ObjectCheck(RootClient client) {
+    this.client = client;
   }
 
-  /** Asks for each object. The cluster must have healed. */
-  Result missing(WrittenObjects written) throws IOException {
+  /** Reads each object to its end. The cluster must have healed. */
+  CheckedObjects check(WrittenObjects written) throws IOException {
+    var objects = new LinkedHashMap<Name, State>();
+    written.forEach(objects::put);
     var checks = new ArrayList<Callable<String>>();
-    written.forEach((name, state) -> checks.add(() -> check(name, state)));
+    objects.forEach((name, state) -> checks.add(() -> check(name, state)));
+    int compared = (int) objects.values().stream().filter(one -> !one.contents().isEmpty()).count();
     try (var threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
       var missing = new ArrayList<String>();
       for (var checked : threads.invokeAll(checks)) {
@@ -41,7 +59,7 @@ final class ObjectCheck {
           missing.add(checked.get());
         }
       }
-      return new Result(checks.size(), missing);
+      return new CheckedObjects(checks.size(), compared, written.forgotten(), missing);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new IOException("the check of the objects was stopped", stopped);
@@ -51,15 +69,56 @@ final class ObjectCheck {
   }
 
   /** Returns what is wrong with an object; empty if nothing is. */
-  private String check(WrittenObjects.Name name, WrittenObjects.State state) throws IOException {
+  private String check(Name name, State state) throws IOException, InterruptedException {
     var place = name.bucket() + "/" + name.key();
-    var answer = client.s3("HEAD", "/" + encoded(place), "");
-    return switch (answer.status()) {
-      case 200 -> state.allows(answer.etag()) ? "" : place + " is not what was written last";
-      // Encrypted with the client's own key: it is there.
-      case 400 -> "";
-      default -> place + " answers " + answer.status();
-    };
+    var wrong = "";
+    for (var key : state.keys()) {
+      var found = read(place, state, key);
+      for (int i = 0; found.passing() && mayRetry(i); i++) {
+        Thread.sleep(RETRY_AFTER);
+        found = read(place, state, key);
+      }
+      if (found.wrong().isEmpty()) {
+        return "";
+      }
+      wrong = place + " " + found.wrong();
+    }
+    return wrong;
+  }
+
+  private boolean mayRetry(int done) {
+    return done < RETRIES_OF_OBJECT && retries.incrementAndGet() <= RETRIES_MAX;
+  }
+
+  private Finding read(String place, State state, CustomerKey key) throws IOException {
+    var answer = client.get("/" + encoded(place), key.headers());
+    try {
+      int status = answer.getResponseCode();
+      if (status != 200) {
+        return new Finding("answers " + status + code(answer), status == 503);
+      }
+      try (var body = answer.getInputStream()) {
+        var content = Content.of(body);
+        if (content.size() < answer.getContentLengthLong()) {
+          return new Finding("cannot be read to its end", true);
+        }
+        var etag = Objects.requireNonNullElse(answer.getHeaderField("ETag"), "");
+        return new Finding(
+            state.allows(etag, content) ? "" : "is not what was written last", false);
+      }
+    } catch (IOException broken) {
+      answer.disconnect();
+      return new Finding("cannot be read to its end", true);
+    }
+  }
+
+  /** Returns the code of S3's error behind a space; empty if there is none. */
+  private static String code(HttpURLConnection answer) throws IOException {
+    try (var body = answer.getErrorStream()) {
+      var bytes = body == null ? new byte[0] : body.readNBytes(ERROR_BYTES_MAX);
+      var code = CODE.matcher(new String(bytes, StandardCharsets.UTF_8));
+      return code.find() ? " " + code.group(1) : "";
+    }
   }
 
   /** Encodes a path as signatures need it (RFC 3986). */

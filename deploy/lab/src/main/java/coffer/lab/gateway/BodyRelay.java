@@ -2,7 +2,9 @@ package coffer.lab.gateway;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The way of one body from one connection to another, byte for byte. */
 final class BodyRelay {
@@ -11,17 +13,26 @@ final class BodyRelay {
   private final Framing framing;
   private final List<Line> lines;
   private final long cut;
+  private final Consumer<ByteBuffer> reader;
   private volatile long passed;
 
   /**
    * @param cut the body is passed on up to this byte only; {@link Long#MAX_VALUE} for all of it
+   * @param reader sees what is passed on, without the framing
    */
-  BodyRelay(Wire from, Wire to, Framing framing, List<Line> lines, long cut) {
+  BodyRelay(
+      Wire from,
+      Wire to,
+      Framing framing,
+      List<Line> lines,
+      long cut,
+      Consumer<ByteBuffer> reader) {
     this.from = from;
     this.to = to;
     this.framing = framing;
     this.lines = lines;
     this.cut = cut;
+    this.reader = reader;
   }
 
   /** Passes the body on. Returns false if it was cut. */
@@ -51,7 +62,7 @@ final class BodyRelay {
     if (arrived.remaining() > most) {
       arrived.limit(arrived.position() + (int) most);
     }
-    int length = framing.take(arrived);
+    int length = framing.take(arrived, reader);
     arrived.limit(arrived.position() + length);
     try {
       for (var line : lines) {

@@ -111,7 +111,7 @@ final class Exchange {
         continue;
       }
       outcome.zone = node.zone();
-      var passing = new Forwarding(client, wire, request, interference, outcome);
+      var passing = new Forwarding(client, wire, request, call, interference, outcome);
       forwarding = Optional.of(passing);
       boolean lasting = passing.run();
       if (lasting) {
@@ -146,6 +146,8 @@ final class Exchange {
         outcome.sent,
         outcome.received,
         interference.faults(),
-        request.header("user-agent", ""));
+        request.header("user-agent", ""),
+        outcome.change,
+        CustomerKey.of(request));
   }
 }

@@ -12,10 +12,13 @@ final class Forwarding {
   private static final int SHORT_BODY = 64 << 10;
 
   private static final int ERROR_READ = 2048;
+  private static final int RESULT_BYTES_MAX = 64 << 10;
 
   private final Wire client;
   private final Wire node;
   private final MessageHead request;
+  private final S3Call call;
+  private final ChangeReader changes;
   private final Interference interference;
   private final Outcome outcome;
   private final boolean waitsForContinue;
@@ -26,10 +29,17 @@ final class Forwarding {
   private boolean awaiting;
 
   Forwarding(
-      Wire client, Wire node, MessageHead request, Interference interference, Outcome outcome) {
+      Wire client,
+      Wire node,
+      MessageHead request,
+      S3Call call,
+      Interference interference,
+      Outcome outcome) {
     this.client = client;
     this.node = node;
     this.request = request;
+    this.call = call;
+    this.changes = new ChangeReader(request, call);
     this.interference = interference;
     this.outcome = outcome;
     this.waitsForContinue = request.waitsForContinue();
@@ -47,6 +57,7 @@ final class Forwarding {
       return false;
     } finally {
       outcome.sent = upload.map(Upload::passed).orElse(0L);
+      outcome.change = changes.change(outcome.status > 0 && outcome.error.isEmpty());
     }
   }
 
@@ -54,7 +65,7 @@ final class Forwarding {
     var framing = Framing.ofRequest(request);
     pass(request.bytes(), interference.up());
     node.write(request.bytes().duplicate());
-    var relay = new BodyRelay(client, node, framing, interference.up(), cut(framing));
+    var relay = new BodyRelay(client, node, framing, interference.up(), cut(framing), changes);
     var begun = new Upload(client, node, framing, relay);
     upload = Optional.of(begun);
     boolean isShort = framing.ended() || framing.length() > 0 && framing.length() <= SHORT_BODY;
@@ -94,7 +105,9 @@ final class Forwarding {
       outcome.error = code(framing);
     }
     long cut = outcome.status < 300 ? cut(framing) : Long.MAX_VALUE;
-    var relay = new BodyRelay(node, client, framing, interference.down(), cut);
+    boolean hasResult = outcome.status == 200 && call.answersLate();
+    var result = new Document(hasResult ? RESULT_BYTES_MAX : 0);
+    var relay = new BodyRelay(node, client, framing, interference.down(), cut, result);
     pass(response.bytes(), interference.down());
     client.write(response.bytes());
     try {
@@ -103,6 +116,10 @@ final class Forwarding {
       }
     } finally {
       outcome.received = relay.passed();
+    }
+    if (hasResult) {
+      outcome.etag = result.first("ETag");
+      outcome.error = result.first("Code");
     }
     boolean bodyFollows = !waitsForContinue || continued || sending.ended();
     boolean lasts = framing.ended() && !response.closes() && !request.closes();

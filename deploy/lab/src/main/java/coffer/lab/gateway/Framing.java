@@ -2,6 +2,7 @@ package coffer.lab.gateway;
 
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /** The rule by which the end of a message's body is found (RFC 9112, section 6). */
 sealed interface Framing {
@@ -11,6 +12,13 @@ sealed interface Framing {
    * means that the body has ended.
    */
   int take(ByteBuffer arrived) throws ProtocolException;
+
+  /** Like {@link #take(ByteBuffer)}, and shows the body's own bytes to a reader. */
+  default int take(ByteBuffer arrived, Consumer<ByteBuffer> reader) throws ProtocolException {
+    int length = take(arrived);
+    reader.accept(arrived.slice(arrived.position(), length));
+    return length;
+  }
 
   boolean ended();
 
@@ -105,11 +113,17 @@ sealed interface Framing {
 
     @Override
     public int take(ByteBuffer arrived) throws ProtocolException {
+      return take(arrived, data -> {});
+    }
+
+    @Override
+    public int take(ByteBuffer arrived, Consumer<ByteBuffer> reader) throws ProtocolException {
       int start = arrived.position();
       int i = start;
       while (i < arrived.limit() && at != At.END) {
         if (at == At.DATA) {
           int taken = (int) Math.min(left, arrived.limit() - i);
+          reader.accept(arrived.slice(i, taken));
           left -= taken;
           i += taken;
           at = left == 0 ? At.DATA_END : At.DATA;

@@ -6,6 +6,7 @@ final class Outcome {
   int status;
   String error = "";
   String etag = "";
+  Change change = Change.NONE;
   long sent;
   long received;
 

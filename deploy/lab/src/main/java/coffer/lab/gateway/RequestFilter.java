@@ -47,7 +47,8 @@ public record RequestFilter(String zone, String operation, String bucket, String
     return prefix.isEmpty() ? bucket : bucket + "/" + prefix;
   }
 
-  boolean matches(String requestZone, S3Call call) {
+  /** Whether the filter chooses a request to this zone. */
+  public boolean matches(String requestZone, S3Call call) {
     return (zone.isEmpty() || zone.equals(requestZone))
         && (operation.isEmpty() || operation.equals(call.operation()))
         && (bucket.isEmpty() || bucket.equals(call.bucket()))

@@ -3,6 +3,7 @@ package coffer.lab.gateway;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /**
  * One attempt of a request, as the gateway saw it.
@@ -20,6 +21,7 @@ import java.util.List;
  * @param received bytes of the response's body that were passed on
  * @param faults that touched the request
  * @param client its User-Agent
+ * @param change what it does to objects if S3 carries it out
  */
 public record RequestRecord(
     Instant begin,
@@ -35,7 +37,9 @@ public record RequestRecord(
     long sent,
     long received,
     List<String> faults,
-    String client) {
+    String client,
+    Change change,
+    CustomerKey customerKey) {
   /** The connection was held without an answer. */
   public static final String NO_ANSWER = "NoAnswer";
 
@@ -46,20 +50,82 @@ public record RequestRecord(
   public static final String CLIENT_CLOSED = "ClientClosed";
 
   /**
-   * Whether the attempt failed: an error of the service, a refusal, or no whole response. Answers
-   * on which programs build, such as 404 and 412, are none.
+   * The operations with which programs find out whether a bucket is there, or see that it is not.
+   */
+  private static final Set<String> BUCKET_PROBES =
+      Set.of("HeadBucket", "GetBucketLocation", "DeleteBucket");
+
+  /** Creates the record of a request whose body was not read. */
+  public RequestRecord(
+      Instant begin,
+      Duration latency,
+      String zone,
+      S3Call call,
+      String invocation,
+      int attempt,
+      int attemptsMax,
+      int status,
+      String error,
+      String etag,
+      long sent,
+      long received,
+      List<String> faults,
+      String client) {
+    this(
+        begin,
+        latency,
+        zone,
+        call,
+        invocation,
+        attempt,
+        attemptsMax,
+        status,
+        error,
+        etag,
+        sent,
+        received,
+        faults,
+        client,
+        Change.of(call),
+        CustomerKey.NONE);
+  }
+
+  /**
+   * Whether the attempt failed: an error of the service, also after the status 200, a refusal, or
+   * no whole response. Errors on which programs build, such as NoSuchKey and PreconditionFailed,
+   * are neither failures nor {@linkplain #succeeded successes}.
    */
   public boolean failed() {
     return switch (status) {
       case 0 -> true;
-      case 404, 405, 409, 412, 416 -> false;
-      default -> status >= 400 || error.equals(RESET) || closedInFault();
+      case 404, 405, 409, 412, 416 -> error.equals(RESET) || !isAnswer();
+      default -> status >= 400 || (!error.isEmpty() && !stoppedReading());
     };
   }
 
+  /** Whether S3 did what was asked. */
+  public boolean succeeded() {
+    return status < 400 && !failed();
+  }
+
+  /** Whether a whole response says that S3 did what was asked. */
+  public boolean acknowledged() {
+    return succeeded() && error.isEmpty();
+  }
+
+  /** Only the condition of a write has an answer other than success. */
+  private boolean isAnswer() {
+    if (call.isWrite()) {
+      return status == 412
+          || error.equals("ConditionalRequestConflict")
+          || (error.equals("NoSuchKey") && call.operation().equals("PutObject"));
+    }
+    return !error.equals("NoSuchBucket") || BUCKET_PROBES.contains(call.operation());
+  }
+
   /** Clients may stop reading an object; that is a failure only if a fault made them. */
-  private boolean closedInFault() {
-    return error.equals(CLIENT_CLOSED) && !faults.isEmpty();
+  private boolean stoppedReading() {
+    return error.equals(CLIENT_CLOSED) && faults.isEmpty() && !call.isWrite();
   }
 
   public Instant end() {

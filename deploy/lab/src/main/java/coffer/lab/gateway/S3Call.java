@@ -74,6 +74,7 @@ public record S3Call(String operation, String bucket, String key) {
           PUT acl PutObjectAcl
           PUT retention PutObjectRetention
           PUT legal-hold PutObjectLegalHold
+          PUT encryption UpdateObjectEncryption
           PUT - PutObject
           POST uploads CreateMultipartUpload
           POST uploadId CompleteMultipartUpload
@@ -171,7 +172,7 @@ public record S3Call(String operation, String bucket, String key) {
   }
 
   /** Decodes percent signs, not plus signs. A wrong escape is left as it is. */
-  private static String decoded(String text) {
+  static String decoded(String text) {
     if (text.indexOf('%') < 0) {
       return new String(text.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
@@ -190,6 +191,13 @@ public record S3Call(String operation, String bucket, String key) {
     var name = bucket.substring(0, bucket.lastIndexOf("--"));
     int zone = name.lastIndexOf("--");
     return zone < 0 ? "" : name.substring(zone + 2);
+  }
+
+  /** Whether S3 may send 200 before it is done, and tells the result, or an error, in the body. */
+  boolean answersLate() {
+    return operation.equals("CopyObject")
+        || operation.equals("UploadPartCopy")
+        || operation.equals("CompleteMultipartUpload");
   }
 
   /** Whether the operation stores data of an object. */

@@ -52,8 +52,8 @@ final class LatencyHistogram {
     return 0;
   }
 
-  Report.Latency row(String operation, String zone) {
+  Report.Latency row(String operation, String zone, long failed) {
     return new Report.Latency(
-        operation, zone, count, percentile(0.5), percentile(0.9), percentile(0.99), max());
+        operation, zone, count, percentile(0.5), percentile(0.9), percentile(0.99), max(), failed);
   }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Recorder implements RequestListener, AutoCloseable {
   private final RequestLog log;
+  private final FaultContacts contacts = new FaultContacts();
   private final AtomicInteger inProgress = new AtomicInteger();
   private volatile Recording recording = new Recording("Lab", Instant.now());
   private volatile Optional<IOException> unwritten = Optional.empty();
@@ -35,11 +36,24 @@ public final class Recorder implements RequestListener, AutoCloseable {
 
   @Override
   public void completed(RequestRecord attempt) {
-    inProgress.decrementAndGet();
-    if (attempt.client().startsWith(RootClient.USER_AGENT)) {
-      return;
+    try {
+      if (!attempt.client().startsWith(RootClient.USER_AGENT)) {
+        add(attempt);
+      }
+    } finally {
+      // Whoever sees no request in progress finds them all in the report.
+      inProgress.decrementAndGet();
     }
+  }
+
+  /** Takes note that a fault has begun or ended. */
+  public void changed(InjectedFault fault) {
+    contacts.changed(fault);
+  }
+
+  private void add(RequestRecord attempt) {
     recording.add(attempt);
+    contacts.add(attempt);
     try {
       log.write(attempt);
     } catch (IOException full) {
@@ -50,6 +64,7 @@ public final class Recorder implements RequestListener, AutoCloseable {
 
   /** Begins the figures anew. The file goes on. */
   public void restart(String title) {
+    contacts.restart();
     recording = new Recording(title, Instant.now());
   }
 
@@ -64,6 +79,7 @@ public final class Recorder implements RequestListener, AutoCloseable {
    * @param faults all since the lab started
    */
   public Report report(List<InjectedFault> faults) {
+    int unanswered = inProgress.get();
     var now = Instant.now();
     var current = recording;
     var spans =
@@ -71,14 +87,18 @@ public final class Recorder implements RequestListener, AutoCloseable {
             .filter(fault -> fault.ended().orElse(now).isAfter(current.began()))
             .map(fault -> span(fault, current.began(), now))
             .toList();
-    return current.report(spans, inProgress.get(), now);
+    return current.report(spans, unanswered, now);
   }
 
-  private static Report.FaultSpan span(InjectedFault fault, Instant from, Instant now) {
+  private Report.FaultSpan span(InjectedFault fault, Instant from, Instant now) {
     double begin = Recording.seconds(Duration.between(from, fault.began()));
     double end = Recording.seconds(Duration.between(from, fault.ended().orElse(now)));
     return new Report.FaultSpan(
-        fault.injection().toString(), Math.max(0, begin), end, fault.ended().isEmpty());
+        fault.injection().toString(),
+        Math.max(0, begin),
+        end,
+        fault.ended().isEmpty(),
+        contacts.of(fault));
   }
 
   /** Writes what is not yet in the file. */

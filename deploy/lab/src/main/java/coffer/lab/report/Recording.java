@@ -94,19 +94,24 @@ final class Recording {
         attemptLatency(),
         ways.failed().stream().map(this::way).toList(),
         ways.recovered().stream().map(this::way).toList(),
-        List.of());
+        List.of(),
+        pauses.writes());
   }
 
   private List<Report.Latency> latency() {
     var rows = new ArrayList<Report.Latency>();
-    requests.forEach((operation, latencies) -> rows.add(latencies.row(operation, ALL)));
+    requests.forEach(
+        (operation, latencies) -> {
+          long failed = operation.equals(ALL) ? ways.failedCount() : ways.failedCount(operation);
+          rows.add(latencies.row(operation, ALL, failed));
+        });
     return rows;
   }
 
   private List<Report.Latency> attemptLatency() {
     var rows = new ArrayList<Report.Latency>();
     attempts.forEach(
-        (place, latencies) -> rows.add(latencies.row(place.operation(), place.zone())));
+        (place, latencies) -> rows.add(latencies.row(place.operation(), place.zone(), 0)));
     return rows;
   }
 

@@ -28,7 +28,45 @@ public record Report(
     List<Latency> attempts,
     List<Way> failed,
     List<Way> recovered,
-    List<Verdict> expectations) {
+    List<Verdict> expectations,
+    Writes writes) {
+
+  /** Creates a report without figures of writes. */
+  public Report(
+      String title,
+      String began,
+      double seconds,
+      Totals totals,
+      int inProgress,
+      double writePause,
+      List<FaultSpan> faults,
+      Timeline timeline,
+      List<Latency> latency,
+      List<Latency> attempts,
+      List<Way> failed,
+      List<Way> recovered,
+      List<Verdict> expectations) {
+    this(
+        title,
+        began,
+        seconds,
+        totals,
+        inProgress,
+        writePause,
+        faults,
+        timeline,
+        latency,
+        attempts,
+        failed,
+        recovered,
+        expectations,
+        new Writes(0, false));
+  }
+
+  /**
+   * @param failing whether a write has failed, and none has succeeded since
+   */
+  public record Writes(long succeeded, boolean failing) {}
 
   /**
    * @param requests without their retries
@@ -47,23 +85,66 @@ public record Report(
   /**
    * @param end the end of the report if the fault is under way
    */
-  public record FaultSpan(String text, double begin, double end, boolean underWay) {}
+  public record FaultSpan(
+      String text, double begin, double end, boolean underWay, Contact contact) {
+    /** Creates the span of a fault whose requests were not counted. */
+    public FaultSpan(String text, double begin, double end, boolean underWay) {
+      this(text, begin, end, underWay, Contact.NONE);
+    }
+  }
+
+  /**
+   * What a fault has met.
+   *
+   * @param requests attempts while it lasted
+   * @param writes those of them that write
+   * @param unmet why a fault between application and S3 has touched no request; otherwise empty
+   */
+  public record Contact(long requests, long writes, String unmet) {
+    static final Contact NONE = new Contact(0, 0, "");
+  }
 
   /**
    * Attempts by the time at which they ended.
    *
    * @param step width of a slot
    * @param errors by S3's code
+   * @param answers the codes of errors on which programs build, and that were never a failure
    */
   public record Timeline(
-      double step, int[] succeeded, int[] retried, Map<String, int[]> errors, double[] slowest) {}
+      double step,
+      int[] succeeded,
+      int[] retried,
+      Map<String, int[]> errors,
+      double[] slowest,
+      List<String> answers) {
+    /** Creates a timeline whose errors are all failures. */
+    public Timeline(
+        double step, int[] succeeded, int[] retried, Map<String, int[]> errors, double[] slowest) {
+      this(step, succeeded, retried, errors, slowest, List.of());
+    }
+  }
 
   /**
    * @param operation empty for all
    * @param zone empty for all
+   * @param failed requests that failed for good, and so are not among the {@code count}
    */
   public record Latency(
-      String operation, String zone, long count, double p50, double p90, double p99, double max) {}
+      String operation,
+      String zone,
+      long count,
+      double p50,
+      double p90,
+      double p99,
+      double max,
+      long failed) {
+    /** Creates a row without failed requests. */
+    public Latency(
+        String operation, String zone, long count, double p50, double p90, double p99, double max) {
+      this(operation, zone, count, p50, p90, p99, max, 0);
+    }
+  }
 
   /** A request's way through the faults. */
   public record Way(
@@ -102,6 +183,7 @@ public record Report(
         attempts,
         failed,
         recovered,
-        verdicts);
+        verdicts,
+        writes);
   }
 }

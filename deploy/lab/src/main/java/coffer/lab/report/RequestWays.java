@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,20 +21,26 @@ final class RequestWays {
 
   private final LinkedHashMap<String, List<RequestRecord>> open = new LinkedHashMap<>();
   private final Deque<List<RequestRecord>> ended = new ArrayDeque<>();
-  private long forgotten;
+  private final Map<String, Long> failedByOperation = new HashMap<>();
   private long recovered;
 
   /** Returns the time from the first attempt on if the request has succeeded. */
   Optional<Duration> add(RequestRecord attempt) {
     var before = open.remove(attempt.invocation());
     var way = before == null ? new ArrayList<RequestRecord>() : before;
+    if (before != null) {
+      failedByOperation.merge(before.getLast().call().operation(), -1L, Long::sum);
+    }
     way.add(attempt);
     if (attempt.failed()) {
+      failedByOperation.merge(attempt.call().operation(), 1L, Long::sum);
       open.put(attempt.invocation(), way);
       if (open.size() > OPEN_MAX) {
         open.pollFirstEntry();
-        forgotten++;
       }
+      return Optional.empty();
+    }
+    if (!attempt.succeeded()) {
       return Optional.empty();
     }
     if (before != null) {
@@ -48,7 +56,11 @@ final class RequestWays {
   }
 
   long failedCount() {
-    return forgotten + open.size();
+    return failedByOperation.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  long failedCount(String operation) {
+    return failedByOperation.getOrDefault(operation, 0L);
   }
 
   long recoveredCount() {

@@ -3,7 +3,9 @@ package coffer.lab.report;
 import coffer.lab.gateway.RequestRecord;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -20,6 +22,7 @@ final class TimelineSlots {
   private final int[] retried = new int[SLOTS];
   private final double[] slowest = new double[SLOTS];
   private final Map<String, int[]> errors = new TreeMap<>();
+  private final Set<String> failures = new HashSet<>();
 
   /**
    * @param at since the begin of the report
@@ -30,17 +33,21 @@ final class TimelineSlots {
       widen();
     }
     int slot = (int) (millis / stepMillis);
-    if (attempt.failed()) {
-      errors(attempt.error())[slot]++;
-    } else {
+    if (attempt.succeeded()) {
       (attempt.attempt() > 1 ? retried : succeeded)[slot]++;
+    } else {
+      addError(attempt, slot);
     }
     slowest[slot] = Math.max(slowest[slot], attempt.latency().toNanos() / 1e6);
   }
 
-  private int[] errors(String code) {
+  private void addError(RequestRecord attempt, int slot) {
+    var code = attempt.error();
     var known = errors.containsKey(code) || errors.size() < ERRORS_MAX ? code : OTHER_ERRORS;
-    return errors.computeIfAbsent(known, any -> new int[SLOTS]);
+    errors.computeIfAbsent(known, any -> new int[SLOTS])[slot]++;
+    if (attempt.failed()) {
+      failures.add(known);
+    }
   }
 
   private void widen() {
@@ -71,6 +78,7 @@ final class TimelineSlots {
         Arrays.copyOf(succeeded, length),
         Arrays.copyOf(retried, length),
         codes,
-        Arrays.copyOf(slowest, length));
+        Arrays.copyOf(slowest, length),
+        codes.keySet().stream().filter(code -> !failures.contains(code)).toList());
   }
 }

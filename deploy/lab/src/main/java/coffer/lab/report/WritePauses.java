@@ -13,9 +13,11 @@ final class WritePauses {
   private Instant lastSuccess = Instant.MIN;
   private Optional<Instant> tried = Optional.empty();
   private Duration longest = Duration.ZERO;
+  private long succeeded;
 
   void add(RequestRecord attempt) {
-    if (!attempt.call().isWrite()) {
+    boolean beginsUpload = attempt.call().operation().equals("CreateMultipartUpload");
+    if (!attempt.call().isWrite() && !(beginsUpload && attempt.failed())) {
       return;
     }
     var begin = tried.filter(attempt.begin()::isAfter).orElse(attempt.begin());
@@ -23,6 +25,11 @@ final class WritePauses {
       tried = Optional.of(begin);
       return;
     }
+    // An unmet condition is no success, but answers the retry of a write that was carried out.
+    if (!attempt.succeeded() && attempt.attempt() == 1) {
+      return;
+    }
+    succeeded += attempt.succeeded() ? 1 : 0;
     longest = longer(pause(begin, attempt.end()));
     lastSuccess = attempt.end().isAfter(lastSuccess) ? attempt.end() : lastSuccess;
     tried = Optional.empty();
@@ -34,6 +41,10 @@ final class WritePauses {
 
   private Duration longer(Duration other) {
     return other.compareTo(longest) > 0 ? other : longest;
+  }
+
+  Report.Writes writes() {
+    return new Report.Writes(succeeded, tried.isPresent());
   }
 
   /** Returns the longest pause, the one that lasts at this time included. */

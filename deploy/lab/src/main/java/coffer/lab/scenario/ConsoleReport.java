@@ -1,9 +1,12 @@
 package coffer.lab.scenario;
 
 import coffer.lab.report.Report;
+import java.util.regex.Pattern;
 
 /** The report in a few lines of text. */
 public final class ConsoleReport {
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]");
+
   private ConsoleReport() {}
 
   /** Returns the state of a run, in a line. */
@@ -24,9 +27,16 @@ public final class ConsoleReport {
       text.append(verdict.held() ? "  held    " : "  BROKEN  ")
           .append(verdict.expectation())
           .append(": ")
-          .append(verdict.found())
+          .append(printable(verdict.found()))
           .append('\n');
     }
     return text.toString();
+  }
+
+  /** Keys may hold line breaks, and what a terminal takes for a command. */
+  private static String printable(String found) {
+    return CONTROL
+        .matcher(found)
+        .replaceAll(one -> "\\\\u%04x".formatted(one.group().codePointAt(0)));
   }
 }

@@ -49,7 +49,8 @@ public sealed interface Expectation {
   }
 
   /**
-   * A share of the requests succeeded in less than a time, retries included.
+   * A share of the requests succeeded in less than a time, retries included. Those that failed for
+   * good are among the rest.
    *
    * @param percentile 50, 90 or 99
    * @param operation empty for all
@@ -64,8 +65,15 @@ public sealed interface Expectation {
     @Override
     public Verdict check(Report report, List<String> lost) {
       return row(report)
-          .map(row -> new Verdict(text(), value(row) < limit.toMillis(), found(row)))
+          .map(this::verdict)
           .orElseGet(() -> new Verdict(text(), false, "no such request succeeded"));
+    }
+
+    private Verdict verdict(Report.Latency row) {
+      long all = row.count() + row.failed();
+      return row.count() * 100 < percentile * all
+          ? new Verdict(text(), false, row.failed() + " of " + all + " requests failed")
+          : new Verdict(text(), value(row) < limit.toMillis(), found(row));
     }
 
     private Optional<Report.Latency> row(Report report) {
@@ -94,12 +102,19 @@ public sealed interface Expectation {
 
     @Override
     public Verdict check(Report report, List<String> lost) {
+      if (report.writes().failing()) {
+        var found =
+            report.writes().succeeded() == 0
+                ? "no write succeeded"
+                : "the last writes failed, and none succeeded after them";
+        return new Verdict(text(), false, found);
+      }
       boolean held = report.writePause() * 1000 <= limit.toMillis();
       return new Verdict(text(), held, "longest pause %.1f s".formatted(report.writePause()));
     }
   }
 
-  /** Each acknowledged object is there after the faults. */
+  /** Each acknowledged object can be read after the faults, and is what was written. */
   record NoObjectLost() implements Expectation {
     @Override
     public String text() {

@@ -1,6 +1,7 @@
 package coffer.lab.scenario;
 
 import coffer.lab.Lab;
+import coffer.lab.control.CheckedObjects;
 import coffer.lab.control.LabClient;
 import coffer.lab.report.Report;
 import coffer.lab.report.Report.Verdict;
@@ -111,12 +112,23 @@ public final class ScenarioRun {
   }
 
   private List<Verdict> verdicts(Report report, int exitCode) throws IOException {
-    boolean checks = scenario.expectations().contains(new Expectation.NoObjectLost());
-    var lost = checks ? lab.missingObjects() : List.<String>of();
+    var noObjectLost = new Expectation.NoObjectLost();
+    var expectations = new ArrayList<>(scenario.expectations());
+    var objects = CheckedObjects.NONE;
+    if (expectations.contains(noObjectLost)) {
+      console.println("lab: reading all objects");
+      objects = lab.checkObjects();
+    }
+    // That would only follow from the failure, which breaks the run anyway.
+    if (exitCode != 0 && objects.checked() == 0 && expectations.removeIf(noObjectLost::equals)) {
+      console.println("lab: the command failed and left no object that could be lost");
+    }
+    var judge = new Verdicts(report, objects);
     var verdicts = new ArrayList<Verdict>();
     verdicts.add(new Verdict("the command succeeds", exitCode == 0, "exit code " + exitCode));
     verdicts.add(allInjected());
-    scenario.expectations().forEach(each -> verdicts.add(each.check(report, lost)));
+    verdicts.addAll(judge.onFaults());
+    expectations.forEach(each -> verdicts.add(judge.on(each)));
     return verdicts;
   }
 

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.lab.Lab;
+import coffer.lab.cluster.ClusterUnderTest.Credentials;
+import coffer.lab.cluster.RootClient;
 import coffer.lab.cluster.Topology;
+import coffer.lab.control.CheckedObjects;
 import coffer.lab.control.LabClient;
 import coffer.lab.fault.FaultSyntax;
 import coffer.lab.report.Report;
@@ -16,8 +19,10 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -25,6 +30,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Applications in a lab: with an SDK's default retries, under a scenario, and in Python. */
@@ -84,6 +90,65 @@ final class ApplicationIT {
     assertEquals(List.of(), lab.faults());
     var late = run(lab, "at 1h: zone-down zone1-az1", "true");
     assertTrue(late.expectations().getLast().found().startsWith("the command ended before"));
+  }
+
+  /** What the lab takes for the content of an object is what a node then hands out. */
+  @Test
+  void objectsOfTheSdkAreComparedByContent(Lab lab) throws IOException, InterruptedException {
+    var client = new LabClient(lab.endpoint());
+    client.restart("contents", 1);
+    try (var s3 = s3(lab.endpoint(), lab)) {
+      s3.putObject(
+          put -> put.bucket(BUCKET).key("a b+ü"), RequestBody.fromString("x".repeat(300_000)));
+      var upload =
+          s3.createMultipartUpload(create -> create.bucket(BUCKET).key("parts")).uploadId();
+      var parts = new ArrayList<CompletedPart>();
+      for (var content : List.of("y".repeat(5 << 20), "end")) {
+        int number = parts.size() + 1;
+        var part =
+            s3.uploadPart(
+                put -> put.bucket(BUCKET).key("parts").uploadId(upload).partNumber(number),
+                RequestBody.fromString(content));
+        parts.add(CompletedPart.builder().partNumber(number).eTag(part.eTag()).build());
+      }
+      s3.completeMultipartUpload(
+          end ->
+              end.bucket(BUCKET)
+                  .key("parts")
+                  .uploadId(upload)
+                  .multipartUpload(all -> all.parts(parts)));
+    }
+    client.completeReport();
+    assertEquals(new CheckedObjects(2, 2, 0, List.of()), client.checkObjects());
+
+    // The lab does not record its own requests.
+    var root =
+        new Credentials(lab.credentials().accessKeyId(), lab.credentials().secretAccessKey());
+    new RootClient(List.of(lab.endpoint()), root).s3("PUT", "/" + BUCKET + "/parts", "other");
+    assertEquals(List.of(BUCKET + "/parts is not what was written last"), client.missingObjects());
+  }
+
+  @Test
+  void aMisspeltBucketPassesNothing(Lab lab) throws IOException, InterruptedException {
+    var scenario =
+        """
+        at 0s: slow-down 100% in photos
+        expect: writes go on within 1h
+        expect: no object lost
+        """;
+    var put =
+        "curl --silent --output /dev/null --aws-sigv4 aws:amz:us-east-1:s3 -X PUT -d x"
+            + " -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD'"
+            + " --user $AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY $AWS_ENDPOINT_URL/fotos/k";
+    var report = run(lab, scenario, put);
+    assertEquals(
+        List.of(
+            "slow-down 100% in photos meets a request", "writes go on within 1h", "no object lost"),
+        report.expectations().stream()
+            .filter(one -> !one.held())
+            .map(Report.Verdict::expectation)
+            .toList());
+    assertEquals(Set.of("NoSuchBucket"), report.timeline().errors().keySet());
   }
 
   private static Report run(Lab lab, String text, String command)

@@ -104,6 +104,17 @@ final class RecordingTest {
   }
 
   @Test
+  void aRetryThatOverlapsItsFirstAttemptMustBeThere() {
+    recording.add(request("PutObject", "retried", 1, 0, 500, 0, ""));
+    recording.add(request("PutObject", "retried", 2, 400, 200, 200, ""));
+    recording.add(request("DeleteObject", "raced", 1, 0, 500, 204, ""));
+    recording.add(request("PutObject", "raced", 1, 400, 200, 200, ""));
+    var found = new java.util.ArrayList<String>();
+    recording.written().forEach((name, state) -> found.add(name.key()));
+    assertEquals(List.of("retried"), found);
+  }
+
+  @Test
   void namesStayTextInThePage() throws IOException {
     var name = "</script><script>alert(1)</script>";
     recording.add(request("GetObject", name, 1, 0, 10, 503, FAULT));

@@ -6,14 +6,14 @@
  * @typedef {{operation: string, zone: string, count: number, p50: number, p90: number, p99: number, max: number}} Latency
  * @typedef {{at: number, latency: number, zone: string, outcome: string, failed: boolean, faults: string[]}} Step
  * @typedef {{operation: string, bucket: string, key: string, client: string, attempts: Step[]}} Way
- * @typedef {{step: number, succeeded: number[], retried: number[], errors: Record<string, number[]>, slowest: number[]}} Timeline
+ * @typedef {{step: number, succeeded: number[], retried: number[], errors: Record<string, number[]>, slowest: number[], answers: string[]}} Timeline
  * @typedef {object} Report
  * @property {string} title
  * @property {string} began
  * @property {number} seconds
  * @property {{requests: number, failed: number, recovered: number}} totals
  * @property {number} writePause
- * @property {{text: string, begin: number, end: number}[]} faults
+ * @property {{text: string, begin: number, end: number, contact: {unmet: string}}[]} faults
  * @property {Timeline} timeline
  * @property {Latency[]} latency
  * @property {Latency[]} attempts
@@ -112,7 +112,8 @@ function expectations(list) {
 function bars(/** @type {Report['faults']} */ faults, /** @type {(at: number) => number} */ x, /** @type {number} */ width) {
   /** @type {number[][][]} */
   const lanes = [];
-  const placed = faults.map(({text, begin, end}) => {
+  const placed = faults.map(({text: fault, begin, end, contact}) => {
+    const text = contact.unmet ? `${fault} (touched no request)` : fault;
     const from = x(begin);
     const to = Math.max(x(end), from + 3);
     const length = text.length * 7 + 8;
@@ -137,14 +138,24 @@ function chart({faults, timeline}, width) {
   const slot = (/** @type {number[]} */ values, /** @type {number} */ i) => values.slice(i * merged, (i + 1) * merged);
   const each = Array.from({length: slots}, (_, i) => i);
   const rates = (/** @type {number[]} */ values) => each.map((i) => slot(values, i).reduce((sum, one) => sum + one, 0) / step);
+  const errors = Object.entries(timeline.errors);
   const series = [
     {name: 'succeeded', color: 'var(--fine)', values: rates(timeline.succeeded)},
     {name: 'succeeded as a retry', color: 'var(--again)', values: rates(timeline.retried)},
-    ...Object.entries(timeline.errors).map(([name, values], i) => ({
-      name,
-      color: `color-mix(in oklab, var(--bad) ${Math.max(40, 100 - i * 22)}%, ${i % 2 ? '#7a3fb0' : '#a8761a'})`,
-      values: rates(values),
-    })),
+    ...errors
+      .filter(([name]) => timeline.answers.includes(name))
+      .map(([name, values], i) => ({
+        name: `answered ${name}`,
+        color: `color-mix(in oklab, var(--soft) ${Math.max(30, 100 - i * 25)}%, transparent)`,
+        values: rates(values),
+      })),
+    ...errors
+      .filter(([name]) => !timeline.answers.includes(name))
+      .map(([name, values], i) => ({
+        name,
+        color: `color-mix(in oklab, var(--bad) ${Math.max(40, 100 - i * 22)}%, ${i % 2 ? '#7a3fb0' : '#a8761a'})`,
+        values: rates(values),
+      })),
   ];
   const most = Math.max(1, ...each.map((i) => series.reduce((sum, {values}) => sum + values[i], 0)));
   const {placed, lanes} = bars(faults, x, width);

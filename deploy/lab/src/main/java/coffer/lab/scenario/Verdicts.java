@@ -1,0 +1,72 @@
+package coffer.lab.scenario;
+
+import coffer.lab.control.CheckedObjects;
+import coffer.lab.report.Report;
+import coffer.lab.report.Report.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * The verdicts on a run. What the run has not put to the test counts as broken: an application that
+ * uses another S3, or a misspelt bucket, would otherwise pass every scenario.
+ */
+record Verdicts(Report report, CheckedObjects objects) {
+
+  /** Returns a broken verdict for each fault that cannot have shown anything. */
+  List<Verdict> onFaults() {
+    var verdicts = new ArrayList<Verdict>();
+    for (var fault : report.faults()) {
+      var unmet =
+          report.totals().attempts() == 0 ? "no request reached the lab" : fault.contact().unmet();
+      if (!unmet.isEmpty()) {
+        verdicts.add(new Verdict(fault.text() + " meets a request", false, unmet));
+      }
+    }
+    return verdicts;
+  }
+
+  Verdict on(Expectation expectation) {
+    var verdict = expectation.check(report, objects.missing());
+    if (!verdict.held()) {
+      return verdict;
+    }
+    var found = expectation instanceof Expectation.NoObjectLost ? objectsRead() : verdict.found();
+    return untested(expectation)
+        .map(reason -> new Verdict(expectation.text(), false, "not shown: " + reason))
+        .orElseGet(() -> new Verdict(expectation.text(), true, found));
+  }
+
+  private Optional<String> untested(Expectation expectation) {
+    return switch (expectation) {
+      case Expectation.NoFailure _ ->
+          reason(report.inProgress() > 0, report.inProgress() + " requests had no answer yet")
+              .or(() -> reason(report.latency().isEmpty(), "no request succeeded"))
+              .or(() -> noneInFaults("request", Report.Contact::requests));
+      case Expectation.LatencyBelow _ -> noneInFaults("request", Report.Contact::requests);
+      case Expectation.WritesGoOn _ ->
+          reason(report.writes().succeeded() == 0, "no write succeeded")
+              .or(() -> noneInFaults("write", Report.Contact::writes));
+      case Expectation.NoObjectLost _ ->
+          reason(objects.checked() == 0, "the application left no object that it wrote or read");
+    };
+  }
+
+  private Optional<String> noneInFaults(String what, ToLongFunction<Report.Contact> count) {
+    return reason(
+        report.faults().stream().allMatch(fault -> count.applyAsLong(fault.contact()) == 0),
+        "no " + what + " came while a fault lasted");
+  }
+
+  private static Optional<String> reason(boolean applies, String text) {
+    return applies ? Optional.of(text) : Optional.empty();
+  }
+
+  private String objectsRead() {
+    int others = objects.checked() - objects.compared();
+    return "%d read, %d compared by content".formatted(objects.checked(), objects.compared())
+        + (others > 0 ? ", " + others + " by ETag" : "")
+        + (objects.skipped() > 0 ? "; " + objects.skipped() + " more were not remembered" : "");
+  }
+}

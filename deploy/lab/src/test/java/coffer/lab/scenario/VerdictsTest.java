@@ -1,0 +1,252 @@
+package coffer.lab.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.lab.cluster.Topology;
+import coffer.lab.control.CheckedObjects;
+import coffer.lab.fault.FaultSyntax;
+import coffer.lab.fault.InjectedFault;
+import coffer.lab.gateway.RequestRecord;
+import coffer.lab.gateway.S3Call;
+import coffer.lab.report.Recorder;
+import coffer.lab.report.Report;
+import coffer.lab.report.Report.Verdict;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs that must not pass, from their requests to the verdicts. */
+final class VerdictsTest {
+  private static final String NO_FAILURE = "no request fails";
+  private static final String FAST = "p99 below 800 ms";
+  private static final String WRITES = "writes go on within 1h";
+  private static final String NO_LOSS = "no object lost";
+  private static final String ZONE_DOWN = "zone-down zone1-az1";
+
+  private final List<InjectedFault> faults = new ArrayList<>();
+  private Recorder recorder;
+  private Instant begin;
+  private CheckedObjects objects = CheckedObjects.NONE;
+  private int requests;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws IOException {
+    recorder = new Recorder(folder.resolve("requests.jsonl"));
+    // The timeline ends at the present, so it has the requests of second 0 only.
+    begin = Instant.now().minusSeconds(1);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    recorder.close();
+  }
+
+  @Test
+  void aRunThatMeetsItsFaultsPasses() {
+    inject("slow-down 50% in photos");
+    request(15, "GetObject", 404, "NoSuchKey", "slow-down 50% in photos");
+    request(15, "PutObject", 200, "");
+    request(16, "PutObject", 412, "PreconditionFailed");
+    objects = new CheckedObjects(3, 2, 1, List.of());
+    assertEquals(List.of(), verdicts().onFaults());
+    Expectation.FORMS.stream()
+        .filter(form -> !form.contains("GetObject"))
+        .forEach(form -> assertTrue(on(form).held(), form));
+    assertEquals(
+        "3 read, 2 compared by content, 1 by ETag; 1 more were not remembered",
+        on(NO_LOSS).found());
+  }
+
+  @Test
+  void withoutRequestsEverythingIsBroken() {
+    inject(ZONE_DOWN);
+    Expectation.FORMS.forEach(form -> assertFalse(on(form).held(), form));
+    assertEquals("no request reached the lab", verdicts().onFaults().getFirst().found());
+  }
+
+  @Test
+  void writesToAMissingBucketAreFailures() {
+    inject(ZONE_DOWN);
+    for (int i = 0; i < 67; i++) {
+      request(0, "PutObject", 404, "NoSuchBucket");
+    }
+    assertBroken(NO_FAILURE, "67 of 67 requests failed");
+    assertBroken(WRITES, "no write succeeded");
+    assertBroken(FAST, "no such request succeeded");
+    assertBroken(NO_LOSS, "not shown: the application left no object that it wrote or read");
+    var timeline = report().timeline();
+    assertEquals(0, Arrays.stream(timeline.succeeded()).sum());
+    assertEquals(Set.of("NoSuchBucket"), timeline.errors().keySet());
+    assertEquals(List.of(), timeline.answers());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GetObject, 404, NoSuchKey, false",
+    "HeadBucket, 404, 404, false",
+    "GetBucketLocation, 404, NoSuchBucket, false",
+    "CreateBucket, 409, BucketAlreadyOwnedByYou, false",
+    "PutObject, 412, PreconditionFailed, false",
+    "PutObject, 409, ConditionalRequestConflict, false",
+    "GetObject, 404, NoSuchBucket, true",
+    "CreateSession, 404, NoSuchBucket, true",
+    "UploadPart, 404, NoSuchUpload, true",
+    "CopyObject, 404, NoSuchKey, true",
+    "PutObject, 405, MethodNotAllowed, true",
+    "CompleteMultipartUpload, 200, InternalError, true",
+    "CompleteMultipartUpload, 200, ClientClosed, true"
+  })
+  void noErrorIsASuccess(String operation, int status, String error, boolean failure) {
+    inject(ZONE_DOWN);
+    request(0, operation, status, error);
+    assertBroken(
+        NO_FAILURE, failure ? "1 of 1 requests failed" : "not shown: no request succeeded");
+    assertFalse(on(WRITES).held());
+    assertFalse(on(FAST).held());
+    assertEquals(0, Arrays.stream(report().timeline().succeeded()).sum());
+    assertEquals(failure ? List.of() : List.of(error), report().timeline().answers());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PutObject", "CreateMultipartUpload"})
+  void writesThatNeverResumeDoNotGoOn(String operation) {
+    inject(ZONE_DOWN);
+    request(11, "PutObject", 200, "");
+    request(12, operation, 503, "ServiceUnavailable");
+    assertBroken(WRITES, "the last writes failed, and none succeeded after them");
+  }
+
+  @Test
+  void aLongPauseAndSlowRequestsAreBroken() {
+    inject(ZONE_DOWN);
+    request(11, "PutObject", 503, "ServiceUnavailable");
+    request(15, "PutObject", 200, "");
+    assertBroken("writes go on within 3 s", "longest pause 4.0 s");
+    assertBroken("p50 below 5 ms", "10 ms");
+  }
+
+  @Test
+  void failedRequestsAreNotFast() {
+    inject(ZONE_DOWN);
+    request(15, "GetObject", 200, "");
+    request(15, "GetObject", 0, RequestRecord.NO_ANSWER);
+    assertBroken(FAST, "1 of 2 requests failed");
+    assertBroken("p90 of GetObject below 1s", "1 of 2 requests failed");
+  }
+
+  @Test
+  void requestsBeforeAndAfterAllFaultsShowNothing() {
+    inject(ZONE_DOWN);
+    request(5, "PutObject", 200, "");
+    request(25, "PutObject", 200, "");
+    assertBroken(NO_FAILURE, "not shown: no request came while a fault lasted");
+    assertBroken(FAST, "not shown: no request came while a fault lasted");
+    request(15, "GetObject", 200, "");
+    assertTrue(on(NO_FAILURE).held());
+    assertBroken(WRITES, "not shown: no write came while a fault lasted");
+  }
+
+  @Test
+  void damageMeetsTheRequestsThatFollowIt() {
+    inject("disk-damaged z1n1");
+    request(25, "GetObject", 200, "");
+    assertTrue(on(NO_FAILURE).held());
+  }
+
+  @Test
+  void aRequestWithoutAnAnswerHasNotSucceeded() {
+    inject(ZONE_DOWN);
+    request(15, "GetObject", 200, "");
+    recorder.begun();
+    assertBroken(NO_FAILURE, "not shown: 1 requests had no answer yet");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "slow-down 100% in fotos | 15 | its filter matched no request of the 1 that came, such as"
+            + " PutObject in photos/k1 at zone1-az1",
+        "slow-down 100% of GetObject | 15 | its filter matched no request",
+        "slow-down 100% in photos/other | 15 | its filter matched no request",
+        "client-cut-off zone2-az1 | 15 | its filter matched no request",
+        "slow-down 100% | 25 | it matched no request, as none came while it lasted",
+        "slow-down 1% | 15 | it matched 1 requests but touched none"
+      })
+  void aFaultThatTouchesNoRequestBreaksTheRun(String fault, int second, String reason) {
+    inject(fault);
+    request(second, "PutObject", 200, "");
+    var verdict = verdicts().onFaults().getFirst();
+    assertFalse(verdict.held());
+    assertEquals(fault + " meets a request", verdict.expectation());
+    assertTrue(verdict.found().startsWith(reason), verdict::found);
+  }
+
+  @Test
+  void aLostObjectIsNamedWithoutHarmToTheTerminal() {
+    objects = new CheckedObjects(2, 2, 0, List.of("b/two\nlines\033[2J answers 500"));
+    var text = ConsoleReport.verdicts(report().with(List.of(on(NO_LOSS))));
+    var line = text.lines().toList().getLast();
+    assertEquals(
+        "  BROKEN  no object lost: 1 lost, first b/two\\u000alines\\u001b[2J answers 500", line);
+  }
+
+  /** The fault lasts from second 10 to second 20. */
+  private void inject(String text) {
+    var injection = new FaultSyntax(new Topology(3, 1)).parse(text);
+    var ended = Optional.of(begin.plusSeconds(20));
+    faults.add(new InjectedFault(faults.size() + 1, injection, begin.plusSeconds(10), ended));
+    recorder.changed(faults.getLast());
+  }
+
+  private void request(int second, String operation, int status, String error, String... touched) {
+    var key = "k" + ++requests;
+    recorder.begun();
+    recorder.completed(
+        new RequestRecord(
+            begin.plusSeconds(second),
+            Duration.ofMillis(10),
+            "zone1-az1",
+            new S3Call(operation, "photos", key),
+            key,
+            1,
+            1,
+            status,
+            error,
+            "",
+            0,
+            0,
+            List.of(touched),
+            "application"));
+  }
+
+  private Report report() {
+    return recorder.report(faults);
+  }
+
+  private Verdicts verdicts() {
+    return new Verdicts(report(), objects);
+  }
+
+  private Verdict on(String expectation) {
+    return verdicts().on(Expectation.parse(expectation));
+  }
+
+  private void assertBroken(String expectation, String found) {
+    assertEquals(new Verdict(Expectation.parse(expectation).text(), false, found), on(expectation));
+  }
+}
