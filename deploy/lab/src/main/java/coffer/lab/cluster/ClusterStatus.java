@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +16,6 @@ import java.util.Optional;
  */
 public record ClusterStatus(
     List<Node> nodes, List<Group> groups, boolean healthy, long underReplicated) {
-  private static final int TIMEOUT_MS = 3000;
-  private static final int OK = 200;
   private static final JsonMapper JSON = new JsonMapper();
 
   /**
@@ -29,14 +26,20 @@ public record ClusterStatus(
 
   /**
    * @param leader id of the leader; empty if there is none
+   * @param voters ids of nodes
    */
-  public record Group(String name, Optional<String> leader) {}
+  public record Group(String name, Optional<String> leader, List<String> voters) {
+    /** Creates a group whose voters are unknown. */
+    public Group(String name, Optional<String> leader) {
+      this(name, leader, List.of());
+    }
+  }
 
   /**
    * @throws IOException if the node does not answer with a status
    */
   public static ClusterStatus of(URI endpoint) throws IOException {
-    var answer = get(endpoint.resolve("/-/status"));
+    var answer = MonitoringPage.STATUS.read(endpoint);
     try {
       return parse(answer);
     } catch (RuntimeException malformed) {
@@ -65,7 +68,8 @@ public record ClusterStatus(
     var groups = new ArrayList<Group>();
     for (var group : member(root, "groups")) {
       var leader = Optional.of(text(group, "leader")).filter(id -> !id.isEmpty());
-      groups.add(new Group(text(group, "name"), leader));
+      var voters = group.path("voters").valueStream().map(JsonNode::asText).toList();
+      groups.add(new Group(text(group, "name"), leader, voters));
     }
     return new ClusterStatus(
         List.copyOf(nodes),
@@ -90,26 +94,9 @@ public record ClusterStatus(
   /** Whether the node reports that it is ready. */
   static boolean ready(URI endpoint) {
     try {
-      get(endpoint.resolve("/-/ready"));
-      return true;
+      return MonitoringPage.READY.isOk(endpoint);
     } catch (IOException not) {
       return false;
-    }
-  }
-
-  private static String get(URI uri) throws IOException {
-    var connection = (HttpURLConnection) uri.toURL().openConnection();
-    connection.setConnectTimeout(TIMEOUT_MS);
-    connection.setReadTimeout(TIMEOUT_MS);
-    try {
-      if (connection.getResponseCode() != OK) {
-        throw new IOException(uri + " answers " + connection.getResponseCode());
-      }
-      try (var body = connection.getInputStream()) {
-        return new String(body.readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
-      }
-    } finally {
-      connection.disconnect();
     }
   }
 }

@@ -3,8 +3,11 @@ package coffer.lab.cluster;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The health of a cluster, as reported by its nodes. */
 record Health(Topology topology, NodeNetwork network) {
@@ -69,23 +72,33 @@ record Health(Topology topology, NodeNetwork network) {
 
   /** Returns the leader of a group, as reported by any node. */
   Optional<NodeId> leader(String group) {
+    return reported(group, found -> found.leader().stream()).stream().findFirst();
+  }
+
+  /** Returns the voters of a group, as reported by any node; empty if none answers. */
+  List<NodeId> voters(String group) {
+    return reported(group, found -> found.voters().stream());
+  }
+
+  private List<NodeId> reported(String group, Function<ClusterStatus.Group, Stream<String>> ids) {
     for (var node : topology.nodes()) {
       try {
         var status = ClusterStatus.of(network.endpoint(node));
-        var leader =
+        var nodes =
             status.groups().stream()
                 .filter(each -> each.name().equals(group))
-                .findFirst()
-                .flatMap(ClusterStatus.Group::leader)
-                .flatMap(id -> withId(status, id));
-        if (leader.isPresent()) {
-          return leader;
+                .flatMap(ids)
+                .flatMap(id -> withId(status, id).stream())
+                .sorted(NodeId.ORDER)
+                .toList();
+        if (!nodes.isEmpty()) {
+          return nodes;
         }
       } catch (IOException silent) {
         // Another node may know.
       }
     }
-    return Optional.empty();
+    return List.of();
   }
 
   private Optional<NodeId> withId(ClusterStatus status, String id) {

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,10 +26,7 @@ public final class LocalCluster implements ClusterUnderTest {
   /** A node needs a few seconds, or a hundred times that where many programs share two cores. */
   static final Duration READY_MAX = Duration.ofMinutes(4);
 
-  private static final Duration STOP_MAX = Duration.ofSeconds(30);
-
-  /** Nodes that flush nothing within this time are killed anyway. */
-  private static final Duration FLUSH_MAX = Duration.ofSeconds(5);
+  static final Duration STOP_MAX = Duration.ofSeconds(30);
 
   /**
    * @param folder of the run, which is created
@@ -139,10 +135,14 @@ public final class LocalCluster implements ClusterUnderTest {
 
   /** Starts a node's process, with the same arguments each time, and does not wait for it. */
   public void launch(NodeId node) throws IOException {
+    launch(node, commands.serve(node, data(node)));
+  }
+
+  void launch(NodeId node, List<String> arguments) throws IOException {
     var jvm = new ArrayList<>(NodeCommands.scrubOptions(settings.topology()));
     jvm.addAll(network.jvmOptions(node));
     var command = clocks.following(node, versions.of(node));
-    var words = network.inside(node, command.words(jvm, commands.serve(node, data(node))));
+    var words = network.inside(node, command.words(jvm, arguments));
     processes.launch(node, words, log(node));
   }
 
@@ -212,17 +212,7 @@ public final class LocalCluster implements ClusterUnderTest {
    * Lets every running node crash in place of a flush, after the given number of further flushes.
    */
   public void killAtFlush(long flushes) throws IOException, InterruptedException {
-    var order = lastFlush(settings.folder());
-    var aside = order.resolveSibling("last-flush.new");
-    Files.writeString(aside, flushes + "\n");
-    Files.move(aside, order, StandardCopyOption.ATOMIC_MOVE);
-    try {
-      for (var node : settings.topology().nodes()) {
-        processes.of(node).awaitEnd(FLUSH_MAX);
-      }
-    } finally {
-      Files.delete(order);
-    }
+    processes.crashAtFlush(lastFlush(settings.folder()), flushes);
   }
 
   /** Starts all nodes and lets them crash in place of a flush during their start. */
@@ -250,8 +240,17 @@ public final class LocalCluster implements ClusterUnderTest {
     return processes.of(node).alive();
   }
 
-  long pid(NodeId node) {
-    return processes.of(node).pid();
+  /** Whether the node's process is alive and not paused. For any thread. */
+  public boolean running(NodeId node) {
+    return processes.of(node).running();
+  }
+
+  NodeProcess process(NodeId node) {
+    return processes.of(node);
+  }
+
+  NodeCommands commands() {
+    return commands;
   }
 
   /**
@@ -368,17 +367,8 @@ public final class LocalCluster implements ClusterUnderTest {
 
   private void removeAll() {
     processes.close();
-    removeTraces();
     network.close();
     disks.values().forEach(NodeDisk::close);
-  }
-
-  private void removeTraces() {
-    try {
-      new ProcessList(settings.folder()).removeTraces();
-    } catch (IOException left) {
-      System.out.println("cannot remove the traces of killed nodes: " + left.getMessage());
-    }
   }
 
   /**

@@ -2,6 +2,7 @@ package coffer.lab.cluster;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.Map;
 final class NodeCommands {
   /** Limit of the scrub rate of all nodes together, in MiB/s. */
   private static final int SCRUB_MIB_PER_SECOND = 192;
+
+  private static final Duration COMMAND_MAX = Duration.ofMinutes(1);
 
   private final LocalCluster.Settings settings;
   private final NodeNetwork network;
@@ -43,6 +46,13 @@ final class NodeCommands {
 
   /** Returns the arguments that start the node. */
   List<String> serve(NodeId node, Path data) {
+    var arguments = new ArrayList<>(serveWithoutJoin(node, data));
+    arguments.addAll(joins.getOrDefault(node, List.of()));
+    return arguments;
+  }
+
+  /** Returns the arguments that start a node whose folder is part of the store already. */
+  List<String> serveWithoutJoin(NodeId node, Path data) {
     var arguments =
         new ArrayList<>(
             List.of(
@@ -57,7 +67,6 @@ final class NodeCommands {
                 Integer.toString(network.s3Port(node))));
     if (!settings.topology().isStandalone()) {
       arguments.addAll(place(node));
-      arguments.addAll(joins.getOrDefault(node, List.of()));
     }
     return arguments;
   }
@@ -92,18 +101,22 @@ final class NodeCommands {
 
   /** Runs a {@code coffer} command in the node's network and returns its output. */
   private String coffer(NodeId node, List<String> arguments) throws IOException {
-    var words =
-        network.inside(
-            node,
-            settings
-                .before()
-                .orElse(settings.product())
-                .words(network.jvmOptions(node), arguments));
-    var result = SystemCommand.attempt(settings.environment(), words);
+    var product = settings.before().orElse(settings.product());
+    var result = attempt(node, product, arguments, COMMAND_MAX);
     if (result.exit() != 0) {
       throw new IOException("coffer " + arguments.getFirst() + ": " + result.output());
     }
     return result.output();
+  }
+
+  /**
+   * Runs a {@code coffer} command in the node's network, and returns its result if it fails too.
+   */
+  SystemCommand.Result attempt(
+      NodeId node, ProductCommand product, List<String> arguments, Duration atMost)
+      throws IOException {
+    var words = network.inside(node, product.words(network.jvmOptions(node), arguments));
+    return SystemCommand.attempt(settings.environment(), words, atMost);
   }
 
   /** Returns JVM options that let nodes scrub continuously, within seconds. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A process of a node. Its output is appended to the node's log file, so that it never blocks on
@@ -20,6 +21,7 @@ final class NodeProcess {
   private final Process process;
   private final Path log;
   private final long logStart;
+  private volatile boolean paused;
 
   private NodeProcess(Process process, Path log, long logStart) {
     this.process = process;
@@ -47,16 +49,48 @@ final class NodeProcess {
    * @throws IOException with the last output, if the process ends or the time is over
    */
   void awaitReady(Duration atMost) throws IOException, InterruptedException {
+    var exit = awaitReadyOrExit(atMost);
+    if (exit.isPresent()) {
+      throw new IOException(
+          "the node ended with " + exit.get().code() + ":\n" + exit.get().complaint());
+    }
+  }
+
+  /**
+   * Waits for the line {@code coffer ready}, or the end of the process.
+   *
+   * @return empty if it is ready
+   * @throws IOException with the last output, if the time is over
+   */
+  Optional<Operator.Exit> awaitReadyOrExit(Duration atMost)
+      throws IOException, InterruptedException {
     var deadline = System.nanoTime() + atMost.toNanos();
-    while (!printed().lines().anyMatch(line -> line.startsWith(READY))) {
-      if (!process.isAlive()) {
-        throw new IOException("the node ended with " + process.exitValue() + ":\n" + lastLines());
+    while (readyAt().isEmpty()) {
+      var exit = awaitExit(POLL);
+      if (exit.isPresent()) {
+        return exit;
       }
       if (System.nanoTime() > deadline) {
         throw new IOException("the node is not ready after " + atMost + ":\n" + lastLines());
       }
-      Thread.sleep(POLL);
     }
+    return Optional.empty();
+  }
+
+  /** Waits for the end of the process; empty if it still runs. */
+  Optional<Operator.Exit> awaitExit(Duration atMost) throws IOException, InterruptedException {
+    return process.waitFor(atMost)
+        ? Optional.of(new Operator.Exit(process.exitValue(), lastLines()))
+        : Optional.empty();
+  }
+
+  /** Returns the URL in the line {@code coffer ready}; empty before that line. */
+  Optional<String> readyAt() throws IOException {
+    return printed()
+        .lines()
+        .filter(line -> line.startsWith(READY))
+        .map(line -> line.substring(READY.length()))
+        .findFirst();
   }
 
   /** Whether the process has ended because the node through which it was to join did not answer. */
@@ -86,6 +120,11 @@ final class NodeProcess {
 
   boolean alive() {
     return process.isAlive();
+  }
+
+  /** Whether the process is alive and not paused. */
+  boolean running() {
+    return alive() && !paused;
   }
 
   void kill() throws InterruptedException {
@@ -118,10 +157,12 @@ final class NodeProcess {
   /** SIGSTOP. */
   void pause() throws IOException {
     SystemCommand.run("kill", "-STOP", Long.toString(pid()));
+    paused = true;
   }
 
   /** SIGCONT. */
   void resume() throws IOException {
+    paused = false;
     SystemCommand.run("kill", "-CONT", Long.toString(pid()));
   }
 }

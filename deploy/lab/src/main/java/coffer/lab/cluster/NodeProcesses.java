@@ -1,7 +1,9 @@
 package coffer.lab.cluster;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,6 +16,9 @@ final class NodeProcesses implements AutoCloseable {
   /** Variables of the launcher, which nodes do not inherit. */
   private static final Map<String, String> LAUNCHERS =
       Map.of("MALLOC_ARENA_MAX", "2", "GLIBC_TUNABLES", "glibc.malloc.hugetlb=1");
+
+  /** Nodes that flush nothing within this time are killed anyway. */
+  private static final Duration FLUSH_MAX = Duration.ofSeconds(5);
 
   private final Map<String, String> environment = new HashMap<>(System.getenv());
   private final Map<NodeId, NodeProcess> processes = new ConcurrentHashMap<>();
@@ -73,6 +78,24 @@ final class NodeProcesses implements AutoCloseable {
     }
   }
 
+  /**
+   * Lets every running node crash in place of a flush, after the given number of further flushes.
+   *
+   * @param order the file that the agent in the nodes reads
+   */
+  void crashAtFlush(Path order, long flushes) throws IOException, InterruptedException {
+    var aside = order.resolveSibling(order.getFileName() + ".new");
+    Files.writeString(aside, flushes + "\n");
+    Files.move(aside, order, StandardCopyOption.ATOMIC_MOVE);
+    try {
+      for (var process : processes.values()) {
+        process.awaitEnd(FLUSH_MAX);
+      }
+    } finally {
+      Files.delete(order);
+    }
+  }
+
   boolean someEnded() {
     return processes.values().stream().anyMatch(process -> !process.alive());
   }
@@ -82,7 +105,7 @@ final class NodeProcesses implements AutoCloseable {
     processes.values().forEach(NodeProcess::requestStop);
   }
 
-  /** Kills all processes. */
+  /** Kills all processes, and removes what they leave. */
   @Override
   public void close() {
     synchronized (this) {
@@ -94,6 +117,11 @@ final class NodeProcesses implements AutoCloseable {
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
+    }
+    try {
+      list.removeTraces();
+    } catch (IOException left) {
+      System.out.println("cannot remove the traces of killed nodes: " + left.getMessage());
     }
   }
 }

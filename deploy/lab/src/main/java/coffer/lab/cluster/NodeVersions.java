@@ -22,6 +22,11 @@ public final class NodeVersions {
     return upgraded.contains(node) ? current : before.orElse(current);
   }
 
+  /** Whether the new version is selected for the node. */
+  public boolean isCurrent(NodeId node) {
+    return before.isEmpty() || upgraded.contains(node);
+  }
+
   /** Selects the new version for the node's next start; false if it was selected before. */
   public boolean upgrade(NodeId node) {
     return before.isPresent() && upgraded.add(node);

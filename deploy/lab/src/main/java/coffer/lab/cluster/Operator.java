@@ -1,0 +1,109 @@
+package coffer.lab.cluster;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What an operator does with a local cluster after an accident: starts that may be refused, and the
+ * recovery of a quorum. For the thread that starts and stops the cluster's processes.
+ */
+public final class Operator {
+  private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
+
+  private final LocalCluster cluster;
+
+  public Operator(LocalCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * The end of a process.
+   *
+   * @param complaint its last lines of output
+   */
+  public record Exit(int code, String complaint) {}
+
+  /** Work on a store that is not part of the cluster. */
+  public interface Visit {
+    void accept(RootClient client) throws IOException;
+  }
+
+  /**
+   * Starts a stopped node with its usual arguments, and waits until it serves or ends.
+   *
+   * @return empty if it serves
+   * @throws IOException if it does neither
+   */
+  public Optional<Exit> start(NodeId node) throws IOException, InterruptedException {
+    cluster.launch(node);
+    return cluster.process(node).awaitReadyOrExit(LocalCluster.READY_MAX);
+  }
+
+  /** As {@link #start}, but with {@code --cluster-id} and without {@code --join}. */
+  public Optional<Exit> startAsPartOf(NodeId node, String store)
+      throws IOException, InterruptedException {
+    var arguments = new ArrayList<>(cluster.commands().serveWithoutJoin(node, cluster.data(node)));
+    arguments.addAll(List.of("--cluster-id", store));
+    cluster.launch(node, arguments);
+    return cluster.process(node).awaitReadyOrExit(LocalCluster.READY_MAX);
+  }
+
+  /** Waits until a node ends by itself; empty if it still runs after that time. */
+  public Optional<Exit> awaitExit(NodeId node, Duration atMost)
+      throws IOException, InterruptedException {
+    return cluster.process(node).awaitExit(atMost);
+  }
+
+  /** Runs {@code coffer recover --yes} with the folder of a running node. */
+  public SystemCommand.Result recover(NodeId survivor) throws IOException {
+    var arguments = List.of("recover", "--data", cluster.data(survivor).toString(), "--yes");
+    return cluster.commands().attempt(survivor, cluster.product(), arguments, RECOVERY_MAX);
+  }
+
+  /** Returns the voters of a group, as reported by any node; empty if none answers. */
+  public List<NodeId> voters(String group) {
+    return new Health(cluster.nodesByZone(), cluster.network()).voters(group);
+  }
+
+  /**
+   * Creates another, standalone store on loopback, which runs during the visit.
+   *
+   * @param folder for its data folder, which is returned, and its log
+   */
+  public Path createStore(Path folder, String zone, Visit visit)
+      throws IOException, InterruptedException {
+    var data = folder.resolve("data");
+    var arguments =
+        List.of(
+            "serve",
+            "--data",
+            data.toString(),
+            "--zone",
+            zone,
+            "--host",
+            "127.0.0.1",
+            "--port",
+            "0");
+    var process =
+        NodeProcess.launch(
+            cluster.product().words(List.of(), arguments), Map.of(), folder.resolve("node.log"));
+    var removal = new Thread(process::requestStop, "other-store-removal");
+    Runtime.getRuntime().addShutdownHook(removal);
+    try {
+      process.awaitReady(LocalCluster.READY_MAX);
+      var endpoint = URI.create(process.readyAt().orElseThrow());
+      visit.accept(
+          new RootClient(List.of(endpoint), RootCredentials.credentials(System.getenv(), data)));
+      return data;
+    } finally {
+      process.terminate(LocalCluster.STOP_MAX);
+      Runtime.getRuntime().removeShutdownHook(removal);
+    }
+  }
+}
