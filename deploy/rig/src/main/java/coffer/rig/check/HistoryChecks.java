@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The checks that need only the history. */
 public final class HistoryChecks {
@@ -23,8 +24,14 @@ public final class HistoryChecks {
 
   /** Runs all checks on the operations up to the end of the final reads. */
   public static List<Finding> all(List<Operation> operations, long quiescent, int endpoints) {
+    return all(operations, quiescent, endpoints, List.of());
+  }
+
+  /** As {@link #all(List, long, int)}, for a history in which quorums were recovered. */
+  public static List<Finding> all(
+      List<Operation> operations, long quiescent, int endpoints, List<Recovery> recoveries) {
     return List.of(
-        registers(operations),
+        registers(operations, recoveries),
         values(operations),
         listings(operations),
         durable(operations, quiescent, endpoints));
@@ -32,20 +39,28 @@ public final class HistoryChecks {
 
   /** Checks the linearizability of each key. */
   public static Finding registers(List<Operation> operations) {
-    var byId = new HashMap<Long, Operation>();
+    return registers(operations, List.of());
+  }
+
+  /** Checks the linearizability of each key, with the {@link Rollbacks} that recoveries allow. */
+  static Finding registers(List<Operation> operations, List<Recovery> recoveries) {
+    var byId = new HashMap<Long, Object>();
     operations.forEach(operation -> byId.put(operation.id(), operation));
-    var histories = KeyHistories.of(operations);
+    byId.put(Rollbacks.ID, "the loss of its zone");
+    var histories = KeyHistories.of(Rollbacks.withDivergedAttempts(operations, recoveries));
     var violated = new ArrayList<String>();
     var unknown = new ArrayList<String>();
     long most = 0;
     for (var history : histories.entrySet()) {
       most = Math.max(most, history.getValue().size());
-      switch (LinearizabilityCheck.check(history.getValue(), CONFIGURATIONS_MAX)) {
+      var own =
+          recoveries.stream().filter(each -> each.concerns(history.getKey().bucket())).toList();
+      switch (Rollbacks.check(history.getValue(), own, CONFIGURATIONS_MAX)) {
         case LinearizabilityCheck.Answer.Linearizable() -> {}
         case LinearizabilityCheck.Answer.GivenUp(var configurations) ->
             unknown.add(history.getKey() + ": gave up after " + configurations);
         case LinearizabilityCheck.Answer.NotLinearizable no ->
-            violated.add(explain(history.getKey(), no, history.getValue(), byId));
+            violated.add(explain(history.getKey(), no, history.getValue(), byId) + describe(own));
       }
     }
     var summary =
@@ -58,11 +73,21 @@ public final class HistoryChecks {
     return Finding.of(name, summary, violated);
   }
 
+  private static String describe(List<Recovery> recoveries) {
+    return recoveries.stream()
+        .filter(Recovery::survived)
+        .map(
+            each ->
+                "\n  nor does a recovery that goes back to a moment in [%.3f..%.3f s]"
+                    .formatted(each.appliedUntil() / 1e9, each.lostAt() / 1e9))
+        .collect(Collectors.joining());
+  }
+
   private static String explain(
       Subject key,
       LinearizabilityCheck.Answer.NotLinearizable no,
       List<KeyOperation> operations,
-      Map<Long, Operation> byId) {
+      Map<Long, Object> byId) {
     var text = new StringBuilder();
     text.append(key).append(": no order explains\n    ").append(byId.get(no.stuck().id()));
     text.append("\n  where the key ")
