@@ -1,0 +1,66 @@
+package coffer.rig.health;
+
+import coffer.lab.cluster.NodeId;
+import coffer.lab.cluster.Topology;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The state of a cluster at one moment, as the rig knows it without asking a node.
+ *
+ * @param at in ns of the history's clock
+ * @param running nodes whose process is alive and not paused
+ * @param full running nodes whose disk has no room
+ * @param witnesses the copies of each {@link Witnesses witness}
+ */
+record Truth(
+    long at,
+    Topology topology,
+    Set<NodeId> running,
+    Set<NodeId> full,
+    List<Copies> witnesses,
+    Disturbance disturbance) {
+
+  /** No group of two voters or more has a quorum with fewer. */
+  private static final int QUORUM_MIN = 2;
+
+  /**
+   * The copies of a blob.
+   *
+   * @param live on the disks of running nodes
+   */
+  record Copies(int wanted, int live) {
+    boolean lacking() {
+      return live < wanted;
+    }
+  }
+
+  /** Returns the nodes that do not run, or that a node does not reach. */
+  List<NodeId> awayFrom(NodeId node) {
+    return topology.nodes().stream()
+        .filter(other -> !running.contains(other) || disturbance.separates(node, other))
+        .toList();
+  }
+
+  /** Whether no group that the node reaches can have a quorum. */
+  boolean noQuorumAt(NodeId node) {
+    var away = awayFrom(node);
+    return topology.nodesPerZone() >= QUORUM_MIN
+        && topology.nodes().size() - away.size() < QUORUM_MIN;
+  }
+
+  /** Returns the number of witnesses with too few live copies, or none. */
+  long lackingCopies() {
+    return witnesses.stream().filter(Copies::lacking).count();
+  }
+
+  /** Returns the number of witnesses without a live copy. */
+  long unreadable() {
+    return witnesses.stream().filter(copies -> copies.live() == 0).count();
+  }
+
+  /** Whether all nodes run and no fault holds. */
+  boolean calm() {
+    return !disturbance.active() && running.containsAll(topology.nodes());
+  }
+}
