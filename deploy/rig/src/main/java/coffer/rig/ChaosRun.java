@@ -1,14 +1,19 @@
 package coffer.rig;
 
 import coffer.lab.cluster.ClusterUnderTest;
+import coffer.lab.cluster.LocalCluster;
 import coffer.rig.check.CanaryScan;
 import coffer.rig.check.CutOffZones;
 import coffer.rig.check.DisabledKeys;
 import coffer.rig.check.Finding;
 import coffer.rig.check.HistoryChecks;
+import coffer.rig.check.LostValues;
 import coffer.rig.check.NonceReuseScan;
 import coffer.rig.fault.FaultSchedule;
+import coffer.rig.health.HealthWatch;
+import coffer.rig.health.Witnesses;
 import coffer.rig.history.History;
+import coffer.rig.history.Operation;
 import coffer.rig.verdict.Verdict;
 import coffer.rig.workload.StallDetector;
 import coffer.rig.workload.Value;
@@ -18,6 +23,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** A run: load under faults, healing, final reads, checks and the verdict. */
 final class ChaosRun {
@@ -26,6 +33,9 @@ final class ChaosRun {
 
   private static final Duration COOL_DOWN = Duration.ofSeconds(10);
 
+  /** Shorter than the cool-down, since the last fault of a round has ended when it begins. */
+  private static final Duration AFTER_ROUNDS = Duration.ofSeconds(4);
+
   /** Nodes check the replicas of new blobs only after this delay. */
   private static final Duration SETTLE_TIME = Duration.ofSeconds(7);
 
@@ -33,6 +43,9 @@ final class ChaosRun {
   private final ClusterUnderTest cluster;
   private final FaultSchedule faults;
   private final Duration healing;
+
+  /** The end of the load in a run of rounds, by {@link System#nanoTime}. */
+  private volatile Optional<Long> stoppedAt = Optional.empty();
 
   /**
    * @param healing limit of the time to heal
@@ -44,15 +57,31 @@ final class ChaosRun {
     this.faults = faults;
   }
 
+  /** Makes the run, and leaves its verdict in its folder. */
+  Verdict judge() throws IOException, InterruptedException {
+    var verdict = judge(System.getProperty("rig.commit", "unknown"));
+    Files.writeString(options.folder().resolve("verdict.txt"), verdict.page());
+    return verdict;
+  }
+
   Verdict judge(String commit) throws IOException, InterruptedException {
     Files.createDirectories(options.folder());
     var history = new History(options.folder().resolve("history.jsonl"));
+    Optional<HealthWatch> watch = Optional.empty();
     try (history;
         var stalls = StallDetector.watching()) {
       var run = Long.toString(System.currentTimeMillis() / 1000, 36);
       var load =
           new Workload(cluster, history, options.seed(), run, options.clients(), options.rate());
-      say("load and faults for " + options.duration());
+      watch = watch(load, history);
+      var unreadable = new ConcurrentLinkedQueue<Operation>();
+      faults.afterRecovery(
+          recovered -> {
+            for (var group : recovered) {
+              unreadable.addAll(load.salvage(group.zone(), !group.survived()));
+            }
+          });
+      say("load and faults for " + options.length());
       long begin = history.now();
       var failed = underFaults(load);
       long end = history.now();
@@ -67,10 +96,19 @@ final class ChaosRun {
       long quiescent = history.now();
       say("reading everything");
       load.readAll();
+      var health =
+          watch.isEmpty()
+              ? HealthWatch.notWatched()
+              : watch.get().finish(options.folder().resolve("health.log"));
       var operations = history.operations();
       say("checking " + operations.size() + " operations");
       var findings = new ArrayList<Finding>();
-      findings.addAll(HistoryChecks.all(operations, quiescent, cluster.endpoints().size()));
+      var recoveries = faults.recoveries().stream().map(each -> each.by(history::at)).toList();
+      findings.addAll(
+          HistoryChecks.all(operations, quiescent, cluster.endpoints().size(), recoveries));
+      findings.add(health);
+      findings.addAll(faults.findings());
+      findings.add(LostValues.check(operations, List.copyOf(unreadable), recoveries));
       findings.add(CanaryScan.scan(cluster.dataFolders(), Value.magic()));
       findings.add(NonceReuseScan.scan(cluster.dataFolders()));
       findings.add(
@@ -100,7 +138,7 @@ final class ChaosRun {
               commit,
               cluster.topology(),
               begin,
-              Math.min(end, begin + options.duration().toNanos()),
+              Math.min(end, loadEnd(history, begin)),
               load.buckets(),
               options.faults(),
               faults.counts(),
@@ -110,11 +148,27 @@ final class ChaosRun {
               faults.writePauseMax(),
               load.moves(),
               stalled),
-          operations,
+          operations.stream().filter(operation -> operation.invoked() >= begin).toList(),
           findings);
     } finally {
+      watch.ifPresent(HealthWatch::close);
       Files.write(options.folder().resolve("faults.log"), faults.log());
     }
+  }
+
+  /** Writes the objects that the load leaves alone, and starts to watch a local cluster. */
+  private Optional<HealthWatch> watch(Workload load, History history)
+      throws IOException, InterruptedException {
+    if (!(cluster instanceof LocalCluster local)) {
+      return Optional.empty();
+    }
+    var witnesses = Witnesses.create(local, load::writeStill);
+    return Optional.of(new HealthWatch(local, witnesses, faults::disturbance, history::now));
+  }
+
+  /** Returns the time after which no client began a call. */
+  private long loadEnd(History history, long begin) {
+    return stoppedAt.map(history::at).orElse(begin + options.duration().toNanos());
   }
 
   private static void say(String phase) {
@@ -122,22 +176,31 @@ final class ChaosRun {
   }
 
   private List<String> underFaults(Workload load) throws InterruptedException {
-    var injector = Thread.ofPlatform().name("faults").start(this::inject);
+    var injector = Thread.ofPlatform().name("faults").start(() -> inject(load));
     var failed = load.run(options.duration());
     injector.join();
     return failed;
   }
 
-  private void inject() {
+  private void inject(Workload load) {
     var pause = options.duration().minus(WARM_UP).minus(COOL_DOWN);
     try {
       if (pause.isPositive()) {
         Thread.sleep(WARM_UP);
         faults.start();
-        Thread.sleep(pause);
+        if (options.rounds() > 0) {
+          faults.awaitEnd(pause);
+        } else {
+          Thread.sleep(pause);
+        }
       }
       faults.stop();
       faults.heal();
+      if (options.rounds() > 0) {
+        Thread.sleep(AFTER_ROUNDS);
+        stoppedAt = Optional.of(System.nanoTime());
+        load.stop();
+      }
     } catch (InterruptedException ended) {
       Thread.currentThread().interrupt();
     }

@@ -6,9 +6,11 @@ import coffer.lab.cluster.Topology;
 import coffer.rig.fault.FaultKind;
 import coffer.rig.fault.FaultSchedule;
 import coffer.rig.fault.SeededFaultSchedule;
+import coffer.rig.verdict.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -40,11 +42,27 @@ final class LocalTestBed {
    * @throws IllegalArgumentException for an unknown kind
    */
   static FaultSchedule faults(LocalCluster cluster, RunOptions options) {
-    return SeededFaultSchedule.of(cluster, options.faults(), options.seed(), options.duration());
+    return options.rounds() > 0
+        ? SeededFaultSchedule.ofRounds(cluster, options.faults(), options.seed(), options.rounds())
+        : SeededFaultSchedule.of(cluster, options.faults(), options.seed(), options.duration());
+  }
+
+  /** Returns the checkout whose nodes are run. */
+  static Path checkout() {
+    return Path.of(System.getProperty("rig.checkout", "")).toAbsolutePath();
+  }
+
+  /** Makes a whole run, and leaves its verdict in its folder. */
+  static Verdict run(RunOptions options, Duration healing)
+      throws IOException, InterruptedException {
+    try (var cluster = start(options);
+        var faults = faults(cluster, options)) {
+      return new ChaosRun(options, cluster, faults, healing).judge();
+    }
   }
 
   private static LocalCluster.Settings settings(RunOptions options) throws IOException {
-    var root = Path.of(System.getProperty("rig.checkout", "")).toAbsolutePath();
+    var root = checkout();
     var product = ProductCommand.of(root).small();
     var sabotage = System.getProperty("rig.sabotage", "");
     if (!sabotage.isEmpty()) {

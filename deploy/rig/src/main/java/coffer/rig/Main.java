@@ -3,7 +3,6 @@ package coffer.rig;
 import coffer.lab.cluster.Topology;
 import coffer.rig.fault.Probe;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -24,6 +23,7 @@ import software.amazon.awssdk.core.exception.SdkException;
     description = "Tests the consistency and durability of a cluster under load and faults.",
     subcommands = {
       RunCommand.class,
+      SoakCommand.class,
       SabotageCommand.class,
       FailoverCommand.class,
       HealingCommand.class
@@ -82,8 +82,7 @@ public final class Main implements Callable<Integer> {
 
   @Command(description = "Lists the faults that can be injected on this machine, and how.")
   int probe() throws IOException {
-    var checkout = Path.of(System.getProperty("rig.checkout", "")).toAbsolutePath();
-    Probe.lines(checkout, new Topology(3, 3)).forEach(System.out::println);
+    Probe.lines(LocalTestBed.checkout(), new Topology(3, 3)).forEach(System.out::println);
     return HOLDS;
   }
 

@@ -1,5 +1,7 @@
 package coffer.rig;
 
+import java.time.Duration;
+
 /** The range check of numeric options. */
 final class OptionRange {
   private OptionRange() {}
@@ -14,5 +16,17 @@ final class OptionRange {
       throw new IllegalArgumentException(option + " is from 1 to " + max);
     }
     return value;
+  }
+
+  /**
+   * Returns the duration that {@code --minutes} gives.
+   *
+   * @throws IllegalArgumentException if it is not positive
+   */
+  static Duration minutes(double minutes) {
+    if (!(minutes > 0 && minutes <= 100_000)) {
+      throw new IllegalArgumentException("--minutes must be above 0");
+    }
+    return Duration.ofMillis(Math.round(minutes * 60_000));
   }
 }

@@ -2,11 +2,10 @@ package coffer.rig;
 
 import static coffer.rig.OptionRange.check;
 
-import coffer.lab.cluster.ClusterUnderTest;
 import coffer.rig.fault.FaultSchedule;
+import coffer.rig.verdict.Verdict;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Option;
         "Runs load and faults on a cluster, checks the results of all calls, and prints a verdict.",
     exitCodeList = {"0:all checks passed", "1:a check failed", "2:the run failed"})
 final class RunCommand implements Callable<Integer> {
-  private static final Duration HEALING = Duration.ofMinutes(5);
+  static final Duration HEALING = Duration.ofMinutes(5);
 
   @Option(
       names = "--seed",
@@ -36,7 +35,13 @@ final class RunCommand implements Callable<Integer> {
       names = "--minutes",
       paramLabel = "M",
       description = "minutes of load, may be a fraction (default: 2)")
-  private double minutes = 2;
+  private Optional<Double> minutes = Optional.empty();
+
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      description = "instead of --minutes: the load lasts until each kind of fault had N turns")
+  private Optional<Integer> rounds = Optional.empty();
 
   @Option(
       names = "--clients",
@@ -118,13 +123,16 @@ final class RunCommand implements Callable<Integer> {
    * @throws IllegalArgumentException for a value out of range
    */
   RunOptions options() {
-    if (!(minutes > 0 && minutes <= 100_000)) {
-      throw new IllegalArgumentException("--minutes must be above 0");
+    if (rounds.isPresent() && (minutes.isPresent() || faults.equals("none"))) {
+      throw new IllegalArgumentException("--rounds needs --faults, and replaces --minutes");
     }
+    var kinds = split(faults).toList();
+    int turns = rounds.map(number -> check("--rounds", number, 1000)).orElse(0);
     return new RunOptions(
         seed,
-        Duration.ofMillis(Math.round(minutes * 60_000)),
-        split(faults).toList(),
+        turns > 0 ? RunOptions.limitOf(turns, kinds) : OptionRange.minutes(minutes.orElse(2.0)),
+        turns,
+        kinds,
         check("--zones", zones, 9),
         check("--nodes", nodes, 9),
         check("--clients", clients, 1000),
@@ -153,34 +161,20 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     var options = options();
     System.out.println("rig: " + options + ", in " + options.folder());
-    return options.endpoints().isEmpty() ? runLocal(options) : runExternal(options);
+    var verdict =
+        options.endpoints().isEmpty() ? LocalTestBed.run(options, HEALING) : runExternal(options);
+    System.out.println();
+    System.out.print(verdict.page());
+    return verdict.holds() ? Main.HOLDS : Main.VIOLATED;
   }
 
-  private static int runExternal(RunOptions options) throws IOException, InterruptedException {
+  private static Verdict runExternal(RunOptions options) throws IOException, InterruptedException {
     if (!options.faults().equals(List.of("none"))) {
       throw new IllegalArgumentException("faults cannot be injected into an external cluster");
     }
     try (var cluster = new ExternalCluster(options);
         var faults = FaultSchedule.none()) {
-      return judge(options, cluster, faults);
+      return new ChaosRun(options, cluster, faults, HEALING).judge();
     }
-  }
-
-  private static int runLocal(RunOptions options) throws IOException, InterruptedException {
-    try (var cluster = LocalTestBed.start(options);
-        var faults = LocalTestBed.faults(cluster, options)) {
-      return judge(options, cluster, faults);
-    }
-  }
-
-  private static int judge(RunOptions options, ClusterUnderTest cluster, FaultSchedule faults)
-      throws IOException, InterruptedException {
-    var commit = System.getProperty("rig.commit", "unknown");
-    var verdict = new ChaosRun(options, cluster, faults, HEALING).judge(commit);
-    var page = verdict.page();
-    Files.writeString(options.folder().resolve("verdict.txt"), page);
-    System.out.println();
-    System.out.print(page);
-    return verdict.holds() ? Main.HOLDS : Main.VIOLATED;
   }
 }

@@ -1,6 +1,7 @@
 package coffer.rig;
 
 import coffer.lab.cluster.Topology;
+import coffer.rig.fault.FaultKind;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +11,8 @@ import java.util.Optional;
 /**
  * The options of a run.
  *
+ * @param duration of the load; with rounds, its limit
+ * @param rounds turns of each kind of fault, after which the load ends; 0 for as many as fit
  * @param faults kinds of faults, or only {@code all} or {@code none}
  * @param nodes per zone
  * @param rate limit of operations per second, for all clients together
@@ -20,6 +23,7 @@ import java.util.Optional;
 record RunOptions(
     long seed,
     Duration duration,
+    int rounds,
     List<String> faults,
     int zones,
     int nodes,
@@ -33,6 +37,8 @@ record RunOptions(
     String accessKey,
     String secretKey) {
 
+  private static final Duration TURN_MAX = Duration.ofMinutes(5);
+
   public RunOptions {
     faults = List.copyOf(faults);
     endpoints = List.copyOf(endpoints);
@@ -42,7 +48,17 @@ record RunOptions(
 
   @Override
   public String toString() {
-    return "seed " + seed + ", " + duration + ", faults " + faults;
+    return "seed " + seed + ", " + length() + ", faults " + faults;
+  }
+
+  /** Describes how long the load lasts. */
+  String length() {
+    return rounds == 0 ? duration.toString() : rounds + (rounds == 1 ? " round" : " rounds");
+  }
+
+  /** Returns the limit of the load in a run of rounds, which is reached only if faults hang. */
+  static Duration limitOf(int rounds, List<String> faults) {
+    return TURN_MAX.multipliedBy((long) rounds * Math.max(1, FaultKind.of(faults).size()));
   }
 
   /** Creates the options of a run on a local cluster of this checkout. */
@@ -54,9 +70,23 @@ record RunOptions(
       int clients,
       int rate,
       Path folder) {
+    return ofStarted(seed, duration, 0, faults, topology, clients, rate, folder);
+  }
+
+  /** The same for a run that may have rounds. */
+  static RunOptions ofStarted(
+      long seed,
+      Duration duration,
+      int rounds,
+      List<String> faults,
+      Topology topology,
+      int clients,
+      int rate,
+      Path folder) {
     return new RunOptions(
         seed,
         duration,
+        rounds,
         faults,
         topology.zones(),
         topology.nodesPerZone(),

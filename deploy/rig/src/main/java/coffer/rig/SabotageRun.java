@@ -3,9 +3,7 @@ package coffer.rig;
 import coffer.lab.cluster.Topology;
 import coffer.rig.check.Finding;
 import coffer.rig.sabotage.Sabotage;
-import coffer.rig.verdict.Verdict;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,16 +82,10 @@ final class SabotageRun {
 
   /** Returns the names of the checks that failed. */
   private List<String> judge(RunOptions options) throws IOException, InterruptedException {
-    try (var cluster = LocalTestBed.start(options);
-        var faults = LocalTestBed.faults(cluster, options)) {
-      var commit = System.getProperty("rig.commit", "unknown");
-      Verdict verdict = new ChaosRun(options, cluster, faults, HEALING).judge(commit);
-      Files.writeString(options.folder().resolve("verdict.txt"), verdict.page());
-      return verdict.findings().stream()
-          .filter(finding -> finding.status() == Finding.Status.VIOLATED)
-          .map(Finding::check)
-          .toList();
-    }
+    return LocalTestBed.run(options, HEALING).findings().stream()
+        .filter(finding -> finding.status() == Finding.Status.VIOLATED)
+        .map(Finding::check)
+        .toList();
   }
 
   private RunOptions options(Sabotage bug, long number) {

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.lab.cluster.Topology;
+import coffer.rig.fault.FaultKind;
+import coffer.rig.soak.Trial;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
@@ -70,6 +73,18 @@ final class CommandLineTest {
   }
 
   @Test
+  void commandOfTrialRepeatsIt() {
+    var trial = new Trial(9, new Topology(3, 1), List.of(FaultKind.KILL, FaultKind.PART_OLDER));
+    var repeated = parse(trial.command().replace("deploy/bin/rig run ", "") + " --out /o");
+    assertEquals(9, repeated.seed());
+    assertEquals(List.of("kill", "part-older"), repeated.faults());
+    assertEquals(trial.topology(), new Topology(repeated.zones(), repeated.nodes()));
+    assertEquals(
+        List.of(Trial.ROUNDS, Trial.CLIENTS, Trial.RATE),
+        List.of(repeated.rounds(), repeated.clients(), repeated.rate()));
+  }
+
+  @Test
   void optionsHaveDefaults() {
     var options = parse("--seed 5");
     assertEquals(Duration.ofMinutes(2), options.duration());
@@ -103,6 +118,12 @@ final class CommandLineTest {
             "run --zones 0",
             "run --zones 10",
             "run --endpoints http://127.0.0.1:1 --faults kill",
+            "run --rounds 1",
+            "run --rounds 0 --faults kill",
+            "run --rounds 1 --minutes 1 --faults kill",
+            "soak --minutes 0",
+            "soak --seeds 0",
+            "soak --faults kil",
             "run more",
             "runn",
             "probe more",
@@ -124,7 +145,7 @@ final class CommandLineTest {
 
   @Test
   void helpExitsWithZero() {
-    for (var command : List.of("run", "probe", "sabotage", "failover", "healing")) {
+    for (var command : List.of("run", "soak", "probe", "sabotage", "failover", "healing")) {
       var printed = execute(command + " --help");
       assertEquals(0, printed.code);
       assertTrue(printed.out.contains("Usage: rig " + command), printed.out);

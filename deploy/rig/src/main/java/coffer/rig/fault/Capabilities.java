@@ -73,7 +73,14 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
               CUT_CLIENTS,
               DAMAGE,
               KMS_DISABLE,
-              KILL_ALL ->
+              KILL_ALL,
+              PART_MISSING,
+              PART_EMPTY,
+              PART_OLDER,
+              PART_FOREIGN,
+              EMPTY_MOUNT,
+              LOSE_REGION_QUORUM,
+              LOSE_ZONE_QUORUM ->
               "";
         };
     return Optional.of(why).filter(reason -> !reason.isEmpty());
@@ -98,6 +105,13 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
       case POWER_LOSS_AFTER_KILL ->
           "an agent that crashes the nodes in place of a flush, restarts, then as for power-loss";
       case DAMAGE -> "bits flipped in stored files";
+      case PART_MISSING -> "a start without raft/, index/, both, chunks/ or the root key";
+      case PART_EMPTY -> "a start with one of these empty";
+      case PART_OLDER -> "a start with a copy of one of these from before the last start";
+      case PART_FOREIGN -> "a start with one of these from another store";
+      case EMPTY_MOUNT -> "a start with --cluster-id on an empty folder";
+      case LOSE_REGION_QUORUM, LOSE_ZONE_QUORUM ->
+          "SIGKILL of two voters, coffer recover, their return, then as for wipe";
       case CLOCK_JUMP -> CLOCK;
       case KMS_DISABLE -> "DisableKey and EnableKey";
     };

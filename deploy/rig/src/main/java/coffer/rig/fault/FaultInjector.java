@@ -7,6 +7,8 @@ import coffer.lab.cluster.NodeNetwork;
 import coffer.lab.cluster.Steps;
 import coffer.lab.cluster.Steps.Step;
 import coffer.rig.check.CutOffZones;
+import coffer.rig.check.Finding;
+import coffer.rig.health.Disturbance;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +36,9 @@ final class FaultInjector {
   private final KmsKeyOutage keys;
   private final HealthWait healthy;
   private final Consumer<String> log;
+  private final Partitions partitions;
+  private final BootAccidents boots;
+  private final QuorumLoss quorums;
 
   /** A wait for the cluster to be healthy, which ends early if the schedule is stopped. */
   interface HealthWait {
@@ -53,6 +58,9 @@ final class FaultInjector {
     this.keys = keys;
     this.healthy = healthy;
     this.log = log;
+    this.partitions = new Partitions(cluster);
+    this.boots = new BootAccidents(cluster, log);
+    this.quorums = new QuorumLoss(cluster, partitions, log);
   }
 
   /** Returns the reason why faults of the kind cannot be injected here; empty if they can. */
@@ -81,7 +89,7 @@ final class FaultInjector {
       case ISOLATE -> isolate(target(fault), Boolean.parseBoolean(fault.parameter("clients")));
       case ISOLATE_ZONE -> isolateZone(fault.targets());
       case RESTART_CUT_ZONE -> restartCutOff(fault.targets());
-      case CUT_PAIR -> apply(both(fault.targets().get(0), fault.targets().get(1)));
+      case CUT_PAIR -> apply(partitions.between(fault.targets().get(0), fault.targets().get(1)));
       case CUT_ONE_WAY ->
           apply(List.of(() -> network.cut(fault.targets().get(0), fault.targets().get(1))));
       case LOSS ->
@@ -102,7 +110,40 @@ final class FaultInjector {
       case DAMAGE -> damage(fault);
       case CLOCK_JUMP -> jump(target(fault), Duration.ofMillis(fault.number("ms")));
       case KMS_DISABLE -> apply(List.of(keys::disable));
+      case PART_MISSING -> accident(fault, boots::partMissing);
+      case PART_EMPTY -> accident(fault, boots::partEmpty);
+      case PART_OLDER -> accident(fault, boots::partOlder);
+      case PART_FOREIGN -> accident(fault, boots::partForeign);
+      case EMPTY_MOUNT -> accident(fault, boots::emptyMount);
+      case LOSE_REGION_QUORUM, LOSE_ZONE_QUORUM -> accident(fault, quorums::inject);
     };
+  }
+
+  /** An accident, with all that an operator does to end it. */
+  private interface Accident {
+    void happen(Fault fault) throws IOException, InterruptedException;
+  }
+
+  private Ending accident(Fault fault, Accident accident) throws IOException, InterruptedException {
+    if (!cluster.nodesByZone().nodes().stream().allMatch(cluster.versions()::isCurrent)) {
+      throw new NotInjectedException("some nodes have not been upgraded");
+    }
+    accident.happen(fault);
+    return NOTHING;
+  }
+
+  QuorumLoss quorums() {
+    return quorums;
+  }
+
+  /** Returns the checks of how the cluster behaved in accidents. */
+  List<Finding> findings() {
+    return List.of(boots.finding(), quorums.finding());
+  }
+
+  /** Returns what the faults do now. For any thread. */
+  Disturbance disturbance(boolean active) {
+    return new Disturbance(active, partitions.cuts(), quorums.recovering(), quorums.lostZones());
   }
 
   private static NodeId target(Fault fault) {
@@ -158,7 +199,7 @@ final class FaultInjector {
   }
 
   private Ending isolate(NodeId node, boolean clientsToo) throws IOException {
-    var steps = new ArrayList<>(partition(List.of(node)));
+    var steps = new ArrayList<>(partitions.around(List.of(node)));
     if (clientsToo) {
       steps.add(() -> network.cutClients(node));
     }
@@ -166,7 +207,7 @@ final class FaultInjector {
   }
 
   private Ending isolateZone(List<NodeId> zone) throws IOException {
-    var ending = apply(partition(zone));
+    var ending = apply(partitions.around(zone));
     long from = System.nanoTime() + CUT_OFF_NOTICED.toNanos();
     return () -> {
       long to = System.nanoTime();
@@ -184,7 +225,7 @@ final class FaultInjector {
    */
   private Ending restartCutOff(List<NodeId> zone) throws IOException, InterruptedException {
     var name = zone.getFirst().zoneName();
-    var ending = apply(partition(zone));
+    var ending = apply(partitions.around(zone));
     long from = System.nanoTime();
     var failure = "";
     try {
@@ -208,23 +249,6 @@ final class FaultInjector {
   /** Returns the periods in which cut-off zones had to serve, by {@link System#nanoTime}. */
   List<CutOffZones.Window> cutOffZones() {
     return List.copyOf(cutOff);
-  }
-
-  /** Partitions the network: the given nodes on one side, all others on the other. */
-  private List<Step> partition(List<NodeId> side) {
-    var steps = new ArrayList<Step>();
-    for (var node : side) {
-      for (var other : cluster.nodesByZone().nodes()) {
-        if (!side.contains(other)) {
-          steps.addAll(both(node, other));
-        }
-      }
-    }
-    return steps;
-  }
-
-  private List<Step> both(NodeId one, NodeId other) {
-    return List.of(() -> network.cut(one, other), () -> network.cut(other, one));
   }
 
   private static Ending apply(List<? extends Step> steps) throws IOException {

@@ -64,7 +64,21 @@ public enum FaultKind {
    * All nodes crash between a write and its flush, restart, possibly crash again during the start,
    * acknowledge writes on top of the recovered data, and lose power. Must be requested explicitly.
    */
-  POWER_LOSS_AFTER_KILL(Reach.ALL, After.HEALS);
+  POWER_LOSS_AFTER_KILL(Reach.ALL, After.HEALS),
+  /** A node starts without a part of its data folder. */
+  PART_MISSING(Reach.NODE, After.HEALS),
+  /** A node starts with an empty folder or file in place of a part. */
+  PART_EMPTY(Reach.NODE, After.HEALS),
+  /** A node starts with an older copy of a part. */
+  PART_OLDER(Reach.NODE, After.HEALS),
+  /** A node starts with a part of another store. */
+  PART_FOREIGN(Reach.NODE, After.HEALS),
+  /** A node starts with {@code --cluster-id} on an empty data folder. */
+  EMPTY_MOUNT(Reach.NODE, After.HEALS),
+  /** Two voters of the region are lost for good, and the quorum is recovered. */
+  LOSE_REGION_QUORUM(Reach.QUORUM, After.HEALS),
+  /** Two voters of a zone are lost for good, and the quorum is recovered. */
+  LOSE_ZONE_QUORUM(Reach.QUORUM, After.HEALS);
 
   /** The nodes that a fault makes unavailable. */
   public enum Reach {
@@ -75,7 +89,9 @@ public enum FaultKind {
     /** Two nodes, of which the cluster can do without the first. */
     PAIR,
     ZONE,
-    ALL
+    ALL,
+    /** Two of the three voters of a group, chosen when the fault begins. */
+    QUORUM
   }
 
   /** The recovery after which the targets count as available again. */
@@ -102,6 +118,23 @@ public enum FaultKind {
     return after;
   }
 
+  /** Whether it needs an operator to end. Such kinds must be requested explicitly. */
+  public boolean isAccident() {
+    return switch (this) {
+      case PART_MISSING, PART_EMPTY, PART_OLDER, PART_FOREIGN, EMPTY_MOUNT -> true;
+      default -> reach == Reach.QUORUM;
+    };
+  }
+
+  /**
+   * Whether one run may have both kinds. Damage may go unnoticed for long, and the only survivor of
+   * a lost quorum may be the node that has it.
+   */
+  public boolean goesWith(FaultKind other) {
+    return !(this == DAMAGE && other.reach == Reach.QUORUM)
+        && !(other == DAMAGE && reach == Reach.QUORUM);
+  }
+
   /** Returns the name on the command line, for example {@code kill-leader}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -113,7 +146,9 @@ public enum FaultKind {
    */
   public static List<FaultKind> of(List<String> words) {
     if (words.equals(List.of("all"))) {
-      return Arrays.stream(values()).filter(kind -> kind.reach != Reach.ALL).toList();
+      return Arrays.stream(values())
+          .filter(kind -> kind.reach != Reach.ALL && !kind.isAccident())
+          .toList();
     }
     if (words.equals(List.of("none"))) {
       return List.of();

@@ -2,6 +2,10 @@ package coffer.rig.fault;
 
 import coffer.rig.check.CutOffZones;
 import coffer.rig.check.DisabledKeys;
+import coffer.rig.check.Finding;
+import coffer.rig.check.Recovery;
+import coffer.rig.health.Disturbance;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +15,35 @@ import java.util.Optional;
 public interface FaultSchedule extends AutoCloseable {
   /** Starts to inject faults, without waiting. */
   void start();
+
+  /** Waits until the last fault has ended, or the time is over. */
+  default void awaitEnd(Duration atMost) throws InterruptedException {}
+
+  /** The work of a bucket's owner after a recovery. */
+  interface Aftermath {
+    /**
+     * @param recovered one for each group, by {@link System#nanoTime}
+     */
+    void run(List<Recovery> recovered) throws IOException, InterruptedException;
+  }
+
+  /** Sets what is done after each recovery of a quorum, when all nodes serve again. */
+  default void afterRecovery(Aftermath aftermath) {}
+
+  /** Returns the recoveries of lost quorums, by {@link System#nanoTime}. */
+  default List<Recovery> recoveries() {
+    return List.of();
+  }
+
+  /** Returns the checks of how the cluster behaved in accidents. */
+  default List<Finding> findings() {
+    return List.of();
+  }
+
+  /** Returns what the faults do to the cluster now. For any thread. */
+  default Disturbance disturbance() {
+    return Disturbance.NONE;
+  }
 
   /** Stops injecting faults and waits for the schedule's threads. */
   void stop() throws InterruptedException;

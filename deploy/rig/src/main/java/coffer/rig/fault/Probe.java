@@ -6,7 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The output of {@code rig probe}: how each kind of fault is injected on this machine, or why it
@@ -16,26 +20,47 @@ public final class Probe {
   private Probe() {}
 
   /**
+   * Returns for each topology the kinds that can be injected into it on this machine.
+   *
+   * @param checkout with a build in {@code node/target}
+   */
+  public static Map<Topology, List<FaultKind>> possible(Path checkout, List<Topology> topologies)
+      throws IOException {
+    var means = capabilities(checkout);
+    var possible = new LinkedHashMap<Topology, List<FaultKind>>();
+    for (var topology : topologies) {
+      possible.put(
+          topology,
+          Arrays.stream(FaultKind.values())
+              .filter(kind -> obstacle(kind, topology, means).isEmpty())
+              .toList());
+    }
+    return possible;
+  }
+
+  /**
    * Returns one line per kind.
    *
    * @param checkout with a build in {@code node/target}
    */
   public static List<String> lines(Path checkout, Topology topology) throws IOException {
+    var means = capabilities(checkout);
+    var lines = new ArrayList<String>();
+    for (var kind : FaultKind.values()) {
+      var why = obstacle(kind, topology, means).map(reason -> "not injected: " + reason);
+      lines.add("%-21s %s".formatted(kind.word(), why.orElseGet(() -> means.method(kind))));
+    }
+    return lines;
+  }
+
+  private static Optional<String> obstacle(FaultKind kind, Topology topology, Capabilities means) {
+    return new SafetyRule(topology).obstacle(kind).or(() -> means.obstacle(kind));
+  }
+
+  private static Capabilities capabilities(Path checkout) throws IOException {
     var folder = Files.createTempDirectory("coffer-rig-probe");
     try {
-      var means = Capabilities.probe(folder, ProductCommand.of(checkout));
-      var rule = new SafetyRule(topology);
-      var lines = new ArrayList<String>();
-      for (var kind : FaultKind.values()) {
-        var why = rule.obstacle(kind).or(() -> means.obstacle(kind));
-        lines.add(
-            "%-16s %s"
-                .formatted(
-                    kind.word(),
-                    why.map(reason -> "not injected: " + reason)
-                        .orElseGet(() -> means.method(kind))));
-      }
-      return lines;
+      return Capabilities.probe(folder, ProductCommand.of(checkout));
     } finally {
       Files.deleteIfExists(folder);
     }

@@ -15,10 +15,12 @@ import java.util.Set;
  * together, since they may hold two of the three voters or replicas that are spread over three
  * zones. A fault counts until its targets have had time to recover.
  *
- * <p>Kinds that reach {@link Reach#ALL} nodes break this rule on purpose and are injected alone.
+ * <p>Kinds that reach {@link Reach#ALL} nodes or a {@link Reach#QUORUM} break this rule on purpose
+ * and are injected alone.
  */
 final class SafetyRule {
   private static final int ZONES_TO_LOSE_ONE = 3;
+  private static final int VOTERS = 3;
 
   private final Topology topology;
 
@@ -38,7 +40,9 @@ final class SafetyRule {
             ISOLATE,
             CUT_PAIR,
             CUT_ONE_WAY,
-            DAMAGE -> {
+            DAMAGE,
+            LOSE_REGION_QUORUM,
+            LOSE_ZONE_QUORUM -> {
           return Optional.of("needs more nodes");
         }
         case KILL_ZONE, ISOLATE_ZONE, RESTART_CUT_ZONE -> {
@@ -57,13 +61,27 @@ final class SafetyRule {
             KMS_DISABLE,
             KILL_ALL,
             POWER_LOSS_ALL,
-            POWER_LOSS_AFTER_KILL -> {
+            POWER_LOSS_AFTER_KILL,
+            PART_MISSING,
+            PART_EMPTY,
+            PART_OLDER,
+            PART_FOREIGN,
+            EMPTY_MOUNT -> {
           return Optional.empty();
         }
       }
     }
     if (kind.reach() == Reach.ZONE && topology.zones() < ZONES_TO_LOSE_ONE) {
       return Optional.of("needs three zones");
+    }
+    if (kind == FaultKind.LOSE_REGION_QUORUM && topology.nodes().size() < VOTERS) {
+      return Optional.of("needs three nodes");
+    }
+    if (kind == FaultKind.LOSE_ZONE_QUORUM && topology.nodesPerZone() < VOTERS) {
+      return Optional.of("needs three nodes in a zone");
+    }
+    if (kind.isAccident() && topology.nodesPerZone() == 2) {
+      return Optional.of("needs zones of one node, or with a quorum without one");
     }
     return topology.nodesPerZone() == 1 && (kind == FaultKind.WIPE || kind == FaultKind.DAMAGE)
         ? Optional.of("needs a second replica of a zone's directory buckets")
@@ -88,6 +106,10 @@ final class SafetyRule {
       return false;
     }
     var together = others.stream().filter(other -> overlap(other, added)).toList();
+    if (together.stream().anyMatch(other -> losesQuorum(other) || losesQuorum(added))) {
+      // Not even a key may be disabled meanwhile: a recovery could take that back.
+      return false;
+    }
     if (together.isEmpty() || added.kind().reach() == Reach.NOBODY) {
       // A key cannot be disabled twice.
       return together.stream().noneMatch(other -> other.kind() == added.kind());
@@ -116,10 +138,14 @@ final class SafetyRule {
   /** Returns the nodes that the fault makes unavailable; for a cut link, its first node. */
   static Set<NodeId> unavailable(Fault fault) {
     return switch (fault.kind().reach()) {
-      case NOBODY, ANY_NODE -> Set.of();
+      case NOBODY, ANY_NODE, QUORUM -> Set.of();
       case PAIR -> Set.of(fault.targets().getFirst());
       case NODE, ZONE, ALL -> Set.copyOf(fault.targets());
     };
+  }
+
+  private static boolean losesQuorum(Fault fault) {
+    return fault.kind().reach() == Reach.QUORUM;
   }
 
   private static boolean alone(Fault fault) {

@@ -29,6 +29,13 @@ import java.util.SplittableRandom;
  *                 flips      number of flipped bits
  *                 stopped    whether the node is stopped before
  *                 seed       selects the bits
+ *   part-*        part       raft, index, raft-and-index, chunks or root-key
+ *   part-*, empty-mount
+ *                 killed     whether the node is stopped with SIGKILL, and not SIGTERM
+ *   lose-*-quorum group      region, or zone/NAME
+ *                 survivor   which of the three voters survives, from 0
+ *                 behind-ms  time for which it is cut off before the others are lost
+ *                 returning  number of old members that come back
  * </pre>
  *
  * A schedule damages only one node, so that undetected damage on different replicas can never
@@ -37,6 +44,10 @@ import java.util.SplittableRandom;
 public final class ScheduleGenerator {
   private static final Duration WARM_UP = Duration.ofSeconds(3);
   private static final long PAUSE_MS_MAX = 60_000;
+
+  /** The faults of rounds last as long as those in a schedule of this length. */
+  private static final Duration ROUND_LENGTH = Duration.ofMinutes(3);
+
   private static final long GAP_MS_MIN = 500;
   private static final long GAP_MS_MAX = 3000;
 
@@ -70,6 +81,34 @@ public final class ScheduleGenerator {
   public static List<Fault> generate(
       long seed, Topology topology, List<FaultKind> kinds, Duration length) {
     return new ScheduleGenerator(seed, topology, kinds, length).generate(length);
+  }
+
+  /**
+   * Generates a schedule in which each kind has a number of turns, however long that takes.
+   *
+   * @return the faults, ordered by start
+   */
+  public static List<Fault> rounds(
+      long seed, Topology topology, List<FaultKind> kinds, int rounds) {
+    return new ScheduleGenerator(seed, topology, kinds, ROUND_LENGTH).rounds(rounds);
+  }
+
+  private List<Fault> rounds(int rounds) {
+    var faults = new ArrayList<Fault>();
+    var free = Duration.ZERO;
+    for (int round = 0; round < rounds; round++) {
+      for (var kind : shuffled(kinds)) {
+        var drawn = draw(kind, free);
+        var fault = faults.isEmpty() ? drawn : earlier(faults, drawn);
+        faults.add(fault);
+        // The run waits until the cluster has healed, so that no time need be planned for that.
+        var over =
+            kind.after() == FaultKind.After.HEALS ? fault.end() : SafetyRule.recoveredAt(fault);
+        free = latest(free, over.plusMillis(between(GAP_MS_MIN, GAP_MS_MAX)));
+      }
+    }
+    faults.sort(Comparator.comparing(Fault::start));
+    return List.copyOf(faults);
   }
 
   private List<Fault> generate(Duration length) {
@@ -126,7 +165,7 @@ public final class ScheduleGenerator {
       return List.of(damaged);
     }
     return switch (kind.reach()) {
-      case NOBODY, ANY_NODE -> List.of();
+      case NOBODY, ANY_NODE, QUORUM -> List.of();
       case NODE -> List.of(node());
       case PAIR -> pair();
       case ZONE -> topology.in(1 + random.nextInt(topology.zones()));
@@ -159,7 +198,14 @@ public final class ScheduleGenerator {
               DAMAGE,
               KILL_ALL,
               POWER_LOSS_ALL,
-              POWER_LOSS_AFTER_KILL ->
+              POWER_LOSS_AFTER_KILL,
+              PART_MISSING,
+              PART_EMPTY,
+              PART_OLDER,
+              PART_FOREIGN,
+              EMPTY_MOUNT,
+              LOSE_REGION_QUORUM,
+              LOSE_ZONE_QUORUM ->
               0;
           case ISOLATE, ISOLATE_LEADER, ISOLATE_ZONE, CUT_PAIR, CUT_ONE_WAY ->
               between(1000, 15_000);
@@ -173,7 +219,7 @@ public final class ScheduleGenerator {
   private Map<String, String> parameters(FaultKind kind) {
     return switch (kind) {
       case KILL_LEADER, PAUSE_LEADER, ISOLATE_LEADER -> Map.of("group", group());
-      case ISOLATE -> Map.of("clients", Boolean.toString(random.nextBoolean()));
+      case ISOLATE -> Map.of("clients", truthValue());
       case LOSS -> Map.of("permille", Long.toString(between(10, 300)));
       case LATENCY -> Map.of("ms", number(2, 250), "jitter", number(0, 50));
       case SLOW_LINK -> Map.of("kbit", number(500, 8000));
@@ -181,11 +227,11 @@ public final class ScheduleGenerator {
       case DAMAGE ->
           Map.of(
               "file",
-              FILES.get(random.nextInt(FILES.size())),
+              oneOf(FILES),
               "flips",
               number(1, 8),
               "stopped",
-              Boolean.toString(random.nextBoolean()),
+              truthValue(),
               "seed",
               Integer.toUnsignedString(random.nextInt()));
       case POWER_LOSS_AFTER_KILL ->
@@ -198,6 +244,11 @@ public final class ScheduleGenerator {
               number(0, 25),
               "ms",
               number(200, 3000));
+      case PART_MISSING, PART_EMPTY, PART_OLDER, PART_FOREIGN ->
+          Map.of("part", oneOf(Part.hitBy(kind)).word(), "killed", truthValue());
+      case EMPTY_MOUNT -> Map.of("killed", truthValue());
+      case LOSE_REGION_QUORUM -> quorumLoss("region");
+      case LOSE_ZONE_QUORUM -> quorumLoss("zone/" + oneOf(topology.zoneNames()));
       case KILL,
           KILL_ZONE,
           PAUSE,
@@ -216,6 +267,20 @@ public final class ScheduleGenerator {
           POWER_LOSS_ALL ->
           Map.of();
     };
+  }
+
+  private Map<String, String> quorumLoss(String group) {
+    var behind = random.nextBoolean() ? "0" : number(500, 5000);
+    return Map.of(
+        "group", group, "survivor", number(0, 2), "behind-ms", behind, "returning", number(1, 2));
+  }
+
+  private <T> T oneOf(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+
+  private String truthValue() {
+    return Boolean.toString(random.nextBoolean());
   }
 
   private String group() {

@@ -3,19 +3,22 @@ package coffer.rig.fault;
 import coffer.lab.cluster.LocalCluster;
 import coffer.rig.check.CutOffZones;
 import coffer.rig.check.DisabledKeys;
+import coffer.rig.check.Finding;
+import coffer.rig.check.Recovery;
+import coffer.rig.health.Disturbance;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * A fault schedule generated from a seed and injected by one thread. Before a fault that makes
@@ -50,8 +53,11 @@ public final class SeededFaultSchedule implements FaultSchedule {
   private final FaultInjector injector;
   private final List<FaultKind> requested;
   private final List<Fault> faults;
-  private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
-  private final Map<FaultKind, String> leftOut = new EnumMap<>(FaultKind.class);
+  private final FaultTally tally;
+
+  /** Number of faults that are being injected, hold, or are being reverted. */
+  private final AtomicInteger active = new AtomicInteger();
+
   private final List<String> log = new ArrayList<>();
   private final Deque<Open> open = new ArrayDeque<>();
   private final List<DisabledKeys.Window> disabled = new ArrayList<>();
@@ -59,7 +65,6 @@ public final class SeededFaultSchedule implements FaultSchedule {
   /** Start of the period in which keys are disabled without other faults; 0 for none. */
   private long disabledFrom;
 
-  private final boolean allKindsRequired;
   private final Thread thread = Thread.ofPlatform().name("rig-faults").unstarted(this::work);
   private final long created = System.nanoTime();
   private volatile boolean stopping;
@@ -73,43 +78,62 @@ public final class SeededFaultSchedule implements FaultSchedule {
    */
   public static FaultSchedule of(
       LocalCluster cluster, List<String> words, long seed, Duration length) {
-    var requested = FaultKind.of(words);
-    if (requested.isEmpty()) {
-      return FaultSchedule.none();
-    }
-    var all = words.equals(List.of("all"));
-    var rule = new SafetyRule(cluster.nodesByZone());
-    return new SeededFaultSchedule(
+    return create(
         cluster,
-        seed,
-        all ? requested.stream().filter(kind -> rule.obstacle(kind).isEmpty()).toList() : requested,
-        all || length.compareTo(ALL_KINDS_MIN) >= 0,
-        length,
-        new WorkloadKeyOutage(cluster, WORKLOAD_KEYS));
+        words,
+        words.equals(List.of("all")) || length.compareTo(ALL_KINDS_MIN) >= 0,
+        kinds -> ScheduleGenerator.generate(seed, cluster.nodesByZone(), kinds, length));
+  }
+
+  /** As {@link #of}, for a run that lasts until each kind has had a number of turns. */
+  public static FaultSchedule ofRounds(
+      LocalCluster cluster, List<String> words, long seed, int rounds) {
+    return create(
+        cluster,
+        words,
+        true,
+        kinds -> ScheduleGenerator.rounds(seed, cluster.nodesByZone(), kinds, rounds));
+  }
+
+  private static FaultSchedule create(
+      LocalCluster cluster,
+      List<String> words,
+      boolean allKindsRequired,
+      Function<List<FaultKind>, List<Fault>> plan) {
+    var rule = new SafetyRule(cluster.nodesByZone());
+    var requested =
+        FaultKind.of(words).stream()
+            .filter(kind -> !words.equals(List.of("all")) || rule.obstacle(kind).isEmpty())
+            .toList();
+    return requested.isEmpty()
+        ? FaultSchedule.none()
+        : new SeededFaultSchedule(cluster, requested, allKindsRequired, plan);
   }
 
   /**
    * @param requested kinds; {@link #notInjected} reports those that cannot be injected here
    * @param allKindsRequired whether {@link #notInjected} also reports kinds that had no turn
+   * @param plan generates the faults of the kinds that can be injected
    */
   private SeededFaultSchedule(
       LocalCluster cluster,
-      long seed,
       List<FaultKind> requested,
       boolean allKindsRequired,
-      Duration length,
-      KmsKeyOutage keys) {
-    this.allKindsRequired = allKindsRequired;
+      Function<List<FaultKind>, List<Fault>> plan) {
+    var keys = new WorkloadKeyOutage(cluster, WORKLOAD_KEYS);
     this.cluster = cluster;
     this.injector = new FaultInjector(cluster, keys, this::awaitHealthy, this::say);
-    this.requested = List.copyOf(requested);
+    this.requested = requested;
+    this.tally = new FaultTally(requested, allKindsRequired);
     var possible = new ArrayList<FaultKind>();
     for (var kind : requested) {
+      var clash = possible.stream().filter(other -> !other.goesWith(kind)).findFirst();
       injector
           .obstacle(kind)
-          .ifPresentOrElse(why -> leftOut.put(kind, why), () -> possible.add(kind));
+          .or(() -> clash.map(other -> "cannot be in one run with " + other.word()))
+          .ifPresentOrElse(why -> tally.leftOut(kind, why), () -> possible.add(kind));
     }
-    this.faults = ScheduleGenerator.generate(seed, cluster.nodesByZone(), possible, length);
+    this.faults = plan.apply(possible);
   }
 
   /** Returns the planned faults, some of which may be skipped. */
@@ -120,6 +144,11 @@ public final class SeededFaultSchedule implements FaultSchedule {
   @Override
   public void start() {
     thread.start();
+  }
+
+  @Override
+  public void awaitEnd(Duration atMost) throws InterruptedException {
+    thread.join(atMost);
   }
 
   private void work() {
@@ -196,11 +225,12 @@ public final class SeededFaultSchedule implements FaultSchedule {
       closeWindow();
     }
     say("begin " + fault);
+    active.incrementAndGet();
     try {
       var ending = injector.begin(fault);
       synchronized (this) {
         open.push(new Open(fault, ending));
-        counts.merge(fault.kind(), 1, Integer::sum);
+        tally.injected(fault.kind());
         if (fault.kind() == FaultKind.KMS_DISABLE) {
           disabledFrom = noneHarms() ? System.nanoTime() : 0;
         }
@@ -210,6 +240,7 @@ public final class SeededFaultSchedule implements FaultSchedule {
         say(awaitHealthy(HEALED_MAX) ? "healed after " + fault : "not healed: " + fault);
       }
     } catch (IOException failed) {
+      active.decrementAndGet();
       skip(fault, String.valueOf(failed.getMessage()));
     }
   }
@@ -224,9 +255,7 @@ public final class SeededFaultSchedule implements FaultSchedule {
 
   private void skip(Fault fault, String why) {
     say("not injected: " + fault + ": " + why);
-    synchronized (this) {
-      leftOut.putIfAbsent(fault.kind(), why);
-    }
+    tally.leftOut(fault.kind(), why);
   }
 
   private void end(Fault fault) throws InterruptedException {
@@ -250,6 +279,7 @@ public final class SeededFaultSchedule implements FaultSchedule {
     } catch (IOException failed) {
       say("cannot end " + ended.fault() + ": " + failed.getMessage());
     }
+    active.decrementAndGet();
   }
 
   private synchronized void closeWindow() {
@@ -308,34 +338,33 @@ public final class SeededFaultSchedule implements FaultSchedule {
   }
 
   @Override
-  public synchronized Map<String, Integer> counts() {
-    var words = new TreeMap<String, Integer>();
-    for (var kind : requested) {
-      // 0 if it had no turn; notInjected() reports kinds that cannot be injected.
-      if (counts.containsKey(kind) || !leftOut.containsKey(kind)) {
-        words.put(kind.word(), counts.getOrDefault(kind, 0));
-      }
-    }
-    return words;
+  public Map<String, Integer> counts() {
+    return tally.counts();
   }
 
   @Override
-  public synchronized Map<String, String> notInjected() {
-    var words = new TreeMap<String, String>();
-    leftOut.forEach(
-        (kind, why) -> {
-          if (!counts.containsKey(kind)) {
-            words.put(kind.word(), why);
-          }
-        });
-    if (allKindsRequired) {
-      for (var kind : requested) {
-        if (!counts.containsKey(kind)) {
-          words.putIfAbsent(kind.word(), "had no turn");
-        }
-      }
-    }
-    return words;
+  public Map<String, String> notInjected() {
+    return tally.notInjected();
+  }
+
+  @Override
+  public void afterRecovery(Aftermath aftermath) {
+    injector.quorums().afterRecovery(aftermath);
+  }
+
+  @Override
+  public List<Recovery> recoveries() {
+    return injector.quorums().recoveries();
+  }
+
+  @Override
+  public List<Finding> findings() {
+    return injector.findings();
+  }
+
+  @Override
+  public Disturbance disturbance() {
+    return injector.disturbance(active.get() > 0);
   }
 
   @Override

@@ -149,6 +149,11 @@ public final class Verdict {
     return duration.toMillis() / 1e3;
   }
 
+  /** Returns the number of injected faults by kind. */
+  public Map<String, Integer> faults() {
+    return Map.copyOf(facts.faults());
+  }
+
   /** Returns the findings of all checks. */
   public List<Finding> findings() {
     return List.copyOf(findings);

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A bucket with a few keys that all clients use. After a limited number of operations the keys are
@@ -18,6 +20,9 @@ final class TestBucket {
 
   /** Limit of operations on a group of keys; with the listings, each key then has about 100. */
   private static final int USES_MAX = 320;
+
+  /** The prefix of keys that are written before the load, and then only read at the end. */
+  private static final String STILL = "still/";
 
   private final String bucket;
   private final boolean directory;
@@ -44,8 +49,9 @@ final class TestBucket {
     return bucket;
   }
 
-  boolean isIn(String zone) {
-    return bucket.endsWith("--" + zone + "--x-s3");
+  /** Whether it is a directory bucket of the zone or, for an empty name, a general purpose one. */
+  boolean belongsTo(String zone) {
+    return zone.isEmpty() ? !directory : bucket.endsWith("--" + zone + "--x-s3");
   }
 
   boolean isDirectory() {
@@ -72,7 +78,12 @@ final class TestBucket {
 
   /** Returns all prefixes used so far. */
   synchronized List<String> groups() {
-    return List.copyOf(groups);
+    return Stream.concat(Stream.of(STILL), groups.stream()).toList();
+  }
+
+  /** Returns the keys that the load leaves alone. */
+  List<Subject> stillKeys() {
+    return IntStream.range(0, KEYS).mapToObj(number -> key(STILL, number)).toList();
   }
 
   Subject key(String group, int number) {

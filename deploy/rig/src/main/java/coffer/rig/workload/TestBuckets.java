@@ -17,34 +17,44 @@ final class TestBuckets {
   private static final String AES256 = "AES256";
   private static final String KMS = "aws:kms";
 
-  private final S3Client s3;
   private final String keyArn;
   private final List<TestBucket> spaces = new ArrayList<>();
 
-  private TestBuckets(S3Client s3, String keyArn) {
-    this.s3 = s3;
-    this.keyArn = keyArn;
-  }
-
   /**
+   * Creates the buckets and their KMS key.
+   *
    * @param run part of the names, so that a cluster can be used for several runs
    */
-  static List<TestBucket> create(ClusterUnderTest cluster, String run) {
+  TestBuckets(ClusterUnderTest cluster, String run) {
     try (var connection = Connection.to(cluster, 0);
         var kms = Connection.kms(cluster)) {
-      var key = kms.createKey(b -> b.description("chaos rig " + run)).keyMetadata().arn();
-      var made = new TestBuckets(connection.s3(), key);
+      keyArn = kms.createKey(b -> b.description("chaos rig " + run)).keyMetadata().arn();
       for (var zone : cluster.zones()) {
-        made.add("rig-" + run + "-aes--" + zone + "--x-s3", zone, AES256);
-        made.add("rig-" + run + "-kms--" + zone + "--x-s3", zone, KMS);
+        spaces.add(new TestBucket("rig-" + run + "-aes--" + zone + "--x-s3", true, AES256));
+        spaces.add(new TestBucket("rig-" + run + "-kms--" + zone + "--x-s3", true, KMS));
+        create(connection.s3(), zone);
       }
-      made.add("rig-" + run + "-aes", "", AES256);
-      made.add("rig-" + run + "-kms", "", KMS);
-      return List.copyOf(made.spaces);
+      spaces.add(new TestBucket("rig-" + run + "-aes", false, AES256));
+      spaces.add(new TestBucket("rig-" + run + "-kms", false, KMS));
+      create(connection.s3(), "");
     }
   }
 
-  private void add(String bucket, String zone, String encryption) {
+  List<TestBucket> all() {
+    return List.copyOf(spaces);
+  }
+
+  /** Returns the directory buckets of a zone or, for an empty name, the general purpose buckets. */
+  List<TestBucket> of(String zone) {
+    return spaces.stream().filter(space -> space.belongsTo(zone)).toList();
+  }
+
+  /** Creates the buckets {@linkplain #of of a zone}, also after they were lost with it. */
+  void create(S3Client s3, String zone) {
+    of(zone).forEach(space -> create(s3, space.bucket(), zone, space.encryption()));
+  }
+
+  private void create(S3Client s3, String bucket, String zone, String encryption) {
     var request = CreateBucketRequest.builder().bucket(bucket);
     if (!zone.isEmpty()) {
       request.createBucketConfiguration(
@@ -65,7 +75,6 @@ final class TestBuckets {
       s3.putBucketEncryption(
           b -> b.bucket(bucket).serverSideEncryptionConfiguration(c -> c.rules(kmsDefault())));
     }
-    spaces.add(new TestBucket(bucket, !zone.isEmpty(), encryption));
   }
 
   private ServerSideEncryptionRule kmsDefault() {

@@ -1,8 +1,10 @@
 package coffer.rig.workload;
 
 import coffer.lab.cluster.ClusterUnderTest;
+import coffer.rig.history.Condition;
 import coffer.rig.history.History;
 import coffer.rig.history.Operation;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +15,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
+import software.amazon.awssdk.core.exception.SdkException;
 
 /**
  * The load of all clients on all buckets. The operations of a client are determined by the seed and
@@ -35,12 +40,23 @@ public final class Workload {
 
   private static final Duration FINAL_READ_MAX = Duration.ofSeconds(60);
 
+  private static final int STILL_BYTES = ValueSizes.FILE_MIN + 1024;
+
+  /** The number of the client that prepares and mends the buckets. */
+  private static final int OWNER = -1;
+
   private final ClusterUnderTest cluster;
   private final History history;
   private final long seed;
   private final int clients;
   private final int rate;
+  private final TestBuckets buckets;
   private final List<TestBucket> spaces;
+
+  /** Shared by the clients for each operation; whoever takes it alone has the buckets alone. */
+  private final ReadWriteLock turn = new ReentrantReadWriteLock(true);
+
+  private volatile boolean stopped;
   private final ErrorCounts errors = new ErrorCounts();
   private final ErrorCounts finalErrors = new ErrorCounts();
   private final AtomicInteger moves = new AtomicInteger();
@@ -58,7 +74,8 @@ public final class Workload {
     this.seed = seed;
     this.clients = clients;
     this.rate = rate;
-    this.spaces = TestBuckets.create(cluster, run);
+    this.buckets = new TestBuckets(cluster, run);
+    this.spaces = buckets.all();
   }
 
   /** Returns the names of the buckets. */
@@ -79,6 +96,63 @@ public final class Workload {
   /** Returns how often clients switched to another endpoint because they could not connect. */
   public int moves() {
     return moves.get();
+  }
+
+  /**
+   * Writes objects that the load leaves alone, each large enough for a file of its own.
+   *
+   * @param zone of directory buckets; empty for general purpose buckets
+   */
+  public void writeStill(String zone) {
+    try (var connection = Connection.to(cluster, 0)) {
+      var requests = ownerRequests(connection);
+      for (var space : buckets.of(zone)) {
+        space.stillKeys().forEach(key -> requests.put(space, key, STILL_BYTES, Condition.NONE));
+      }
+    }
+  }
+
+  /**
+   * Holds the clients back, and {@linkplain Salvage puts the buckets of a group in order} after its
+   * recovery.
+   *
+   * @param zone of directory buckets; empty for general purpose buckets
+   * @param gone whether the buckets were lost, and have to be created again
+   * @return for each object whose bytes were lost, the HEAD that found it
+   * @throws IOException if the cluster refuses
+   */
+  public List<Operation> salvage(String zone, boolean gone)
+      throws IOException, InterruptedException {
+    turn.writeLock().lockInterruptibly();
+    try (var connection = Connection.to(cluster, 0)) {
+      if (gone) {
+        buckets.create(connection.s3(), zone);
+      }
+      var salvage = new Salvage(ownerRequests(connection), connection.s3());
+      var unreadable = new ArrayList<Operation>();
+      for (var space : buckets.of(zone)) {
+        unreadable.addAll(salvage.clear(space));
+      }
+      return unreadable;
+    } catch (SdkException refused) {
+      throw new IOException("cannot use the buckets: " + refused.getMessage(), refused);
+    } finally {
+      turn.writeLock().unlock();
+    }
+  }
+
+  private Requests ownerRequests(Connection connection) {
+    var calls = new CallRecorder(history, connection, OWNER, 0, errors);
+    return new Requests(calls, connection, history, seed);
+  }
+
+  /** Ends the load before its time is over. */
+  public void stop() {
+    stopped = true;
+  }
+
+  private boolean goesOn() {
+    return !stopped && !Thread.currentThread().isInterrupted();
   }
 
   /**
@@ -137,7 +211,7 @@ public final class Workload {
     int process = firstReader() + endpoint;
     var random = new Random(seed * 1_000_003 + process);
     double meanNanos = 1e9 * cluster.endpoints().size() * OPERATIONS_PER_READ / rate;
-    while (System.nanoTime() < end && !Thread.currentThread().isInterrupted()) {
+    while (System.nanoTime() < end && goesOn()) {
       var until = Math.min(end, System.nanoTime() + RECONNECT_INTERVAL.toNanos());
       try (var connection = Connection.to(cluster, endpoint)) {
         var calls = new CallRecorder(history, connection, process, endpoint, errors);
@@ -154,7 +228,7 @@ public final class Workload {
   /** Runs a client that uses only the nodes and buckets of one zone. */
   private void driveInZone(int process, String zone, long end) {
     var endpoints = cluster.endpointsIn(zone);
-    var own = spaces.stream().filter(space -> space.isIn(zone)).toList();
+    var own = buckets.of(zone);
     if (endpoints.isEmpty() || own.isEmpty()) {
       return;
     }
@@ -173,21 +247,29 @@ public final class Workload {
     moves.addAndGet(connection.endpoints().moves());
   }
 
-  private static void pace(
-      Random random, double meanNanos, long end, Supplier<Operation> operations) {
+  private void pace(Random random, double meanNanos, long end, Supplier<Operation> operations) {
     long next = System.nanoTime() + (long) (random.nextDouble() * meanNanos);
-    while (next < end && !Thread.currentThread().isInterrupted()) {
+    while (next < end && goesOn()) {
       long wait = next - System.nanoTime();
       if (wait > 0) {
         LockSupport.parkNanos(wait);
       }
-      var operation = operations.get();
+      var operation = inTurn(operations);
       if (!Client.wasAnswered(operation)) {
         LockSupport.parkNanos(ERROR_PAUSE.toNanos());
       }
       // Does not catch up after a pause, since the rate is an upper limit.
       next = Math.max(next, System.nanoTime() - (long) meanNanos);
       next += (long) (-Math.log(1 - random.nextDouble()) * meanNanos);
+    }
+  }
+
+  private Operation inTurn(Supplier<Operation> operations) {
+    turn.readLock().lock();
+    try {
+      return operations.get();
+    } finally {
+      turn.readLock().unlock();
     }
   }
 

@@ -91,6 +91,32 @@ final class ScheduleGeneratorTest {
   }
 
   @Test
+  void roundsGiveEachKindItsTurns() {
+    var kinds = List.of(FaultKind.PAUSE, FaultKind.KMS_DISABLE, FaultKind.LOSE_ZONE_QUORUM);
+    for (long seed = 0; seed < SEEDS; seed++) {
+      var faults = ScheduleGenerator.rounds(seed, new Topology(1, 3), kinds, 2);
+      var byKind = faults.stream().collect(Collectors.groupingBy(Fault::kind));
+      kinds.forEach(kind -> assertEquals(2, byKind.getOrDefault(kind, List.of()).size()));
+      for (var loss : byKind.getOrDefault(FaultKind.LOSE_ZONE_QUORUM, List.of())) {
+        var holding =
+            faults.stream()
+                .filter(other -> other.start().compareTo(loss.start()) <= 0)
+                .filter(other -> other.end().compareTo(loss.start()) >= 0);
+        assertEquals(List.of(loss), holding.toList(), "a quorum is lost alone");
+      }
+    }
+  }
+
+  @Test
+  void accidentsMustBeRequested() {
+    assertTrue(ALL.stream().noneMatch(FaultKind::isAccident));
+    assertTrue(new SafetyRule(new Topology(1, 1)).obstacle(FaultKind.PART_OLDER).isEmpty());
+    var zonesOfOne = new SafetyRule(new Topology(3, 1));
+    assertTrue(zonesOfOne.obstacle(FaultKind.LOSE_REGION_QUORUM).isEmpty());
+    assertTrue(zonesOfOne.obstacle(FaultKind.LOSE_ZONE_QUORUM).isPresent());
+  }
+
+  @Test
   void onlyOneNodeIsDamaged() {
     for (long seed = 0; seed < SEEDS; seed++) {
       var damaged = new ArrayList<NodeId>();

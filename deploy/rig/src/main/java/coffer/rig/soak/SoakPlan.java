@@ -1,0 +1,75 @@
+package coffer.rig.soak;
+
+import coffer.lab.cluster.Topology;
+import coffer.rig.fault.FaultKind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/**
+ * The trials of a soak. Topologies take turns, and each trial has a few random kinds: few, so that
+ * they meet each other and none waits long (Groce et al., Swarm testing, 2012). They are drawn from
+ * those that had the fewest turns on that topology, and then on any, so that none is left out.
+ */
+public final class SoakPlan {
+  /** One node, a zone of three, and three zones of one. */
+  public static final List<Topology> TOPOLOGIES =
+      List.of(new Topology(1, 1), new Topology(1, 3), new Topology(3, 1));
+
+  private static final int KINDS_MIN = 2;
+  private static final int KINDS_MAX = 5;
+
+  private record Turn(Topology topology, FaultKind kind) {}
+
+  private final Map<Topology, List<FaultKind>> possible;
+  private final List<Topology> topologies;
+  private final Map<Turn, Integer> turnsHere = new HashMap<>();
+  private final Map<FaultKind, Integer> turns = new EnumMap<>(FaultKind.class);
+  private long seed;
+
+  /**
+   * @param seed of the first trial; each later one has the next number
+   * @param possible for each of the {@link #TOPOLOGIES}, the kinds to draw from
+   * @throws IllegalArgumentException if there are none
+   */
+  public SoakPlan(long seed, Map<Topology, List<FaultKind>> possible) {
+    this.seed = seed;
+    this.possible = Map.copyOf(possible);
+    this.topologies = TOPOLOGIES.stream().filter(topology -> !kindsOf(topology).isEmpty()).toList();
+    if (topologies.isEmpty()) {
+      throw new IllegalArgumentException("none of these faults can be injected; see rig probe");
+    }
+  }
+
+  private List<FaultKind> kindsOf(Topology topology) {
+    return possible.getOrDefault(topology, List.of());
+  }
+
+  /** Returns the next trial. */
+  public Trial next() {
+    var topology = topologies.get(Math.floorMod(seed, topologies.size()));
+    var random = new SplittableRandom(seed);
+    var candidates = new ArrayList<>(kindsOf(topology));
+    Collections.shuffle(candidates, random);
+    candidates.sort(
+        Comparator.comparing(
+                (FaultKind kind) -> turnsHere.getOrDefault(new Turn(topology, kind), 0))
+            .thenComparing(kind -> turns.getOrDefault(kind, 0)));
+    int wanted = random.nextInt(KINDS_MIN, KINDS_MAX + 1);
+    var kinds = new ArrayList<FaultKind>();
+    for (var kind : candidates) {
+      if (kinds.size() < wanted && kinds.stream().allMatch(kind::goesWith)) {
+        kinds.add(kind);
+        turnsHere.merge(new Turn(topology, kind), 1, Integer::sum);
+        turns.merge(kind, 1, Integer::sum);
+      }
+    }
+    Collections.sort(kinds);
+    return new Trial(seed++, topology, kinds);
+  }
+}

@@ -1,0 +1,36 @@
+package coffer.rig.soak;
+
+import coffer.lab.cluster.Topology;
+import coffer.rig.fault.FaultKind;
+import java.util.List;
+
+/** One run of a soak: a round of a few kinds of faults. */
+public record Trial(long seed, Topology topology, List<FaultKind> kinds) {
+  public static final int ROUNDS = 1;
+  public static final int CLIENTS = 8;
+
+  /** Operations per second, which leave a small machine time to heal. */
+  public static final int RATE = 60;
+
+  public Trial {
+    kinds = List.copyOf(kinds);
+  }
+
+  /** Returns the kinds as {@code --faults} names them. */
+  public List<String> words() {
+    return kinds.stream().map(FaultKind::word).toList();
+  }
+
+  /** Returns the command that repeats it. */
+  public String command() {
+    return "deploy/bin/rig run --seed %d --zones %d --nodes %d --faults %s --rounds %d --clients %d --rate %d"
+        .formatted(
+            seed,
+            topology.zones(),
+            topology.nodesPerZone(),
+            String.join(",", words()),
+            ROUNDS,
+            CLIENTS,
+            RATE);
+  }
+}
