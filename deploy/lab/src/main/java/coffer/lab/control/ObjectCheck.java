@@ -3,6 +3,7 @@ package coffer.lab.control;
 import coffer.lab.cluster.RootClient;
 import coffer.lab.gateway.Content;
 import coffer.lab.gateway.CustomerKey;
+import coffer.lab.gateway.Gateway;
 import coffer.lab.report.WrittenObjects;
 import coffer.lab.report.WrittenObjects.Name;
 import coffer.lab.report.WrittenObjects.State;
@@ -12,6 +13,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -91,7 +93,9 @@ final class ObjectCheck {
   }
 
   private Finding read(String place, State state, CustomerKey key) throws IOException {
-    var answer = client.get("/" + encoded(place), key.headers());
+    var headers = new HashMap<>(key.headers());
+    headers.put(Gateway.SPARED, "true");
+    var answer = client.get("/" + encoded(place), headers);
     try {
       int status = answer.getResponseCode();
       if (status != 200) {

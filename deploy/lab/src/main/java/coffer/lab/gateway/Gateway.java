@@ -18,6 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Requests and responses pass byte for byte, so that signatures stay valid.
  */
 public final class Gateway implements AutoCloseable {
+  /** A header of requests that no fault of the gateway touches, and no report counts. */
+  public static final String SPARED = "x-coffer-lab-spared";
+
   private static final int CONNECTIONS_MAX = 4096;
   private static final int BACKLOG = 1024;
   private static final long CHECK_NANOS = 500_000_000;
@@ -122,7 +125,7 @@ public final class Gateway implements AutoCloseable {
     var now = Instant.now();
     var call = S3Call.of(request);
     var nodes = routes.of(zone, call);
-    if (LocalRequest.isOfConsole(request)) {
+    if (LocalRequest.isOfConsole(request) || request.header(SPARED).isPresent()) {
       return new Exchange(client, request, call, "", Interference.NONE, now).run(nodes);
     }
     var interference = traffic.on(nodes.getFirst().zone(), call, request, now);
