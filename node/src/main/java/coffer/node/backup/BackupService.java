@@ -15,6 +15,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
@@ -64,6 +66,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
   private final Optional<ServerSocketChannel> socket;
 
   private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
+  private volatile Guest guest = (in, out) -> {};
   private final ExecutorService threads =
       new ThreadPoolExecutor(
           0,
@@ -90,6 +93,12 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       RootKey rootKey,
       Optional<Credentials> credentials,
       Optional<Others> others) {}
+
+  /** The server of connections that begin with -1 in place of a length. */
+  @FunctionalInterface
+  public interface Guest {
+    void serve(InputStream in, OutputStream out) throws IOException;
+  }
 
   /** The other nodes of the cluster. */
   public record Others(Members members, PeerCalls calls) {}
@@ -122,6 +131,11 @@ public final class BackupService implements PeerHandler, AutoCloseable {
             Thread.ofPlatform().daemon().name("coffer-backup").start(() -> service.accept(bound)));
     Thread.ofVirtual().start(service::maintain);
     return service;
+  }
+
+  /** Hands the connections of other commands over. */
+  public void share(Guest guest) {
+    this.guest = guest;
   }
 
   private void accept(ServerSocketChannel bound) {
@@ -164,6 +178,10 @@ public final class BackupService implements PeerHandler, AutoCloseable {
         var out = new DataOutputStream(Channels.newOutputStream(connection))) {
       while (true) {
         int length = in.readInt();
+        if (length == -1) {
+          guest.serve(in, out);
+          return;
+        }
         if (length < 0 || length > CALL_BYTES_MAX) {
           throw new IOException("a call of " + length + " bytes");
         }

@@ -15,7 +15,7 @@ import java.nio.file.StandardOpenOption;
  * The Unix domain socket of a node, {@code backup.sock} in its data folder: who may enter the
  * folder may connect, and nobody else.
  */
-final class FolderSocket {
+public final class FolderSocket {
   private static final String NAME = "backup.sock";
 
   /** Linux takes at most 107 bytes as the path of a socket. */
@@ -42,7 +42,7 @@ final class FolderSocket {
   /**
    * @throws IOException when no node serves the folder
    */
-  static SocketChannel connect(Path data) throws IOException {
+  public static SocketChannel connect(Path data) throws IOException {
     return with(data, SocketChannel::open);
   }
 

@@ -3,6 +3,7 @@ package coffer.node.blob;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
+import coffer.node.blob.ChunkStoreException.Kind;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,9 @@ import org.slf4j.LoggerFactory;
 /** The translation of storage failures into S3 errors. */
 public final class StorageFailures {
   private static final Logger LOG = LoggerFactory.getLogger(StorageFailures.class);
+  private static final String LOST =
+      "The data of this object is lost: every stored copy is missing or damaged. Restore the object"
+          + " from a backup, or upload it again.";
 
   private StorageFailures() {}
 
@@ -19,6 +23,29 @@ public final class StorageFailures {
   public static <T extends @Nullable Object> CompletionStage<T> translate(
       CompletionStage<T> stage) {
     return stage.exceptionallyCompose(failed -> CompletableFuture.failedStage(toS3(failed)));
+  }
+
+  /** As {@link #translate}, for the read of a blob's only replica. */
+  public static CompletionStage<byte[]> translateRead(CompletionStage<byte[]> read) {
+    return read.exceptionallyCompose(
+        failed -> {
+          if (StageFailure.cause(failed) instanceof ChunkStoreException storage
+              && (storage.kind() == Kind.MISSING || storage.kind() == Kind.DAMAGED)) {
+            LOG.error("storage: {}", storage.getMessage());
+            return CompletableFuture.failedStage(lost());
+          }
+          return CompletableFuture.failedStage(toS3(failed));
+        });
+  }
+
+  /** The error for data that no replica has. S3 has no code for it; clients know this one. */
+  public static S3Exception lost() {
+    return new S3Exception(S3Error.InternalError, LOST);
+  }
+
+  /** Whether the failure is that of {@link #lost}. */
+  public static boolean isLost(Throwable failed) {
+    return failed instanceof S3Exception && LOST.equals(failed.getMessage());
   }
 
   public static S3Exception toS3(Throwable failed) {

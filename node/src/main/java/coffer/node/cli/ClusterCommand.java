@@ -4,6 +4,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.StartException;
+import coffer.node.config.UserPath;
 import coffer.node.local.LocalCluster;
 import coffer.node.local.LocalLayout;
 import coffer.node.start.ClusterFolder;
@@ -59,7 +60,7 @@ final class ClusterCommand implements Runnable {
   @Override
   public void run() {
     var folder =
-        (data == null ? NodeSettings.DATA.resolve("cluster") : Path.of(data)).toAbsolutePath();
+        (data == null ? NodeSettings.DATA.resolve("cluster") : UserPath.of(data)).toAbsolutePath();
     switch (action == null ? "" : action) {
       case "up" -> up(LocalCluster.in(folder, layout()), folder);
       case "status" -> {

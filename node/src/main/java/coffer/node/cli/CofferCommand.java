@@ -1,7 +1,10 @@
 package coffer.node.cli;
 
+import coffer.node.config.DataOption;
 import coffer.node.config.NearestName;
 import coffer.node.config.StartException;
+import coffer.node.config.UserPath;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -47,8 +50,10 @@ public final class CofferCommand {
           "init",
           "token",
           "status",
+          "check",
           "decommission",
           "clock",
+          "quarantine",
           "audit",
           "doctor",
           "root-key",
@@ -78,8 +83,13 @@ public final class CofferCommand {
     if (options.stream().anyMatch(CofferCommand::isHelp)) {
       return () -> System.out.print(usage(name));
     }
+    DataOption.requireOnce(options);
     CommandLine.tracer().setLevel(TraceLevel.OFF);
-    var line = new CommandLine(command).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
+    var line =
+        new CommandLine(command)
+            .setOverwrittenOptionsAllowed(true)
+            .setExpandAtFiles(false)
+            .registerConverter(Path.class, UserPath::of);
     try {
       line.parseArgs(options.toArray(String[]::new));
     } catch (ParameterException wrong) {
@@ -101,8 +111,10 @@ public final class CofferCommand {
       case "init" -> Optional.of(new InitCommand());
       case "token" -> Optional.of(new TokenCommand());
       case "status" -> Optional.of(new StatusCommand());
+      case "check" -> Optional.of(new CheckCommand());
       case "decommission" -> Optional.of(new DecommissionCommand());
       case "clock" -> Optional.of(new ClockCommand());
+      case "quarantine" -> Optional.of(new QuarantineCommand());
       case "audit" -> Optional.of(new AuditCommand());
       case "doctor" -> Optional.of(new DoctorCommand());
       case "root-key" -> Optional.of(new RootKeyCommand());

@@ -10,7 +10,8 @@ import picocli.CommandLine.Mixin;
 /** The command {@code coffer doctor}. */
 @Command(
     name = "doctor",
-    description = "Checks this machine and a data folder, and says how to mend what would hurt.",
+    description =
+        "Checks this machine, a data folder and its store, and says how to mend what would hurt.",
     sortOptions = false,
     usageHelpWidth = 100)
 final class DoctorCommand implements Runnable {

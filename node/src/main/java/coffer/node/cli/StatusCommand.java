@@ -2,13 +2,15 @@ package coffer.node.cli;
 
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.config.UserPath;
 import coffer.node.start.ClusterFolder;
+import coffer.node.status.Condition;
 import coffer.node.status.StatusPage;
 import coffer.node.tls.ClusterAuthority;
 import coffer.node.tls.TlsContexts;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,6 +32,9 @@ final class StatusCommand implements Runnable {
   @Option(names = "--json", description = "prints the JSON of /-/status")
   private boolean json;
 
+  @Option(names = "--check", description = "exits with 1 unless the store is healthy")
+  private boolean check;
+
   @Option(
       names = "--data",
       paramLabel = "DIR",
@@ -41,13 +46,21 @@ final class StatusCommand implements Runnable {
     var address = address();
     var status = StatusPage.ask(address, trust(address));
     System.out.print(json ? StatusPage.json(status) + "\n" : StatusPage.text(status));
+    if (check && !status.healthy()) {
+      var names =
+          status.conditions().stream()
+              .filter(condition -> condition.severity() != Condition.Severity.INFO)
+              .map(Condition::name)
+              .collect(Collectors.joining(", "));
+      throw new StartException("not healthy" + (names.isEmpty() ? "" : ": " + names));
+    }
   }
 
   private Optional<SSLContext> trust(URI address) {
     if (!"https".equalsIgnoreCase(address.getScheme())) {
       return Optional.empty();
     }
-    var folder = data == null ? NodeSettings.DATA : Path.of(data);
+    var folder = data == null ? NodeSettings.DATA : UserPath.of(data);
     return ClusterAuthority.certificateIn(ClusterFolder.tls(folder)).map(TlsContexts::trusting);
   }
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All checks of a machine and of a node's data folder, which need not exist yet. */
+/** All checks of a machine, of a node's data folder, which need not exist yet, and of its store. */
 public final class Doctor {
   private Doctor() {}
 
@@ -18,6 +18,7 @@ public final class Doctor {
     try {
       findings.addAll(DiskChecks.of(DiskFacts.measure(existing(data))));
       if (Files.exists(data)) {
+        findings.addAll(HealthChecks.of(data));
         findings.addAll(FolderChecks.of(settings, System.getProperty("user.name")));
       } else {
         findings.add(Finding.ok("data folder", data + " is created at the first start"));

@@ -27,6 +27,9 @@ final class CachedReads {
   private final CiphertextBuffers buffers;
   private Slice rest;
 
+  /** What {@link #begin} has read. */
+  private ByteString first = ByteString.emptyByteString();
+
   CachedReads(Slice slice, BlobReader blob, StreamDecryptor decryptor, CiphertextBuffers buffers) {
     this.rest = slice;
     this.blob = blob;
@@ -74,12 +77,19 @@ final class CachedReads {
     return found;
   }
 
+  /** Reads the first element of {@link #source} ahead; false if nothing can be had. */
+  boolean begin() {
+    first = next(ELEMENT_BYTES);
+    return !first.isEmpty();
+  }
+
   /** A stream of all that can be had. */
   Source<ByteString, NotUsed> source() {
     return Source.unfold(
         this,
         reads -> {
-          var found = next(ELEMENT_BYTES);
+          var found = first.isEmpty() ? next(ELEMENT_BYTES) : first;
+          first = ByteString.emptyByteString();
           return found.isEmpty() ? Optional.empty() : Optional.of(Pair.create(reads, found));
         });
   }

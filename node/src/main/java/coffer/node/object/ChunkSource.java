@@ -28,6 +28,7 @@ final class ChunkSource extends GraphStage<SourceShape<ByteString>> {
   private final int first;
   private final int last;
   private final int inFlightMax;
+  private final AtomicReference<@Nullable ByteString> begun = new AtomicReference<>();
 
   /**
    * @param last inclusive
@@ -38,6 +39,14 @@ final class ChunkSource extends GraphStage<SourceShape<ByteString>> {
     this.first = first;
     this.last = last;
     this.inFlightMax = inFlightMax;
+  }
+
+  /**
+   * @param plain of the first chunk, which is not read again
+   */
+  ChunkSource(ReplicaReads copies, int first, int last, int inFlightMax, ByteString plain) {
+    this(copies, first, last, inFlightMax);
+    begun.set(plain);
   }
 
   @Override
@@ -82,6 +91,10 @@ final class ChunkSource extends GraphStage<SourceShape<ByteString>> {
 
     @Override
     public void preStart() {
+      ready = begun.getAndSet(null);
+      if (ready != null) {
+        next++;
+      }
       readAhead();
     }
 

@@ -8,10 +8,14 @@ import coffer.node.blob.BlobReader;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.CiphertextBuffers;
 import coffer.node.blob.ReadTarget;
+import coffer.node.blob.StorageFailures;
 import coffer.node.index.record.Extent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reads of a blob's chunks, each from the first replica that has authentic bytes. The replica
@@ -23,7 +27,12 @@ final class ReplicaReads {
   private final Decryption decryption;
   private final long storedBytes;
   private final CiphertextBuffers buffers;
+  private final IntConsumer lost;
+  private final AtomicReference<@Nullable Ahead> ahead = new AtomicReference<>();
   private volatile int preferred;
+
+  /** A read that was started before anybody asked for it. */
+  private record Ahead(int chunk, CompletionStage<Chunk> read) {}
 
   /** The decryption of a chunk. */
   @FunctionalInterface
@@ -48,6 +57,20 @@ final class ReplicaReads {
       long storedBytes,
       CiphertextBuffers buffers,
       Decryption decryption) {
+    this(extent, blob, storedBytes, buffers, decryption, chunk -> {});
+  }
+
+  /**
+   * @param lost receives the numbers of chunks that are missing or damaged on all replicas
+   */
+  ReplicaReads(
+      Extent extent,
+      BlobReader blob,
+      long storedBytes,
+      CiphertextBuffers buffers,
+      Decryption decryption,
+      IntConsumer lost) {
+    this.lost = lost;
     this.extent = extent;
     this.blob = blob;
     this.storedBytes = storedBytes;
@@ -57,7 +80,15 @@ final class ReplicaReads {
 
   /** Reads a chunk from the first replica that returns it. */
   CompletionStage<Chunk> read(int chunk) {
-    return read(chunk, preferred, 1, false);
+    var started = ahead.getAndSet(null);
+    return started != null && started.chunk == chunk
+        ? started.read
+        : read(chunk, preferred, 1, false);
+  }
+
+  /** Starts the read of the chunk that {@link #read} is asked for next. */
+  void readAhead(int chunk) {
+    ahead.set(new Ahead(chunk, read(chunk, preferred, 1, false)));
   }
 
   private CompletionStage<Chunk> read(int chunk, int copy, int tried, boolean unreached) {
@@ -72,8 +103,13 @@ final class ReplicaReads {
               if (tried < blob.copies()) {
                 return read(chunk, next(copy), tried + 1, unreached || busy);
               }
-              return CompletableFuture.failedFuture(
-                  unreached && !busy ? new S3Exception(S3Error.ServiceUnavailable) : cause);
+              if (unreached && !busy) {
+                return CompletableFuture.failedFuture(new S3Exception(S3Error.ServiceUnavailable));
+              }
+              if (StorageFailures.isLost(cause)) {
+                lost.accept(chunk);
+              }
+              return CompletableFuture.failedFuture(cause);
             });
   }
 
@@ -88,10 +124,11 @@ final class ReplicaReads {
         return read(chunk.number, next(chunk.copy), chunk.tried + 1, chunk.unreached)
             .thenCompose(this::open);
       }
-      return CompletableFuture.failedFuture(
-          chunk.unreached
-              ? new S3Exception(S3Error.ServiceUnavailable)
-              : StreamReader.damaged(extent, tampered));
+      if (chunk.unreached) {
+        return CompletableFuture.failedFuture(new S3Exception(S3Error.ServiceUnavailable));
+      }
+      lost.accept(chunk.number);
+      return CompletableFuture.failedFuture(StreamReader.damaged(extent, tampered));
     }
     buffers.give(chunk.stored);
     if (preferred != chunk.copy) {

@@ -3,6 +3,7 @@ package coffer.node.object;
 import coffer.kms.envelope.DataKeys;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.CiphertextBuffers;
+import coffer.node.blob.SuspectChunks;
 import java.security.SecureRandom;
 import java.time.Clock;
 import org.apache.pekko.stream.Materializer;
@@ -22,13 +23,26 @@ public final class StoredStreams {
       BlobStore blobs,
       Materializer materializer,
       Clock clock) {
+    this(keys, bucketKeys, blobs, materializer, clock, SuspectChunks.NONE);
+  }
+
+  /**
+   * @param suspects learns what reads find lost, and is consulted before each
+   */
+  public StoredStreams(
+      DataKeys keys,
+      BucketKeys bucketKeys,
+      BlobStore blobs,
+      Materializer materializer,
+      Clock clock,
+      SuspectChunks suspects) {
     this.clock = clock;
     ids = new RandomIds(new SecureRandom());
     var memory = StreamBufferBudget.ofHeap();
     ciphers = new StreamCiphers(keys);
     var buffers = CiphertextBuffers.ofHeap();
     writer = new StreamWriter(ciphers, blobs, materializer, ids, clock, memory, buffers);
-    reader = new StreamReader(ciphers, blobs, memory, buffers);
+    reader = new StreamReader(ciphers, blobs, memory, buffers, suspects);
     wrappingKeys = new WrappingKeys(keys, bucketKeys, clock);
   }
 

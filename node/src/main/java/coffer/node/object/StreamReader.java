@@ -1,7 +1,6 @@
 package coffer.node.object;
 
 import coffer.http.bucket.Bucket;
-import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.object.Plaintext;
 import coffer.http.object.Requester;
@@ -11,6 +10,8 @@ import coffer.kms.envelope.TamperedException;
 import coffer.node.blob.BlobReader;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.CiphertextBuffers;
+import coffer.node.blob.StorageFailures;
+import coffer.node.blob.SuspectChunks;
 import coffer.node.index.record.Extent;
 import coffer.node.placement.Scope;
 import java.util.List;
@@ -34,17 +35,21 @@ final class StreamReader {
   private static final int CHUNKS_IN_FLIGHT = 2;
   private static final long HELD_BYTES_MAX = (CHUNKS_IN_FLIGHT + 1L) * BlobStore.CHUNK_BYTES;
   private static final int SEGMENTS_PER_CHUNK = BlobStore.CHUNK_BYTES / Segments.STORED_BYTES;
+  private static final int PROBES_MAX = 8;
 
   private final StreamCiphers ciphers;
   private final BlobStore blobs;
   private final StreamBufferBudget memory;
   private final CiphertextBuffers buffers;
+  private final SuspectChunks suspects;
 
   StreamReader(
       StreamCiphers ciphers,
       BlobStore blobs,
       StreamBufferBudget memory,
-      CiphertextBuffers buffers) {
+      CiphertextBuffers buffers,
+      SuspectChunks suspects) {
+    this.suspects = suspects;
     this.ciphers = ciphers;
     this.blobs = blobs;
     this.memory = memory;
@@ -53,7 +58,8 @@ final class StreamReader {
 
   /**
    * Reads the bytes {@code [from, from + length)} of the concatenated extents. Before the stage
-   * completes, the first key is unwrapped, and a range within one chunk is read.
+   * completes, the first key is unwrapped, and the first bytes and the {@link SuspectChunks} are
+   * read, so that a client learns of lost data by an error and not by a broken answer.
    */
   CompletionStage<Plaintext> read(
       Bucket bucket, List<Extent> extents, long from, long length, Requester requester) {
@@ -78,6 +84,52 @@ final class StreamReader {
   }
 
   private CompletionStage<Plaintext> read(Bucket bucket, List<Slice> slices, Requester requester) {
+    CompletionStage<Void> probed = null;
+    int probes = 0;
+    for (int at = 0; at < slices.size() && probes < PROBES_MAX; at++) {
+      var slice = slices.get(at);
+      if (slice.extent().location() instanceof Extent.Blob blob
+          && suspects.of(blob.blobId()).isPresent()) {
+        probed =
+            probed == null
+                ? probe(bucket, slice, blob, requester)
+                : probed.thenCompose(done -> probe(bucket, slice, blob, requester));
+        probes++;
+      }
+    }
+    return probed == null
+        ? concatenated(bucket, slices, requester)
+        : probed.thenCompose(done -> concatenated(bucket, slices, requester));
+  }
+
+  /** Reads the suspect chunk of a blob, unless the slice does not need it. */
+  private CompletionStage<Void> probe(
+      Bucket bucket, Slice slice, Extent.Blob blob, Requester requester) {
+    if (slice.length() == 0) {
+      return CompletableFuture.completedStage(null);
+    }
+    return ciphers
+        .open(bucket, slice.extent(), requester)
+        .thenCompose(
+            decryptor -> {
+              var range = slice.segments(decryptor);
+              int first = chunk(range.firstIndex());
+              int suspect = suspects.of(blob.blobId()).orElse(SuspectChunks.ALL);
+              int chunk = suspect == SuspectChunks.ALL ? first : suspect;
+              if (chunk < first || chunk > chunk(range.lastIndex())) {
+                return CompletableFuture.completedStage(null);
+              }
+              var scope = Scope.of(bucket);
+              var reads = reads(slice, decryptor, blobs.open(scope, blob.blobId()), scope, blob);
+              return reads
+                  .read(chunk)
+                  .thenCompose(reads::open)
+                  .thenAccept(plain -> suspects.readable(blob.blobId()));
+            });
+  }
+
+  private CompletionStage<Plaintext> concatenated(
+      Bucket bucket, List<Slice> slices, Requester requester) {
     var first = open(bucket, slices.getFirst(), requester);
     if (slices.size() == 1) {
       return first;
@@ -120,9 +172,10 @@ final class StreamReader {
 
   private CompletionStage<Plaintext> stream(
       Slice slice, StreamDecryptor decryptor, Bucket bucket, Extent.Blob blob) {
-    var replicas = blobs.open(Scope.of(bucket), blob.blobId());
+    var scope = Scope.of(bucket);
+    var replicas = blobs.open(scope, blob.blobId());
     var cached = new CachedReads(slice, replicas, decryptor, buffers);
-    Supplier<ReplicaReads> others = () -> reads(cached.rest(), decryptor, replicas, blob);
+    Supplier<ReplicaReads> others = () -> reads(cached.rest(), decryptor, replicas, scope, blob);
     var range = slice.segments(decryptor);
     int last = chunk(range.lastIndex());
     if (chunk(range.firstIndex()) == last) {
@@ -135,6 +188,9 @@ final class StreamReader {
           .read(last)
           .thenCompose(reads::open)
           .thenApply(rest -> new Plaintext.Whole(found.concat(rest)));
+    }
+    if (!cached.begin()) {
+      return uncached(others.get(), chunk(range.firstIndex()), last);
     }
     var rest =
         Source.<ByteString, NotUsed>lazySource(
@@ -149,24 +205,36 @@ final class StreamReader {
         new Plaintext.Streamed(cached.source().concatLazy(rest)));
   }
 
+  /** Completes once the first of several chunks has been read. */
+  private static CompletionStage<Plaintext> uncached(ReplicaReads reads, int first, int last) {
+    var read = reads.read(first);
+    reads.readAhead(first + 1);
+    return read.thenCompose(reads::open)
+        .thenApply(
+            plain ->
+                new Plaintext.Streamed(
+                    Source.fromGraph(
+                        new ChunkSource(reads, first, last, CHUNKS_IN_FLIGHT, plain))));
+  }
+
   private static int chunk(long segment) {
     return (int) (segment / SEGMENTS_PER_CHUNK);
   }
 
   private ReplicaReads reads(
-      Slice slice, StreamDecryptor decryptor, BlobReader replicas, Extent.Blob blob) {
+      Slice slice, StreamDecryptor decryptor, BlobReader replicas, Scope scope, Extent.Blob blob) {
     return new ReplicaReads(
         slice.extent(),
         replicas,
         blob.storedLength(),
         buffers,
         (stored, chunk) ->
-            slice.decrypt(
-                decryptor, stored, (long) chunk * SEGMENTS_PER_CHUNK, SEGMENTS_PER_CHUNK));
+            slice.decrypt(decryptor, stored, (long) chunk * SEGMENTS_PER_CHUNK, SEGMENTS_PER_CHUNK),
+        chunk -> suspects.unreadable(scope, blob.blobId(), chunk));
   }
 
   static S3Exception damaged(Extent extent, TamperedException tampered) {
     LOG.error("stream {} is damaged: {}", extent.streamId(), tampered.getMessage());
-    return new S3Exception(S3Error.InternalError);
+    return StorageFailures.lost();
   }
 }

@@ -96,11 +96,23 @@ final class BlobCopier {
         holders.addLast(holders.removeFirst());
         continue;
       }
-      limit.take(bytes.length);
-      get(blob.append(bytes, bytes.length));
-      return bytes.length;
+      return append(blob, bytes);
     }
-    throw failed;
+    if (chunk == 0 && last) {
+      throw failed;
+    }
+    try {
+      // The replica that is being replaced may be damaged in other chunks than theirs.
+      return append(blob, get(local.readVerified(blob.blobId(), chunk)));
+    } catch (CompletionException alsoHere) {
+      throw failed;
+    }
+  }
+
+  private int append(BlobWriter blob, byte[] bytes) throws InterruptedException {
+    limit.take(bytes.length);
+    get(blob.append(bytes, bytes.length));
+    return bytes.length;
   }
 
   private static <T> T get(CompletionStage<T> stage) {

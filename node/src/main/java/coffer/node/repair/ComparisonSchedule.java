@@ -24,6 +24,9 @@ final class ComparisonSchedule {
   /** Whether blobs are known to be missing that the next comparison must find. */
   private volatile boolean doubtful;
 
+  /** Whether that was so when the running comparison began, or the last one that failed. */
+  private volatile boolean resolving;
+
   private List<Place> places = List.of();
   private Instant changedAt = Instant.MIN;
 
@@ -44,9 +47,14 @@ final class ComparisonSchedule {
     next = Instant.MIN;
   }
 
-  /** Requests a comparison soon, to find blobs that could not be repaired. */
+  /** Requests a comparison soon, to find blobs that may be missing and are not counted. */
   void again() {
     doubtful = true;
+    soon();
+  }
+
+  /** Requests a comparison soon, to retry blobs that are counted as missing. */
+  void soon() {
     within(AGAIN);
   }
 
@@ -67,6 +75,7 @@ final class ComparisonSchedule {
     if (!found.equals(places)) {
       places = found;
       changedAt = now;
+      doubtful = true;
       atOnce();
     }
   }
@@ -87,15 +96,17 @@ final class ComparisonSchedule {
 
   void begun(Instant now) {
     next = now.plus(interval);
+    resolving |= doubtful;
     doubtful = false;
   }
 
   void ended(Instant begun) {
     last = Optional.of(begun);
+    resolving = false;
   }
 
-  /** The start of the last comparison; empty while its results include unrepaired blobs. */
+  /** The start of the last comparison; empty while blobs may be missing that it has not counted. */
   Optional<Instant> last() {
-    return doubtful ? Optional.empty() : last;
+    return doubtful || resolving ? Optional.empty() : last;
   }
 }

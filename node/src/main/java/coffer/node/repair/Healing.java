@@ -11,6 +11,7 @@ import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine;
 import coffer.node.repair.Comparison.Blob;
 import coffer.node.repair.RateLimit.Sleeper;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,23 +57,24 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final MissingBlobs missing;
   private final Confirmation confirmation;
   private final Deletions deletions;
+  private final LocalCopies copies;
   private final Scrub scrub;
 
   private final AppliedBlobs applied = new AppliedBlobs();
-  private final AtomicLong damaged = new AtomicLong();
+  private final AtomicLong suspected = new AtomicLong();
   private Consumer<String> leftOpen = blobId -> {};
   private volatile BooleanSupplier garbageIsNeeded = () -> false;
 
   /**
    * The progress of the repair.
    *
-   * @param missing blobs that are being copied, wait for it, or are still being written
-   * @param lost blobs that no answering node has, by the last comparison
+   * @param missing blobs that are missing or damaged here, or are still being written
+   * @param lost further such blobs, which no other node has
    * @param healed blobs copied since the start
    * @param bytes copied since the start
    * @param damaged replicas found damaged since the start
    * @param deleted surplus and unreferenced blobs deleted since the start
-   * @param lastFullComparison empty also while blobs that could not be copied wait for the next one
+   * @param lastFullComparison empty also while blobs may be missing that are not counted
    * @param scrubbed start of the last completed scrub
    */
   public record Progress(
@@ -87,6 +89,7 @@ public final class Healing implements DamageReports, AutoCloseable {
 
   /**
    * @param barrier completes when the local rows are at least as new as at the time of the call
+   * @param data the data folder, for the list of damaged blobs
    */
   public Healing(
       LocalBlobs local,
@@ -95,6 +98,7 @@ public final class Healing implements DamageReports, AutoCloseable {
       BlobReferences index,
       Supplier<CompletionStage<Void>> barrier,
       Quarantine quarantine,
+      Path data,
       HealingSettings settings,
       Clock clock) {
     this(
@@ -104,13 +108,13 @@ public final class Healing implements DamageReports, AutoCloseable {
         index,
         barrier,
         quarantine,
+        Optional.of(data),
         settings,
         clock,
-        Executors.newFixedThreadPool(
-            settings.parallel(), Thread.ofPlatform().name("coffer-repair-", 0).daemon().factory()));
+        threads(settings));
   }
 
-  /** With a quarantine that begins anew with the process. */
+  /** With a quarantine and a list of damaged blobs that begin anew with the process. */
   public Healing(
       LocalBlobs local,
       ChunkCalls calls,
@@ -126,8 +130,10 @@ public final class Healing implements DamageReports, AutoCloseable {
         index,
         barrier,
         Deletions.quarantine(local, index, barrier, clock),
+        Optional.empty(),
         settings,
-        clock);
+        clock,
+        threads(settings));
   }
 
   Healing(
@@ -137,6 +143,7 @@ public final class Healing implements DamageReports, AutoCloseable {
       BlobReferences index,
       Supplier<CompletionStage<Void>> barrier,
       Quarantine quarantine,
+      Optional<Path> data,
       HealingSettings settings,
       Clock clock,
       Executor copying) {
@@ -152,14 +159,21 @@ public final class Healing implements DamageReports, AutoCloseable {
         new Repairs(
             new BlobCopier(local, calls, limit),
             copying,
-            schedule::again,
+            schedule::soon,
             () -> schedule.within(LOST_AGAIN));
     missing = new MissingBlobs(local, index, members, repairs, this::stillOpen);
     confirmation = new Confirmation(calls);
     deletions = new Deletions(local, members, confirmation, quarantine, settings.grace(), schedule);
-    var slow = new RateLimit(settings.scrubBytesPerSecond(), System::nanoTime, Sleeper.THREAD);
-    scrub = new Scrub(local, slow, this::damaged, clock);
+    copies = new LocalCopies(local, data);
+    copies.reportTo(new RepairOfFindings());
+    repairs.onCopied(copies::forget);
+    scrub = new Scrub(local, Scrub.allOf(local), settings.scrubBytesPerSecond(), copies, clock);
     this.copying = copying;
+  }
+
+  private static Executor threads(HealingSettings settings) {
+    return Executors.newFixedThreadPool(
+        settings.parallel(), Thread.ofPlatform().name("coffer-repair-", 0).daemon().factory());
   }
 
   private static ScheduledExecutorService thread(String name) {
@@ -183,6 +197,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   /** Starts the repair, with a comparison. */
   public void start() {
     thread.scheduleWithFixedDelay(new RepeatedTask("healing", this::tick), 1, 1, TimeUnit.SECONDS);
+    copies.start();
     scrub.start(settings.scrubPause());
   }
 
@@ -205,22 +220,28 @@ public final class Healing implements DamageReports, AutoCloseable {
       return;
     }
     if (repairs.waiting() < SUSPECTS_MAX && !goodNodeId.equals(members.self().nodeId())) {
-      damaged.incrementAndGet();
-      repairs.add(
-          blobId,
+      var sources =
           others().stream()
               .sorted(Comparator.comparing(member -> !member.nodeId().equals(goodNodeId)))
-              .toList());
+              .toList();
+      if (repairs.add(blobId, sources)) {
+        suspected.incrementAndGet();
+      }
     }
+  }
+
+  /** What this node knows of damage to its copies. */
+  public LocalCopies copies() {
+    return copies;
   }
 
   public Progress progress() {
     return new Progress(
-        repairs.waiting() + missing.open(),
-        repairs.lost.get(),
+        repairs.missing() + missing.open(),
+        repairs.lost(),
         repairs.healed.get(),
         repairs.bytes.get(),
-        damaged.get(),
+        suspected.get() + copies.found(),
         deletions.count(),
         schedule.last(),
         scrub.last());
@@ -280,15 +301,17 @@ public final class Healing implements DamageReports, AutoCloseable {
 
   private void compare(Instant now) {
     var found = compareNow();
-    repairs.lost.set(0);
     // A blob may have been finished while the rows were read.
-    long absent = missing.fetchAll(found.missing());
+    var absent = missing.fetchAll(found.missing());
+    copies.damaged().stream().filter(blobId -> unneeded(blobId, found)).forEach(copies::forget);
+    // The repair of a copy that a reader suspected may have failed.
+    repairs.retain(absent).forEach(copies::recheck);
     deletions.deleteSurplus(found.surplus(), now);
     deletions.sweep(found, garbageIsNeeded, now);
     repairs.retryDamaged();
     schedule.ended(now);
-    if (absent > 0) {
-      LOG.info("fetching {} missing blobs", absent);
+    if (!absent.isEmpty()) {
+      LOG.info("fetching {} missing blobs", absent.size());
     }
   }
 
@@ -306,10 +329,32 @@ public final class Healing implements DamageReports, AutoCloseable {
     applied(blob.scope(), blob.blobId());
   }
 
-  private void damaged(String blobId) {
-    LOG.warn("the local replica of blob {} is damaged", blobId);
-    damaged.incrementAndGet();
-    repairs.addDamaged(blobId, others());
+  private boolean unneeded(String blobId, Comparison found) {
+    return found.unknown().contains(blobId)
+        || index.isGarbage(new Scope.Region(), blobId)
+        || index.isGarbage(new Scope.Zone(members.self().zone()), blobId);
+  }
+
+  private final class RepairOfFindings implements LocalCopies.Listener {
+    @Override
+    public void damaged(String blobId) {
+      repairs.addDamaged(blobId, others());
+    }
+
+    @Override
+    public void mended(String blobId, boolean gone) {
+      repairs.forget(blobId);
+      if (gone) {
+        schedule.again();
+      }
+    }
+
+    @Override
+    public void absent(Scope scope, String blobId) {
+      if (!applied.add(scope, blobId, clock.instant())) {
+        schedule.again();
+      }
+    }
   }
 
   private List<Member> others() {
@@ -327,6 +372,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   public void close() {
     thread.shutdownNow();
     scrub.close();
+    copies.close();
     if (copying instanceof ExecutorService service) {
       service.shutdownNow();
     }

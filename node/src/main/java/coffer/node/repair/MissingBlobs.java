@@ -4,11 +4,11 @@ import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.peer.Members;
 import coffer.node.placement.Placement;
 import coffer.node.repair.Comparison.Blob;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * The copying of missing blobs from other nodes. A blob that is still being written here is left
@@ -42,18 +42,18 @@ final class MissingBlobs {
     this.leftOpen = leftOpen;
   }
 
-  /** Copies those of the blobs that are not here by now; returns their number. Blocks. */
-  long fetch(List<Blob> blobs) {
+  /** Copies those of the blobs that are not here by now; returns their ids. Blocks. */
+  Set<String> fetch(List<Blob> blobs) {
     if (blobs.isEmpty()) {
-      return 0;
+      return Set.of();
     }
     var held = local.held(blobs.stream().map(Blob::blobId).toList()).toCompletableFuture().join();
-    long absent = 0;
+    var absent = new HashSet<String>();
     for (int at = 0; at < held.length; at++) {
       var blob = blobs.get(at);
       if (held[at] == 0 && !index.isGarbage(blob.scope(), blob.blobId())) {
         fetch(blob);
-        absent++;
+        absent.add(blob.blobId());
       } else {
         open.remove(blob.blobId());
       }
@@ -62,10 +62,10 @@ final class MissingBlobs {
   }
 
   /** As {@link #fetch}, for the complete list of missing blobs; forgets all others. */
-  long fetchAll(List<Blob> missing) {
-    long absent = fetch(missing);
+  Set<String> fetchAll(List<Blob> missing) {
+    var absent = fetch(missing);
     // The members may have changed, and with them the blobs that belong here.
-    open.retainAll(missing.stream().map(Blob::blobId).collect(Collectors.toSet()));
+    open.retainAll(absent);
     return absent;
   }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +36,13 @@ final class Repairs {
   final AtomicLong healed = new AtomicLong();
   final AtomicLong bytes = new AtomicLong();
 
-  /** Number of blobs that no node has, since the last comparison. */
-  final AtomicLong lost = new AtomicLong();
+  /** The blobs that wait, or whose copy has failed: each counts once, however often it is tried. */
+  private final Set<String> lacking = ConcurrentHashMap.newKeySet();
+
+  /** Those of {@link #lacking} that no other node had at the last attempt. */
+  private final Set<String> nowhere = ConcurrentHashMap.newKeySet();
+
+  private volatile Consumer<String> onCopied = blobId -> {};
 
   /**
    * @param executor has as many threads as blobs may be copied at once
@@ -50,8 +56,18 @@ final class Repairs {
     this.againLater = againLater;
   }
 
-  /** Queues the blob, unless it is queued already. */
-  void add(String blobId, List<Member> sources) {
+  /** Sets the receiver of the blobs that have been copied. */
+  void onCopied(Consumer<String> listener) {
+    onCopied = listener;
+  }
+
+  /**
+   * Queues the blob, unless it is queued already.
+   *
+   * @return whether it was not known to be lacking
+   */
+  boolean add(String blobId, List<Member> sources) {
+    boolean news = lacking.add(blobId);
     if (waiting.add(blobId)) {
       executor.execute(
           () -> {
@@ -61,15 +77,17 @@ final class Repairs {
               Thread.currentThread().interrupt();
             } catch (RuntimeException failed) {
               LOG.warn("cannot copy blob {}: {}", blobId, failed.toString());
+              lacking.add(blobId);
               again.run();
             } finally {
               waiting.remove(blobId);
             }
           });
     }
+    return news;
   }
 
-  /** As {@link #add}, repeated at each {@link #retryDamaged} until the blob is repaired or lost. */
+  /** As {@link #add}, repeated at each {@link #retryDamaged} until the blob is repaired. */
   void addDamaged(String blobId, List<Member> sources) {
     damaged.put(blobId, sources);
     add(blobId, sources);
@@ -83,18 +101,22 @@ final class Repairs {
     switch (copier.copy(blobId, sources)) {
       case Copied(var copied) -> {
         LOG.debug("copied blob {}", blobId);
-        damaged.remove(blobId);
+        onCopied.accept(blobId);
+        forget(blobId);
         healed.incrementAndGet();
         bytes.addAndGet(copied);
       }
-      case Nowhere nowhere -> {
-        damaged.remove(blobId);
+      case Nowhere none -> {
         // Either deleted just now or lost; the next comparison shows which.
-        LOG.warn("no node has a complete replica of blob {}", blobId);
-        lost.incrementAndGet();
+        lacking.add(blobId);
+        if (nowhere.add(blobId)) {
+          LOG.warn("no node has a complete replica of blob {}", blobId);
+        }
         againLater.run();
       }
       case Later(var why) -> {
+        lacking.add(blobId);
+        nowhere.remove(blobId);
         // Log a repeated reason once: a full disk would fail thousands of blobs.
         if (!why.equals(lastWhy.getAndSet(why))) {
           LOG.info("cannot copy blob {} yet: {}", blobId, why);
@@ -102,6 +124,37 @@ final class Repairs {
         again.run();
       }
     }
+  }
+
+  /** Stops counting a blob that is here, or is no longer needed. */
+  void forget(String blobId) {
+    damaged.remove(blobId);
+    nowhere.remove(blobId);
+    lacking.remove(blobId);
+  }
+
+  /**
+   * Forgets the blobs that are neither missing nor damaged.
+   *
+   * @return those that were forgotten
+   */
+  List<String> retain(Set<String> missing) {
+    var others =
+        lacking.stream()
+            .filter(blobId -> !missing.contains(blobId) && !damaged.containsKey(blobId))
+            .toList();
+    others.forEach(this::forget);
+    return others;
+  }
+
+  /** Number of blobs that are yet to be copied, without {@link #lost}. */
+  long missing() {
+    return Math.max(0, lacking.size() - nowhere.size());
+  }
+
+  /** Number of blobs that no other node has. */
+  long lost() {
+    return nowhere.size();
   }
 
   int waiting() {

@@ -13,10 +13,13 @@ import coffer.kms.rootkey.RootKey;
 import coffer.node.blob.BlobStore;
 import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
+import coffer.node.check.Answers;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.filesystem.ServedFolders;
+import coffer.node.health.NodeHealth;
+import coffer.node.health.StandaloneHealth;
 import coffer.node.lifecycle.Housekeeping;
 import coffer.node.lifecycle.LockedObjectKeys;
 import coffer.node.object.StoredObjects;
@@ -74,12 +77,15 @@ final class ClientServices {
       Credentials rootCredentials,
       boolean newBucketsUnblocked) {
     var quarantine = base.others().map(ClusterServices::quarantine).orElseGet(this::ownQuarantine);
+    var health = health(folder, quarantine);
+    base.commands().answerWith(new Answers(health::status, health.check()));
     var keys =
         new KeyServices(
             settings,
             clock,
             base,
             ready,
+            health,
             stopWith,
             folder,
             rootKey,
@@ -115,7 +121,8 @@ final class ClientServices {
             new ShardedBucketKeys(base.buckets(), dataKeys, clock),
             blobs,
             Materializer.matFromSystem(system),
-            base.time().dates());
+            base.time().dates(),
+            health.suspects());
     var buckets =
         new ShardedBuckets(base.buckets(), index.index(), settings.zone(), this::severalZones);
     var objects = new StoredObjects(index.index(), streams);
@@ -143,6 +150,17 @@ final class ClientServices {
     return keys.listen(
         settings.s3() ? gateway::handle : new KeyServiceGateway(services)::handle,
         Optional.of(deliveries.logs(metrics, clock)));
+  }
+
+  private NodeHealth health(DataFolder folder, Quarantine quarantine) {
+    if (base.others().isPresent()) {
+      return base.others().get().health();
+    }
+    var health =
+        new StandaloneHealth(
+            folder.clusterId(), settings, base.index(), base.disk(), quarantine, base.time());
+    stopWith.accept("health", health);
+    return health;
   }
 
   private Quarantine ownQuarantine() {

@@ -13,6 +13,7 @@ import coffer.node.clock.SteadyClock;
 import coffer.node.cluster.ZoneCluster;
 import coffer.node.config.NodeSettings;
 import coffer.node.dispatch.RepeatedTask;
+import coffer.node.health.ClusterHealth;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.log.raft.LeadershipTransfer;
@@ -25,9 +26,6 @@ import coffer.node.repair.Healing;
 import coffer.node.repair.HealingSettings;
 import coffer.node.status.ClusterStatusSource;
 import coffer.node.status.DiskRoom;
-import coffer.node.status.NodeStatus;
-import coffer.node.status.Reachability;
-import coffer.node.status.StatusPage;
 import coffer.node.topology.TopologyKeeper;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -58,7 +56,6 @@ final class ClusterServices implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterServices.class);
   private static final long ANNOUNCE_PAUSE_MS = 1_000;
   private static final long KNOWN_PAUSE_MS = 50;
-  private static final Duration REACHED_PAUSE = Duration.ofSeconds(3);
   private static final Duration LAYOUTS_PAUSE = Duration.ofSeconds(2);
   private static final Duration RENEWAL_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.tls.renewal.ms", 600_000));
@@ -87,8 +84,7 @@ final class ClusterServices implements AutoCloseable {
   private final Healing healing;
   private final IndexCatchUp catchUp;
   private final ChunkHandler chunks;
-  private final ClusterStatusSource status;
-  private final Reachability reachability;
+  private final ClusterHealth health;
   private final AtomicBoolean flushIsDue = new AtomicBoolean();
   private final Deque<Runnable> parts = new ArrayDeque<>();
   private final ScheduledExecutorService thread =
@@ -117,6 +113,7 @@ final class ClusterServices implements AutoCloseable {
             new IndexedBlobs(index.index()),
             this::barrier,
             quarantine(),
+            settings.data(),
             HealingSettings.usual(settings.lifecycle().garbageGrace()),
             steady);
     files =
@@ -124,7 +121,7 @@ final class ClusterServices implements AutoCloseable {
             node -> FeatureCheck.ask(node, peering.calls(), FeatureCheck.BLOB_FILES), members);
     blobs = new ReplicatedBlobStore(disk, chunkCalls, members, files, healing);
     chunks = ChunkHandler.over(disk, healing);
-    status =
+    var status =
         new ClusterStatusSource(
             peering.tls().name().cluster(),
             members,
@@ -139,13 +136,20 @@ final class ClusterServices implements AutoCloseable {
         new IndexCatchUp(
             this::barrier,
             (pause, task) -> thread.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS));
-    reachability =
-        new Reachability(
-            members,
-            peering.calls(),
-            ClusterStatusSource.PATH,
-            (node, answer) ->
-                time.observe(node, StatusPage.parse(answer, NodeStatus.class).clock()));
+    var cluster = peering.tls().name().cluster();
+    health =
+        new ClusterHealth(
+            new ClusterHealth.Parts(
+                cluster,
+                settings,
+                index,
+                disk,
+                peering.calls(),
+                chunkCalls,
+                status,
+                healing,
+                quarantine(),
+                time));
   }
 
   static ClusterServices start(
@@ -166,7 +170,7 @@ final class ClusterServices implements AutoCloseable {
     var server = peering.server();
     index.handlers().forEach(server::register);
     server.register("/" + ChunkHandler.PREFIX, chunks);
-    server.register(ClusterStatusSource.PATH, status);
+    health.start(server);
     server.register(MembershipHandler.PATH, new MembershipHandler(index));
     var events = index.events();
     events.onMembers(this::keep);
@@ -175,6 +179,7 @@ final class ClusterServices implements AutoCloseable {
     parts.push(topology::close);
     parts.push(quarantine::close);
     parts.push(healing::close);
+    parts.push(health::close);
     events.onBlob((group, blob) -> healing.applied(Scope.parse(group), blob));
     events.onReload(healing::requestComparison);
     events.onKeysOrMembers(this::flushSoon);
@@ -182,7 +187,6 @@ final class ClusterServices implements AutoCloseable {
     healing.start();
     catchUp.start();
     repeat("counting the blobs to move", this::countUnmoved, Duration.ofSeconds(2));
-    repeat("calling the other nodes", reachability::check, REACHED_PAUSE);
     repeat("asking for the layouts of blobs", files::check, LAYOUTS_PAUSE);
     repeat("flushing the region's rows", index::flushRegion, Duration.ofSeconds(FLUSH_S));
     repeat("abandoning idle blobs", chunks::expireIdle, Duration.ofMinutes(1));
@@ -346,17 +350,12 @@ final class ClusterServices implements AutoCloseable {
     return peering.tls().identity().certificate();
   }
 
-  /** Number of other nodes that answered the last request. */
-  int reached() {
-    return reachability.reached();
-  }
-
   BlobStore blobs() {
     return blobs;
   }
 
-  CompletionStage<String> status() {
-    return status.json();
+  ClusterHealth health() {
+    return health;
   }
 
   /**

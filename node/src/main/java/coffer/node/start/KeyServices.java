@@ -27,9 +27,12 @@ import coffer.kms.service.KmsService;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.health.HealthMetrics;
+import coffer.node.health.NodeHealth;
 import coffer.node.lifecycle.Housekeeping;
 import coffer.node.lifecycle.LegacyConfigurations;
 import coffer.node.placement.Scope;
+import coffer.node.status.StatusPage;
 import coffer.node.tls.EndpointTls;
 import coffer.node.trace.TraceSwitch;
 import coffer.node.trace.Traces;
@@ -43,7 +46,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -85,7 +87,8 @@ final class KeyServices {
       NodeSettings settings,
       Clock clock,
       NodeComponents base,
-      BooleanSupplier ready,
+      BooleanSupplier started,
+      NodeHealth health,
       BiConsumer<String, AutoCloseable> stopWith,
       DataFolder folder,
       RootKey rootKey,
@@ -96,6 +99,8 @@ final class KeyServices {
     this.base = base;
     this.stopWith = stopWith;
     var index = base.index();
+    BooleanSupplier ready = () -> started.getAsBoolean() && index.writable() && health.ready();
+    HealthMetrics.register(metrics, health, ready);
     NodeMetrics.register(metrics, base);
     StorageMetrics.register(metrics, base, folder.path());
     NodeMetrics.register(metrics, HttpServer.traffic(base.system()));
@@ -144,8 +149,8 @@ final class KeyServices {
             metrics,
             clock,
             settings.region(),
-            () -> ready.getAsBoolean() && index.writable(),
-            this::status);
+            ready,
+            () -> health.status().thenApply(StatusPage::json));
   }
 
   KeyServiceGateway.Dependencies dependencies() {
@@ -163,12 +168,6 @@ final class KeyServices {
   /** The ids of the configured accounts. */
   Set<String> accountIds() {
     return Set.copyOf(accounts.stream().map(Account::id).toList());
-  }
-
-  private CompletionStage<String> status() {
-    return base.others()
-        .map(ClusterServices::status)
-        .orElseGet(() -> CompletableFuture.completedFuture(StandaloneStatus.json(settings, base)));
   }
 
   private AuditLog audit(DataFolder folder, RootKey rootKey) {

@@ -104,21 +104,15 @@ final class NodeMetrics {
 
   private static void register(Metrics metrics, ClusterServices others) {
     metrics.gauge(
-        "coffer_peers_reachable", "Other nodes that answered the last call.", others::reached);
-    metrics.gauge(
-        "coffer_runs_missing",
-        "Blobs that this node should store but lacks.",
-        of(others, progress -> progress.missing() + progress.lost()));
+        "coffer_peers_reachable",
+        "Other nodes that answered the last call.",
+        others.health()::reached);
     metrics.counter(
         "coffer_runs_healed_total", "Blobs copied from other nodes.", of(others, Progress::healed));
     metrics.counter(
         "coffer_bytes_healed_total",
         "Bytes of blobs copied from other nodes.",
         of(others, Progress::bytes));
-    metrics.counter(
-        "coffer_copies_damaged_total",
-        "Replicas on this node that were found damaged.",
-        of(others, Progress::damaged));
   }
 
   private static LongSupplier of(ClusterServices others, ToLongFunction<Progress> field) {

@@ -3,26 +3,35 @@ package coffer.node.status;
 import coffer.node.clock.ClockReading;
 import coffer.node.peer.Member;
 import coffer.node.status.NodeStatus.Group;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The status of a cluster, combined from the reports of its nodes. Pure; serialized as JSON.
  *
- * @param healthy whether all nodes answer and have joined, all groups have a leader, and no
- *     replicas are missing: another node may be lost
- * @param underReplicated number of blobs with too few replicas
+ * @param cluster the id of the store
+ * @param healthy whether no condition is above INFO: a node may be stopped
+ * @param underReplicated number of blobs with too few replicas, also for nodes that are down or
+ *     full; at least so many while {@code blobs} is unknown
+ * @param conditions the worst first; absent from earlier versions
+ * @param blobs absent from earlier versions
  */
 public record ClusterStatus(
-    String cluster, boolean healthy, long underReplicated, List<Node> nodes, List<Group> groups) {
+    String cluster,
+    boolean healthy,
+    long underReplicated,
+    List<Node> nodes,
+    List<Group> groups,
+    List<Condition> conditions,
+    BlobCounts blobs) {
 
   /**
    * The status of a node.
    *
+   * @param missingRuns number of copies that it lacks or has damaged; while it is down, all of them
    * @param scrubbedAt see {@link NodeStatus}
    * @param clockAheadSeconds of the witnessed time; negative if behind
    * @param expiryPaused whether nothing expires, since its clock is not trusted
@@ -47,6 +56,14 @@ public record ClusterStatus(
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     groups = List.copyOf(groups);
+    conditions = conditions == null ? List.of() : List.copyOf(conditions);
+    blobs = blobs == null ? BlobCounts.UNKNOWN : blobs;
+  }
+
+  /** A status as earlier versions have it. */
+  public ClusterStatus(
+      String cluster, boolean healthy, long underReplicated, List<Node> nodes, List<Group> groups) {
+    this(cluster, healthy, underReplicated, nodes, groups, List.of(), BlobCounts.UNKNOWN);
   }
 
   /**
@@ -54,91 +71,46 @@ public record ClusterStatus(
    */
   public static ClusterStatus of(
       String cluster, List<Member> members, Map<String, NodeStatus> reports) {
-    var nodes = new ArrayList<Node>();
-    for (var member : members) {
-      var status = Optional.ofNullable(reports.get(member.nodeId()));
-      var clock = status.map(NodeStatus::clock).orElse(ClockReading.NONE);
-      nodes.add(
-          new Node(
-              member.nodeId(),
-              member.zone(),
-              member.url(),
-              status.isPresent(),
-              joining(status) ? Member.State.JOINING.name() : member.state().name(),
-              status.map(NodeStatus::missingRuns).orElse(0L),
-              status.map(NodeStatus::healedRuns).orElse(0L),
-              status.map(NodeStatus::unmovedRuns).orElse(0L),
-              status.map(NodeStatus::scrubbedAt).orElse(0L),
-              clock.aheadSeconds(),
-              clock.paused(),
-              status.map(NodeStatus::sealLost).orElse(false),
-              status.map(NodeStatus::disk).orElse(DiskRoom.NONE)));
-    }
-    nodes.sort(Comparator.comparing(Node::zone).thenComparing(Node::url));
-    var groups = groups(reports);
-    long missing = nodes.stream().mapToLong(node -> node.missingRuns + node.unmovedRuns).sum();
-    boolean healthy =
-        missing == 0
-            && nodes.stream().allMatch(Node::alive)
-            && nodes.stream().noneMatch(node -> node.state().equals("JOINING"))
-            && reports.values().stream().allMatch(NodeStatus::compared)
-            && members.stream().allMatch(member -> joined(member, members, reports))
-            && groups.stream().noneMatch(group -> group.leader().isEmpty())
-            && reports.values().stream()
-                .flatMap(status -> status.groups().stream())
-                .allMatch(group -> keepsUp(group, groups));
-    return new ClusterStatus(cluster, healthy, missing, nodes, groups);
+    return of(cluster, new Reports(members, reports, Set.of()));
   }
 
-  private static boolean joining(Optional<NodeStatus> status) {
-    return status.map(NodeStatus::zoneMembers).filter(up -> up == 0).isPresent();
+  /** Decides the health of a store. */
+  public static ClusterStatus of(String cluster, Reports reports) {
+    var blobs = new BlobHealth(reports);
+    var conditions =
+        Stream.of(blobs.conditions(), GroupConditions.of(reports), NodeConditions.of(reports))
+            .flatMap(part -> part)
+            .sorted(Comparator.comparing(condition -> ConditionKind.valueOf(condition.name())))
+            .toList();
+    return new ClusterStatus(
+        cluster,
+        conditions.stream().allMatch(condition -> condition.severity() == Condition.Severity.INFO),
+        blobs.underReplicated(),
+        reports.members().stream()
+            .map(member -> node(member, reports, blobs))
+            .sorted(Comparator.comparing(Node::zone).thenComparing(Node::url))
+            .toList(),
+        reports.groups(),
+        conditions,
+        blobs.counts());
   }
 
-  /** Whether all nodes of the zone that answer are up in its Pekko cluster, as the member knows. */
-  private static boolean joined(
-      Member member, List<Member> members, Map<String, NodeStatus> reports) {
-    var status = reports.get(member.nodeId());
-    if (status == null || status.zoneMembers() == null) {
-      return true;
-    }
-    long answering =
-        members.stream()
-            .filter(other -> other.zone().equals(member.zone()))
-            .filter(other -> reports.containsKey(other.nodeId()))
-            .count();
-    return status.zoneMembers() >= answering;
-  }
-
-  /** Each group as reported by its leader; without one, by the most advanced replica. */
-  private static List<Group> groups(Map<String, NodeStatus> reports) {
-    var groups = new TreeMap<String, Group>();
-    reports.forEach(
-        (node, status) ->
-            status
-                .groups()
-                .forEach(
-                    group ->
-                        groups.merge(
-                            group.name(),
-                            group,
-                            (one, other) ->
-                                leads(node, other)
-                                        || other.applied() > one.applied() && one.leader().isEmpty()
-                                    ? other
-                                    : one)));
-    return List.copyOf(groups.values());
-  }
-
-  private static boolean leads(String node, Group group) {
-    return group.leader().equals(node);
-  }
-
-  /** Largest lag of a healthy replica, in entries, while writes continue. */
-  private static final long LAG_MAX = 1000;
-
-  private static boolean keepsUp(Group replica, List<Group> groups) {
-    return groups.stream()
-        .filter(group -> group.name().equals(replica.name()))
-        .allMatch(group -> group.applied() - replica.applied() <= LAG_MAX);
+  private static Node node(Member member, Reports reports, BlobHealth blobs) {
+    var status = reports.of(member);
+    var clock = status.map(NodeStatus::clock).orElse(ClockReading.NONE);
+    return new Node(
+        member.nodeId(),
+        member.zone(),
+        member.url(),
+        status.isPresent(),
+        (NodeConditions.joining(member, reports) ? Member.State.JOINING : member.state()).name(),
+        blobs.missingOn(member),
+        status.map(NodeStatus::healedRuns).orElse(0L),
+        status.map(NodeStatus::unmovedRuns).orElse(0L),
+        status.map(NodeStatus::scrubbedAt).orElse(0L),
+        clock.aheadSeconds(),
+        clock.paused(),
+        status.map(NodeStatus::sealLost).orElse(false),
+        status.map(NodeStatus::disk).orElse(DiskRoom.NONE));
   }
 }

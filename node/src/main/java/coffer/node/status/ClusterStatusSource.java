@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +40,7 @@ public final class ClusterStatusSource implements PeerHandler {
   private final IntSupplier zoneMembers;
   private final BooleanSupplier sealLost;
   private final Supplier<DiskRoom> disk;
+  private volatile Supplier<Optional<Findings>> findings = Optional::empty;
 
   /**
    * The state of this node's blobs; see {@link NodeStatus}.
@@ -70,7 +72,13 @@ public final class ClusterStatusSource implements PeerHandler {
     this.disk = disk;
   }
 
-  private NodeStatus own() {
+  /** Adds findings to this node's reports. */
+  public void include(Supplier<Findings> source) {
+    findings = () -> Optional.of(source.get());
+  }
+
+  /** This node's report. Never blocks. */
+  public NodeStatus own() {
     var now = copies.get();
     return new NodeStatus(
         members.self().nodeId(),
@@ -83,7 +91,8 @@ public final class ClusterStatusSource implements PeerHandler {
         clock.get(),
         zoneMembers.getAsInt(),
         sealLost.getAsBoolean(),
-        disk.get());
+        disk.get(),
+        findings.get().orElse(null));
   }
 
   private Group group(Replica replica) {
@@ -109,6 +118,12 @@ public final class ClusterStatusSource implements PeerHandler {
 
   /** The cluster's status as JSON. */
   public CompletionStage<String> json() {
+    return reports()
+        .thenApply(reports -> StatusPage.json(ClusterStatus.of(cluster, members.all(), reports)));
+  }
+
+  /** Asks all nodes; completes with the reports by node id, of those that answered. */
+  public CompletionStage<Map<String, NodeStatus>> reports() {
     Map<String, NodeStatus> reports = new ConcurrentHashMap<>();
     var self = members.self().nodeId();
     reports.put(self, own());
@@ -129,7 +144,6 @@ public final class ClusterStatusSource implements PeerHandler {
       }
     }
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-        .handle(
-            (all, failure) -> StatusPage.json(ClusterStatus.of(cluster, members.all(), reports)));
+        .handle((all, failure) -> reports);
   }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The report of a node about itself, exchanged as JSON.
  *
- * @param missingRuns number of blobs that it should have, but lacks
+ * @param missingRuns number of blobs that it should have, but lacks or has damaged
  * @param healedRuns number of blobs that it has copied from others since its start
  * @param unmovedRuns while it is leaving: number of blobs that other nodes still lack
  * @param compared whether it has compared all its blobs with the index since its start
@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param sealLost whether it could not start again now, since the key outside that seals its root
  *     key does not answer
  * @param disk absent from earlier versions
+ * @param findings absent from earlier versions
  */
 public record NodeStatus(
     String id,
@@ -30,7 +31,8 @@ public record NodeStatus(
     ClockReading clock,
     @Nullable Integer zoneMembers,
     boolean sealLost,
-    DiskRoom disk) {
+    DiskRoom disk,
+    @Nullable Findings findings) {
 
   /**
    * A Raft group that it has a replica of.
@@ -52,5 +54,33 @@ public record NodeStatus(
     clock = clock == null ? ClockReading.NONE : clock;
     groups = List.copyOf(groups);
     disk = disk == null ? DiskRoom.NONE : disk;
+  }
+
+  /** A report as earlier versions have it. */
+  public NodeStatus(
+      String id,
+      long missingRuns,
+      long healedRuns,
+      long unmovedRuns,
+      boolean compared,
+      long scrubbedAt,
+      List<Group> groups,
+      ClockReading clock,
+      @Nullable Integer zoneMembers,
+      boolean sealLost,
+      DiskRoom disk) {
+    this(
+        id,
+        missingRuns,
+        healedRuns,
+        unmovedRuns,
+        compared,
+        scrubbedAt,
+        groups,
+        clock,
+        zoneMembers,
+        sealLost,
+        disk,
+        null);
   }
 }

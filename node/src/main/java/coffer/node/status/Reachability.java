@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,7 @@ public final class Reachability {
   private final PeerCalls calls;
   private final String path;
   private final BiConsumer<String, byte[]> answers;
+  private final Consumer<String> silences;
   private final Set<String> asked = new HashSet<>();
   private final Set<String> reached = new HashSet<>();
   private final Set<String> silent = new HashSet<>();
@@ -34,6 +36,19 @@ public final class Reachability {
    */
   public Reachability(
       Members members, PeerCalls calls, String path, BiConsumer<String, byte[]> answers) {
+    this(members, calls, path, answers, nodeId -> {});
+  }
+
+  /**
+   * @param silences receives the id of a node each time that it does not answer
+   */
+  public Reachability(
+      Members members,
+      PeerCalls calls,
+      String path,
+      BiConsumer<String, byte[]> answers,
+      Consumer<String> silences) {
+    this.silences = silences;
     this.members = members;
     this.calls = calls;
     this.path = path;
@@ -74,6 +89,7 @@ public final class Reachability {
       }
     } else {
       reached.remove(id);
+      silences.accept(id);
       if (silent.add(id)) {
         var cause = StageFailure.cause(failure);
         LOG.warn(

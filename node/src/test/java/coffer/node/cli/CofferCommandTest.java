@@ -46,7 +46,7 @@ final class CofferCommandTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "serve --data=a --data b --tls --tls --domain a --domain b --token -tls",
+        "serve --data=a --port 1 --port 2 --tls --tls --domain a --domain b --token -tls",
         "init --cluster-host ::1 --cluster-port=1",
         "token --data a --zone zone1-az1 --port 1 --host a --tls --domain a --config b",
         "clock confirm --data a --zone zone1-az1",

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -373,6 +374,7 @@ final class HealingTest {
                 },
                 Deletions.quarantine(
                     made.disk, references, () -> CompletableFuture.completedFuture(null), clock),
+                Optional.empty(),
                 HealingSettings.usual(GRACE),
                 clock,
                 Runnable::run));

@@ -248,6 +248,10 @@ final class ChunkStore implements AutoCloseable {
     freeSpace.require(bytes);
   }
 
+  boolean isFull() {
+    return freeSpace.isFull();
+  }
+
   boolean isRoomScarce() {
     return freeSpace.isScarce();
   }

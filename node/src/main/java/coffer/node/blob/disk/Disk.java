@@ -230,6 +230,11 @@ public final class Disk implements LocalBlobs, AutoCloseable {
     return open.contains(BlobId.parse(blobId));
   }
 
+  /** Whether new objects are refused for lack of room. */
+  public boolean isFull() {
+    return store.isFull();
+  }
+
   /** The state of the database; fails when it is closed. */
   public DatabaseState state() {
     return store.use(database -> DatabaseState.of(database.rocks));

@@ -1,5 +1,6 @@
 package coffer.node.blob.disk;
 
+import coffer.node.blob.BlobStore;
 import coffer.node.blob.ChunkStoreException;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -28,11 +29,15 @@ public final class FreeSpace {
   private static final int SCARCE_PART = 10;
   private static final long CHECK_INTERVAL_NANOS = 100_000_000L;
 
+  /** What must be freed before a full disk takes objects again, or a quarter of the reserve. */
+  private static final long RELIEF_BYTES_MAX = 64L << 20;
+
   private final FileStore disk;
   private final long reserveBytes;
   private final long scarceBytes;
   private volatile long usableBytes;
   private volatile long checkedAtNanos;
+  private volatile boolean full;
 
   private FreeSpace(FileStore disk, long totalBytes) throws IOException {
     this.disk = disk;
@@ -48,11 +53,29 @@ public final class FreeSpace {
     return new FreeSpace(disk, disk.getTotalSpace());
   }
 
-  /** Throws {@link ChunkStoreException.Kind#FULL} when {@code bytes} more would use the reserve. */
+  /**
+   * Throws {@link ChunkStoreException.Kind#FULL} while the disk {@link #isFull is full}, and when
+   * {@code bytes} more would use the reserve.
+   */
   void require(long bytes) {
-    if (usable() - bytes < reserveBytes) {
+    if (isFull() || usable() - bytes < reserveBytes) {
       throw new ChunkStoreException(ChunkStoreException.Kind.FULL, "the disk is full");
     }
+  }
+
+  /**
+   * Whether objects of all sizes are refused: from when a whole chunk would use the reserve, until
+   * more is free again than the refused writes themselves give back.
+   */
+  boolean isFull() {
+    long room = usable() - reserveBytes;
+    boolean was = full;
+    long relief = was ? Math.min(RELIEF_BYTES_MAX, reserveBytes / LAST_PART) : 0;
+    boolean now = room < Math.max(BlobStore.CHUNK_BYTES, relief);
+    if (now != was) {
+      full = now;
+    }
+    return now;
   }
 
   /** Whether there is room for small metadata changes. */

@@ -84,7 +84,7 @@ public final class StandaloneBlobStore implements BlobStore {
 
     @Override
     public CompletionStage<byte[]> read(int chunk, int copy, ReadTarget into) {
-      return StorageFailures.translate(local.read(blobId, chunk, into));
+      return StorageFailures.translateRead(local.read(blobId, chunk, into));
     }
 
     @Override

@@ -65,6 +65,8 @@ public final class ReplicatedBlobStore implements BlobStore {
     if (all.size() == 1 && isSelf(all.getFirst())) {
       return standalone.begin(scope, storedBytes);
     }
+    // As for small objects, although other nodes may have room: the row has to be stored here too.
+    requireRoom(0);
     var blobId = local.newBlobId(storedBytes, files.amongAll(all));
     return begin(scope, blobId, storedBytes, all);
   }

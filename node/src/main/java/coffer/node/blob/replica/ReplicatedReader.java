@@ -98,12 +98,12 @@ final class ReplicatedReader implements BlobReader {
     if (targets.stream().anyMatch(target -> Placement.same(target, order.get(copy)))) {
       bad.add(copy);
     }
-    return new S3Exception(S3Error.InternalError);
+    return StorageFailures.lost();
   }
 
   private S3Exception damagedOnDisk(int copy) {
     bad.add(copy);
-    return new S3Exception(S3Error.InternalError);
+    return StorageFailures.lost();
   }
 
   @Override

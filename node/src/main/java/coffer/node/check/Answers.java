@@ -1,0 +1,23 @@
+package coffer.node.check;
+
+import coffer.node.status.ClusterStatus;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** The node's side of {@link Question}s. */
+public record Answers(Supplier<CompletionStage<ClusterStatus>> status, StoreCheck check)
+    implements FolderCommands.Handler {
+  @Override
+  public void serve(InputStream in, OutputStream out) throws IOException {
+    switch (JsonLines.read(in, Question.class)) {
+      case Question.Status asked -> JsonLines.write(out, status.get().toCompletableFuture().join());
+      case Question.Check asked -> {
+        check.run(asked, event -> JsonLines.write(out, event));
+        JsonLines.write(out, new CheckEvent.End());
+      }
+    }
+  }
+}

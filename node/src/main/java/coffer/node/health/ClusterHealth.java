@@ -1,0 +1,185 @@
+package coffer.node.health;
+
+import coffer.node.blob.SuspectChunks;
+import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.blob.replica.ChunkCalls;
+import coffer.node.census.Census;
+import coffer.node.census.CensusTaker;
+import coffer.node.census.ClusterCopies;
+import coffer.node.census.OwnCopies;
+import coffer.node.check.StoreCheck;
+import coffer.node.clock.NodeClock;
+import coffer.node.config.NodeSettings;
+import coffer.node.dispatch.RepeatedTask;
+import coffer.node.index.IndexNode;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerServer;
+import coffer.node.placement.Scope;
+import coffer.node.quarantine.Quarantine;
+import coffer.node.repair.Healing;
+import coffer.node.status.CensusDuties;
+import coffer.node.status.ClusterStatus;
+import coffer.node.status.ClusterStatusSource;
+import coffer.node.status.NodeStatus;
+import coffer.node.status.Reachability;
+import coffer.node.status.Readiness;
+import coffer.node.status.RecentReports;
+import coffer.node.status.StatusPage;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The health of a cluster. Each node looks after its own copies; once one of them lacks any or is
+ * silent, one node of each group counts what is left of the blobs.
+ */
+public final class ClusterHealth implements NodeHealth {
+  private static final Duration CALL_PAUSE = Duration.ofSeconds(3);
+  private static final Duration TICK = Duration.ofMillis(500);
+
+  private final Parts parts;
+  private final ClusterCopies copies;
+  private final LocalHealth local;
+  private final StoreCheck check;
+  private final RecentReports recent;
+  private final Reachability reachability;
+  private final Readiness readiness = new Readiness(System::nanoTime);
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("coffer-health").daemon().factory());
+
+  /**
+   * The parts of the node that its health is taken from.
+   *
+   * @param time is told the clocks of the other nodes
+   */
+  public record Parts(
+      String cluster,
+      NodeSettings settings,
+      IndexNode index,
+      LocalBlobs disk,
+      PeerCalls calls,
+      ChunkCalls chunks,
+      ClusterStatusSource source,
+      Healing healing,
+      Quarantine quarantine,
+      NodeClock time) {}
+
+  public ClusterHealth(Parts parts) {
+    this.parts = parts;
+    var index = parts.index();
+    var members = index.members().orElseThrow();
+    var own = new OwnCopies(parts.disk(), parts.healing().copies());
+    copies = new ClusterCopies(own, members, parts.calls(), parts.chunks());
+    local =
+        new LocalHealth(
+            parts.settings(), index, own, copies, members, parts.quarantine(), CALL_PAUSE);
+    var peers = new StoreCheck.Peers(parts.calls(), index::caughtUp);
+    check = new StoreCheck(local.groups(), copies, members, Optional.of(peers));
+    recent = new RecentReports(members);
+    reachability =
+        new Reachability(
+            members,
+            parts.calls(),
+            ClusterStatusSource.PATH,
+            this::answered,
+            node -> recent.heard(node, Optional.empty()));
+    parts.source().include(local::findings);
+  }
+
+  private void answered(String node, byte[] answer) {
+    var report = StatusPage.parse(answer, NodeStatus.class);
+    parts.time().observe(node, report.clock());
+    recent.heard(node, Optional.of(report));
+  }
+
+  /** Starts watching, and answering other nodes. */
+  public void start(PeerServer server) {
+    server.register(ClusterCopies.PATH, copies);
+    server.register(StoreCheck.PATH, check);
+    server.register(ClusterStatusSource.PATH, parts.source());
+    local.takers().forEach(CensusTaker::start);
+    repeat("calling the other nodes", reachability::check, CALL_PAUSE);
+    repeat("watching the health", this::tick, TICK);
+  }
+
+  private void repeat(String name, Runnable work, Duration pause) {
+    long millis = pause.toMillis();
+    thread.scheduleWithFixedDelay(
+        new RepeatedTask(name, work), millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  private void tick() {
+    var own = parts.source().own();
+    var reports = recent.with(own);
+    var unasked = recent.unasked();
+    boolean serves = Readiness.serves(own.id(), reports, unasked);
+    if (readiness.ready(serves) && !serves) {
+      // Learn of a new leader before the grace ends.
+      reachability.check();
+    }
+    for (var taker : local.takers()) {
+      taker.assign(
+          unasked.isEmpty()
+              ? CensusDuties.of(own.id(), Scope.parse(taker.group()), reports)
+              : Optional.empty());
+    }
+    local.refresh();
+  }
+
+  /** Number of other nodes that answered the last call. */
+  public int reached() {
+    return reachability.reached();
+  }
+
+  @Override
+  public CompletionStage<ClusterStatus> status() {
+    return parts
+        .source()
+        .reports()
+        .thenApply(reports -> ClusterStatus.of(parts.cluster(), recent.replacedBy(reports)));
+  }
+
+  @Override
+  public Optional<ClusterStatus> recent() {
+    return recent.unasked().isEmpty()
+        ? Optional.of(ClusterStatus.of(parts.cluster(), recent.with(parts.source().own())))
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean ready() {
+    var own = parts.source().own();
+    return readiness.ready(Readiness.serves(own.id(), recent.with(own), recent.unasked()));
+  }
+
+  @Override
+  public long missingCopies() {
+    return parts.source().own().missingRuns()
+        + local.findings().censuses().stream().mapToLong(Census::onSilentNodes).sum();
+  }
+
+  @Override
+  public long damagedCopies() {
+    return parts.healing().progress().damaged();
+  }
+
+  @Override
+  public SuspectChunks suspects() {
+    return local.suspects();
+  }
+
+  @Override
+  public StoreCheck check() {
+    return check;
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    local.close();
+  }
+}

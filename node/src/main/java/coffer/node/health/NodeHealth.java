@@ -1,0 +1,34 @@
+package coffer.node.health;
+
+import coffer.node.blob.SuspectChunks;
+import coffer.node.check.StoreCheck;
+import coffer.node.status.ClusterStatus;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** The health of a store as one of its nodes sees it. No method but {@link #close} blocks. */
+public interface NodeHealth extends AutoCloseable {
+  /** Asks all nodes now. */
+  CompletionStage<ClusterStatus> status();
+
+  /** By the last answers of the nodes, which are seconds old; empty until all have been asked. */
+  Optional<ClusterStatus> recent();
+
+  /** Whether this node can serve any bucket. */
+  boolean ready();
+
+  /** Number of copies that this node lacks, and that it has counted for nodes that are down. */
+  long missingCopies();
+
+  /** Number of different copies that were found damaged on this node since its start. */
+  long damagedCopies();
+
+  /** The memory of what reads have found. */
+  SuspectChunks suspects();
+
+  /** The search for unreadable objects. */
+  StoreCheck check();
+
+  @Override
+  void close();
+}

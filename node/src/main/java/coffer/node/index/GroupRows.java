@@ -1,0 +1,205 @@
+package coffer.node.index;
+
+import coffer.http.bucket.Bucket;
+import coffer.node.index.database.IndexRows;
+import coffer.node.index.row.BucketCodec;
+import coffer.node.index.row.CorruptRowException;
+import coffer.node.index.row.ExtentCodec;
+import coffer.node.index.row.IndexView;
+import coffer.node.index.row.RowCursor;
+import coffer.node.index.row.RowKeys;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's rows of one group, for those who look at all of them. Walks take a snapshot for each
+ * page, so that they hold back no compaction; they may or may not see changes made meanwhile.
+ */
+public final class GroupRows {
+  /** Limit of the rows of a page. */
+  static final int PAGE_ROWS = 512;
+
+  private final String group;
+  private final IndexRows rows;
+
+  /** The damages that are known to be gone, and the replacements of all rows by then. */
+  private long damagesGone;
+
+  private long replacements;
+
+  /** The state of the rows. */
+  public enum Damage {
+    NONE,
+    /** They are being replaced by those of another replica. */
+    REPAIRING,
+    /** No other replica has them. */
+    LASTING
+  }
+
+  /** A walk over rows. Blocks; for one thread. */
+  public interface Pages<T> {
+    /** The next page, which may have no elements; empty after the last. */
+    Optional<List<T>> next();
+  }
+
+  /** A blob, and the key of the row that refers to it. */
+  public record BlobRow(byte[] rowKey, String blobId, long storedBytes) {}
+
+  GroupRows(String group, IndexRows rows) {
+    this.group = group;
+    this.rows = rows;
+  }
+
+  /** The rows of the region, then those of the node's zone. */
+  public static List<GroupRows> of(IndexNode index) {
+    return index.replicas().stream()
+        .map(replica -> new GroupRows(replica.group(), (IndexRows) replica.rows()))
+        .toList();
+  }
+
+  /** The name of the group. */
+  public String group() {
+    return group;
+  }
+
+  /** What is known of damage; never blocks. */
+  public synchronized Damage damage() {
+    var health = rows.health();
+    long found = health.damages();
+    if (health.damaged()) {
+      return Damage.REPAIRING;
+    }
+    if (health.replacements() != replacements) {
+      replacements = health.replacements();
+      damagesGone = health.damages();
+    }
+    return found > damagesGone ? Damage.LASTING : Damage.NONE;
+  }
+
+  private synchronized void provedSound(long damagesBefore) {
+    if (rows.health().damages() == damagesBefore) {
+      damagesGone = damagesBefore;
+    }
+  }
+
+  /** Whether the group has a bucket. Blocks. */
+  public boolean hasBuckets() {
+    var prefix = RowKeys.kind(RowKeys.BUCKET);
+    return rows.read(
+        view -> {
+          try (var cursor = view.cursor()) {
+            cursor.seek(prefix);
+            return cursor.on(prefix);
+          }
+        });
+  }
+
+  /** The buckets, by name. */
+  public Pages<Bucket> buckets() {
+    return walk(
+        RowKeys.kind(RowKeys.BUCKET),
+        (view, cursor, page) -> {
+          var key = cursor.key();
+          var name = new String(key, 1, key.length - 1, StandardCharsets.UTF_8);
+          page.add(BucketCodec.decode(name, cursor.value()));
+          return 1;
+        });
+  }
+
+  /** The parts of uploads, the objects and the older versions of a bucket. */
+  public List<Pages<VersionBlobs>> versions(Bucket bucket) {
+    var reader = new VersionBlobsReader(bucket.id(), rows.health()::found);
+    return List.of(
+        walk(RowKeys.uploads(bucket.id()), reader::upload),
+        walk(RowKeys.objects(bucket.id()), reader::object),
+        walk(RowKeys.versions(bucket.id()), reader::olderVersion));
+  }
+
+  /**
+   * The blobs of all objects and parts. The walk verifies the other rows as well, so that {@link
+   * #damage} is current after it.
+   */
+  public Pages<BlobRow> blobs() {
+    long damagesBefore = rows.health().damages();
+    Pages<BlobRow> all =
+        new Walk<>(RowKeys.kind(RowKeys.BUCKET), RowKeys.kind(RowKeys.PROOF), this::blob);
+    return () -> {
+      var page = all.next();
+      if (page.isEmpty()) {
+        provedSound(damagesBefore);
+      }
+      return page;
+    };
+  }
+
+  private int blob(IndexView view, RowCursor cursor, List<BlobRow> page) {
+    try {
+      var row = cursor.value();
+      if (cursor.key()[0] == RowKeys.EXTENT) {
+        blobRow(cursor.key(), row).ifPresent(page::add);
+      }
+    } catch (CorruptRowException damaged) {
+      rows.health().found(damaged);
+    }
+    return 1;
+  }
+
+  static Optional<BlobRow> blobRow(byte[] key, byte[] extent) {
+    return ExtentCodec.blobOf(extent)
+        .map(blob -> new BlobRow(key, blob.blobId(), blob.storedLength()));
+  }
+
+  /** Whether the row still refers to the blob. Blocks. */
+  public boolean refersTo(BlobRow blob) {
+    return rows.read(view -> view.get(blob.rowKey()).flatMap(ExtentCodec::blobId))
+        .equals(Optional.of(blob.blobId()));
+  }
+
+  private <T> Pages<T> walk(byte[] prefix, Step<T> step) {
+    return new Walk<>(prefix, RowKeys.prefixEnd(prefix), step);
+  }
+
+  /** The reading of the row at a cursor. */
+  private interface Step<T> {
+    /** Returns the number of rows that it has read. */
+    int read(IndexView view, RowCursor cursor, List<T> page);
+  }
+
+  private final class Walk<T> implements Pages<T> {
+    private final byte[] end;
+    private final Step<T> step;
+    private byte @Nullable [] next;
+
+    Walk(byte[] first, byte[] end, Step<T> step) {
+      this.next = first;
+      this.end = end;
+      this.step = step;
+    }
+
+    @Override
+    public Optional<List<T>> next() {
+      var from = next;
+      return from == null ? Optional.empty() : Optional.of(rows.read(view -> page(view, from)));
+    }
+
+    private List<T> page(IndexView view, byte[] from) {
+      var page = new ArrayList<T>();
+      try (var cursor = view.cursor()) {
+        cursor.seek(from);
+        for (int read = 0; read < PAGE_ROWS && within(cursor); cursor.next()) {
+          read += step.read(view, cursor, page);
+        }
+        next = within(cursor) ? cursor.key() : null;
+      }
+      return page;
+    }
+
+    private boolean within(RowCursor cursor) {
+      return cursor.valid() && Arrays.compareUnsigned(cursor.key(), end) < 0;
+    }
+  }
+}

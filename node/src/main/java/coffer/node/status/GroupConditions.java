@@ -1,0 +1,67 @@
+package coffer.node.status;
+
+import coffer.node.placement.Scope;
+import coffer.node.status.NodeStatus.Group;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The conditions of Raft groups: their quorums, leaders and replicas. Pure. */
+final class GroupConditions {
+  private GroupConditions() {}
+
+  static Stream<Condition> of(Reports reports) {
+    var groups = reports.groups();
+    var leaderless = groups.stream().filter(group -> group.leader().isEmpty()).toList();
+    var lost = leaderless.stream().filter(group -> lacksQuorum(group, reports)).toList();
+    var electing = leaderless.stream().filter(group -> !lacksQuorum(group, reports)).toList();
+    var down =
+        reports.scopes().stream()
+            .filter(scope -> reports.silent(scope) && !reports.emptyGroups().contains(scope.id()))
+            .map(Scope::id)
+            .toList();
+    return Stream.of(
+            ConditionKind.QUORUM_LOST.of(
+                lost.size(),
+                "Too few voters answer in %s: the buckets there are not served."
+                    .formatted(list(lost.stream().map(group -> votes(group, reports))))),
+            ConditionKind.NO_LEADER.of(
+                electing.size(),
+                "No leader in %s: requests for the buckets there wait."
+                    .formatted(list(electing.stream().map(Group::name)))),
+            ConditionKind.ZONE_DOWN.of(
+                down.size(),
+                "No node answers in %s: the directory buckets there are not served."
+                    .formatted(list(down.stream()))),
+            NodeConditions.about(
+                ConditionKind.REPLICAS_BEHIND,
+                reports.whose(
+                    status -> status.groups().stream().anyMatch(own -> lags(own, groups))),
+                "The index is more than " + Reports.LAG_MAX + " entries behind on %s."))
+        .flatMap(part -> part);
+  }
+
+  /** A replica that knows no voters has yet to hear from its group. */
+  private static boolean lacksQuorum(Group group, Reports reports) {
+    return !group.voters().isEmpty() && 2 * answering(group, reports) <= group.voters().size();
+  }
+
+  private static long answering(Group group, Reports reports) {
+    return group.voters().stream().filter(reports::answers).count();
+  }
+
+  private static String votes(Group group, Reports reports) {
+    return "%s (%d of %d)"
+        .formatted(group.name(), answering(group, reports), group.voters().size());
+  }
+
+  private static boolean lags(Group replica, List<Group> groups) {
+    return groups.stream()
+        .filter(group -> group.name().equals(replica.name()))
+        .anyMatch(group -> group.applied() - replica.applied() > Reports.LAG_MAX);
+  }
+
+  private static String list(Stream<String> names) {
+    return names.collect(Collectors.joining(", "));
+  }
+}

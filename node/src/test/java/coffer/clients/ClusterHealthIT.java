@@ -1,0 +1,164 @@
+package coffer.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.status.BlobCounts;
+import coffer.node.status.ClusterStatus;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** What a cluster says of itself when copies, nodes and quorums are lost. */
+@StartsCluster
+@Timeout(400)
+final class ClusterHealthIT {
+  private static final int OBJECTS = 6;
+  private static final int SIZE = 2 << 20;
+
+  @Test
+  void damageAndDeadNodesAreCountedOnce() throws Exception {
+    try (var cluster = StartedCluster.start(3, 1);
+        var s3 = cluster.s3(1, 1)) {
+      var pages = new HealthPages(cluster.url(1, 1));
+      cluster.awaitHealthy(1, 1);
+      fill(s3);
+      for (int zone = 1; zone <= 3; zone++) {
+        var data = cluster.data(zone, 1);
+        HealthPages.await(() -> BlobDamage.files(data).size(), files -> files == OBJECTS);
+      }
+      damageIsLostOrRepaired(cluster, s3, pages);
+      otherZonesAreChecked(cluster, s3);
+
+      cluster.kill(3, 1);
+      var degraded = pages.await(status -> Long.valueOf(5).equals(status.blobs().degraded()));
+      assertEquals(
+          Map.of("NODES_DOWN", 1L, "BLOBS_DEGRADED", 5L), HealthPages.conditions(degraded));
+      assertEquals(new BlobCounts(5L, 0L, 0L), degraded.blobs());
+      assertEquals(5, degraded.underReplicated());
+      assertEquals(5, degraded.nodes().getLast().missingRuns());
+      HealthPages.await(pages::ready, status -> status == 200);
+
+      cluster.kill(2, 1);
+      HealthPages.await(pages::ready, status -> status == 503);
+      var alone = pages.await(status -> Long.valueOf(5).equals(status.blobs().degraded()));
+      assertEquals(1L, HealthPages.conditions(alone).get("QUORUM_LOST"));
+      assertEquals(5, alone.underReplicated());
+      assertEquals(Optional.of(10L), pages.metric("coffer_runs_missing"));
+      var checked = StoredData.coffer("status", "--check", "--url", cluster.url(1, 1).toString());
+      assertTrue(checked.contains("coffer recover") && checked.endsWith("exit 1"), checked);
+    }
+  }
+
+  /** The first blob is damaged alike everywhere; each copy of the second in another place. */
+  private static void damageIsLostOrRepaired(StartedCluster cluster, S3Client s3, HealthPages pages)
+      throws Exception {
+    for (int zone = 1; zone <= 3; zone++) {
+      var files = BlobDamage.files(cluster.data(zone, 1));
+      BlobDamage.flip(files.get(0), 5000);
+      BlobDamage.flip(files.get(1), zone == 1 ? 5000 : SIZE - 5000);
+    }
+    for (int attempt = 0; attempt < 3; attempt++) {
+      var error =
+          assertThrows(
+              S3Exception.class, () -> s3.getObjectAsBytes(b -> b.bucket("kept").key("0")));
+      assertTrue(error.awsErrorDetails().errorMessage().contains("is lost"), error.getMessage());
+    }
+    var deep = StoredData.coffer("check", "--data", cluster.data(1, 1).toString(), "--deep");
+    assertTrue(
+        deep.contains("kept\t0\tnull\tlost\n") && deep.endsWith(" 1 unreadable\nexit 1"), deep);
+    var wished = Map.of("BLOBS_LOST", 1L, "COPIES_DAMAGED", 3L);
+    var lost =
+        pages.await(
+            status ->
+                HealthPages.conditions(status).equals(wished)
+                    && status.nodes().stream().allMatch(node -> node.healedRuns() > 0));
+    assertEquals(1, lost.underReplicated());
+    s3.deleteObject(b -> b.bucket("kept").key("0"));
+    pages.await(ClusterStatus::healthy);
+  }
+
+  private static void otherZonesAreChecked(StartedCluster cluster, S3Client s3) throws Exception {
+    var before = BlobDamage.files(cluster.data(1, 1));
+    var bucket = DirectoryBuckets.create(s3, "near");
+    s3.putObject(b -> b.bucket(bucket).key("k"), RequestBody.fromBytes(Bytes.of(1, SIZE)));
+    for (var file : BlobDamage.files(cluster.data(1, 1))) {
+      if (!before.contains(file)) {
+        Files.delete(file);
+      }
+    }
+    var listed = StoredData.coffer("check", "--data", cluster.data(2, 1).toString());
+    assertEquals(
+        bucket + "\tk\tnull\tlost\ncoffer: 6 objects checked, 1 unreadable\nexit 1", listed);
+    cluster.await(
+        1, 1, status -> Long.valueOf(1).equals(status.blobs().lost()), Duration.ofMinutes(1));
+    s3.deleteObject(b -> b.bucket(bucket).key("k"));
+    s3.deleteBucket(b -> b.bucket(bucket));
+    cluster.awaitHealthy(1, 1);
+  }
+
+  @Test
+  void fullNodeSaysSoAndRefusesEverySize() throws Exception {
+    int port = FreePorts.inARow(3);
+    try (var disk = LoopDisk.make(1L << 30);
+        var first =
+            StartedServer.start("--cluster-host", "127.0.0.1", "--cluster-port", "" + port);
+        var s3 = first.s3()) {
+      fill(s3);
+      var pages = new HealthPages(first.endpoint());
+      long ballast = Files.getFileStore(disk.folder()).getUsableSpace() - (200L << 20);
+      var filling = List.of("fallocate", "-l", "" + ballast, disk.folder() + "/ballast");
+      assertEquals(0, new ProcessBuilder(filling).inheritIO().start().waitFor());
+      var token = GrowthIT.command("token", "--data", first.data().toString()).output().strip();
+      try (var full =
+              StartedServer.startIn(
+                  disk.folder().resolve("data"),
+                  "--cluster-host",
+                  "127.0.0.1",
+                  "--cluster-port",
+                  "" + FreePorts.inARow(3),
+                  "--join",
+                  "127.0.0.1:" + port,
+                  "--cluster-id",
+                  pages.status().cluster(),
+                  "--token",
+                  token.lines().toList().getLast());
+          var there = full.s3()) {
+        var wished = Map.of("DISK_FULL", 1L, "BLOBS_DEGRADED", (long) OBJECTS);
+        var status = pages.await(now -> HealthPages.conditions(now).equals(wished));
+        assertEquals(OBJECTS, status.underReplicated());
+        var own = new HealthPages(full.endpoint());
+        assertEquals(Optional.of((long) OBJECTS), own.metric("coffer_runs_missing"));
+        for (int size : new int[] {500, SIZE}) {
+          var refused = assertThrows(S3Exception.class, () -> put(there, "more", size));
+          assertTrue(refused.toString().contains("not enough free disk"), refused.getMessage());
+        }
+        assertEquals(200, own.ready(), "it still reads");
+        assertEquals(
+            SIZE, there.getObjectAsBytes(b -> b.bucket("kept").key("1")).asByteArray().length);
+
+        Files.delete(disk.folder().resolve("ballast"));
+        pages.await(ClusterStatus::healthy);
+      }
+    }
+  }
+
+  private static void fill(S3Client s3) {
+    s3.createBucket(b -> b.bucket("kept"));
+    for (int number = 0; number < OBJECTS; number++) {
+      put(s3, "" + number, SIZE);
+    }
+  }
+
+  private static void put(S3Client s3, String key, int size) {
+    s3.putObject(b -> b.bucket("kept").key(key), RequestBody.fromBytes(Bytes.of(1, size)));
+  }
+}
