@@ -112,3 +112,37 @@ tests:
               description: >-
                 A start of the node renews the certificate "endpoint". "node" renews itself, so look into the log. For "authority"
                 see the security page.
+
+  - name: Conditions that last fire once for the cluster; those that pass, and notes, do not.
+    interval: 1m
+    input_series:
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="BLOBS_LOST", severity="error"}', values: '5x130' }
+      - { series: 'coffer_health_condition{job="coffer", instance="b", condition="BLOBS_LOST", severity="error"}', values: '5x130' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="DISK_FULL", severity="error"}', values: '1x130' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="BLOBS_UNAVAILABLE", severity="error"}', values: '0x126 9x3' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="INDEX_DAMAGED", severity="error"}', values: '0x130' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="BLOBS_DEGRADED", severity="warning"}', values: '18x130' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="BLOBS_MISPLACED", severity="warning"}', values: '0x100 7x29' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="SWEEP_PAUSED", severity="warning"}', values: '258x130' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="BLOBS_UNKNOWN", severity="unknown"}', values: '1x130' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="LIFECYCLE_DAY_SHORTENED", severity="info"}', values: '1x130' }
+      - { series: 'coffer_ready{job="coffer", instance="a"}', values: '1x130' }
+      - { series: 'coffer_ready{job="coffer", instance="b"}', values: '0x130' }
+    promql_expr_test:
+      - expr: count by (alertname, condition, instance) (ALERTS{alertstate="firing"})
+        eval_time: 130m
+        exp_samples:
+          - { labels: '{alertname="CofferBlobsLost"}', value: 1 }
+          - { labels: '{alertname="CofferHealthError", condition="DISK_FULL"}', value: 1 }
+          - { labels: '{alertname="CofferHealthWarning", condition="BLOBS_DEGRADED"}', value: 1 }
+          - { labels: '{alertname="CofferHealthUnknown"}', value: 1 }
+          - { labels: '{alertname="CofferSweepPaused"}', value: 1 }
+          - { labels: '{alertname="CofferNotReady", instance="b"}', value: 1 }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: CofferBlobsLost
+        exp_alerts:
+          - exp_labels: { severity: page, job: coffer }
+            exp_annotations:
+              summary: coffer has lost 5 blobs
+              description: Their objects cannot be read. "coffer check --data DIR" lists them; restore them from a backup.

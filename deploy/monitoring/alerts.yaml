@@ -29,6 +29,59 @@ groups:
             Its buckets cannot be written. Most voters of the group are down or cannot reach each other; "coffer status" names
             them.
 
+      - alert: CofferBlobsLost
+        expr: max by (job) (coffer_health_condition{condition="BLOBS_LOST"}) > 0
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: '{{ $labels.job }} has lost {{ $value }} blobs'
+          description: Their objects cannot be read. "coffer check --data DIR" lists them; restore them from a backup.
+
+      # Conditions that have an alert of their own are left out of the next two.
+      - alert: CofferHealthError
+        expr: max by (job, condition) (coffer_health_condition{severity="error", condition!~"BLOBS_LOST|QUORUM_LOST"}) > 0
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: '{{ $labels.job }} reports {{ $labels.condition }} ({{ $value }})'
+          description: Requests fail. "coffer status" says where, and what to do.
+
+      - alert: CofferHealthWarning
+        expr: >-
+          max by (job, condition) (coffer_health_condition{severity="warning",
+          condition!~"NODES_DOWN|NO_LEADER|REPLICAS_BEHIND|SEAL_LOST|SWEEP_PAUSED"}) > 0
+        for: 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: '{{ $labels.job }} reports {{ $labels.condition }} ({{ $value }})'
+          description: It has not gone away by itself within an hour. "coffer status" says where, and what to do.
+
+      - alert: CofferHealthUnknown
+        expr: max by (job) (coffer_health_condition{severity="unknown"}) > 0
+        for: 2h
+        labels: { severity: ticket }
+        annotations:
+          summary: '{{ $labels.job }} does not know whether all its blobs are there'
+          description: Other alerts about blobs may stay silent meanwhile. "coffer status" says what is not counted.
+
+      - alert: CofferSweepPaused
+        expr: max by (job) (coffer_health_condition{condition="SWEEP_PAUSED"}) > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: '{{ $labels.job }} has {{ $value }} blobs that its index does not name'
+          description: >-
+            That is too many for interrupted writes, so none is deleted. Make sure that the index is the right one; "coffer status"
+            names the node, and "coffer quarantine list" the blobs.
+
+      - alert: CofferNotReady
+        expr: coffer_ready == 0
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: Node {{ $labels.instance }} runs, but can serve no bucket
+          description: Load balancers leave it out. "coffer status" with its URL says why.
+
       - alert: CofferErrors
         expr: >-
           sum by (job) (rate(coffer_requests_total{status=~"5.."}[5m]))

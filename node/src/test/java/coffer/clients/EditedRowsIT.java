@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -189,6 +190,17 @@ final class EditedRowsIT {
             .asUtf8String());
     assertEquals(2, s3.listObjectsV2(b -> b.bucket(WHOLE)).contents().size());
     assertEquals(1, s3.listObjectsV2(b -> b.bucket(EDITED).prefix("source")).contents().size());
+  }
+
+  @Test
+  void damagedIndexIsNotHealthyAndItsObjectsAreListed() throws Exception {
+    var status = new HealthPages(server.endpoint()).await(now -> now.blobs().lost() != null);
+    assertEquals(Map.of("INDEX_DAMAGED", 1L), HealthPages.conditions(status));
+    var checked = StoredData.coffer("check", "--data", server.data().toString());
+    assertTrue(checked.contains(EDITED + "\tfact\tunknown\tdamaged\n"), checked);
+    assertTrue(checked.contains(EDITED + "\tfirst\tnull\tdamaged\n"), checked);
+    assertTrue(checked.contains("the row of bucket " + RULED + " is damaged"), checked);
+    assertTrue(!checked.contains("\tsource\t") && checked.endsWith("exit 1"), checked);
   }
 
   @Test

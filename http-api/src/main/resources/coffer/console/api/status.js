@@ -9,7 +9,7 @@
  * @property {string} url
  * @property {boolean} alive
  * @property {string} state ACTIVE, JOINING or LEAVING
- * @property {number} missingRuns copies that it lacks
+ * @property {number} missingRuns copies that it lacks; all of them while it is down
  * @property {number} healedRuns copies that it has fetched since its start
  * @property {number} unmovedRuns copies to move away while it leaves
  * @property {number} scrubbedAt in milliseconds; 0 for never
@@ -20,7 +20,20 @@
  */
 
 /** @typedef {{name: string, leader: string, applied: number, voters: string[], listeners: string[]}} Group */
-/** @typedef {{cluster: string, healthy: boolean, underReplicated: number, nodes: Node[], groups: Group[]}} Status */
+/** @typedef {{name: string, severity: string, count: number, summary: string, next: string}} Condition */
+
+/**
+ * The answer of `/-/status`. Behind a load balancer it may come from an earlier release, without the last two.
+ *
+ * @typedef {object} Status
+ * @property {string} cluster
+ * @property {boolean} healthy
+ * @property {number} underReplicated blobs that lack a copy
+ * @property {Node[]} nodes
+ * @property {Group[]} groups
+ * @property {Condition[]} [conditions] the worst first
+ * @property {{degraded: number | null, unavailable: number | null, lost: number | null}} [blobs] null while unknown
+ */
 
 /** @returns {Promise<Status>} */
 export async function clusterStatus() {

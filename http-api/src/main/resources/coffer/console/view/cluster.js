@@ -5,11 +5,12 @@ import {clusterStatus, quantile, requests} from '../api/status.js';
 import {bytes, duration, number} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
 import {View} from '../ui/view.js';
-import {findings, groupTitle, lastCheck, nameOf, stateOf} from './cluster/health.js';
+import {conditionsOf, groupTitle, lastCheck, nameOf, stateOf} from './cluster/health.js';
 import './cluster/plot.js';
 
 /** @typedef {import('../api/status.js').Status} Status */
 /** @typedef {import('../api/status.js').Node} Node */
+/** @typedef {import('../api/status.js').Condition} Condition */
 
 const PAUSE_MILLIS = 2000;
 /** What a plot shows: five minutes. */
@@ -63,7 +64,7 @@ class ClusterView extends View {
 
   async loadStatus() {
     const status = await clusterStatus();
-    const missing = status.underReplicated;
+    const missing = copiesToMake(status);
     if (missing === 0 || missing > this.healing.missing) {
       this.healing = {since: Date.now(), missing};
     }
@@ -93,52 +94,80 @@ class ClusterView extends View {
 
   /** @param {Status} status */
   health(status) {
-    const wrong = findings(status);
-    if (wrong.length === 0) {
-      const many = status.nodes.length > 1;
-      return html`<div class="notice healthy" role="status">
-        <div>
-          <p><strong>Everything works.</strong></p>
-          <p>
-            ${many
-              ? `All ${status.nodes.length} nodes answer, and no copy of any object is missing.`
-              : 'This is a single node: its data has no copy elsewhere. Add nodes, or make backups.'}
-          </p>
-        </div>
-      </div>`;
-    }
-    return html`<div class="notice warning" role="status">
-        ${icon('warning')}
-        <div>
-          ${wrong.map(
-            ({text, advice}) =>
-              html`<div class="finding">
-                <p><strong>${text}</strong></p>
-                <p>${advice}</p>
-              </div>`,
-          )}
-        </div>
-      </div>
-      ${this.healingProgress(status)}`;
+    const all = conditionsOf(status);
+    const of = (/** @type {string[]} */ ...severities) => all.filter(({severity}) => severities.includes(severity));
+    return html`${status.healthy ? this.allWell(status) : nothing} ${this.conditions(of('ERROR'), 'error')}
+    ${this.conditions(of('WARNING', 'UNKNOWN'), 'warning')} ${this.conditions(of('INFO'), '')} ${this.blobs(status)}
+    ${this.healingProgress(status)}`;
   }
 
   /** @param {Status} status */
-  healingProgress({underReplicated}) {
-    const {since, missing} = this.healing;
-    if (underReplicated === 0) {
+  allWell({nodes}) {
+    return html`<div class="notice healthy" role="status">
+      <div>
+        <p><strong>Everything works.</strong></p>
+        <p>
+          ${nodes.length > 1
+            ? `All ${nodes.length} nodes answer, and no copy of any object is known to be missing.`
+            : 'This is a single node: its data has no copy elsewhere. Add nodes, or make backups.'}
+        </p>
+      </div>
+    </div>`;
+  }
+
+  /** @param {Condition[]} conditions @param {string} style */
+  conditions(conditions, style) {
+    return conditions.length === 0
+      ? nothing
+      : html`<div class="notice ${style}" role="status">
+          ${style ? icon('warning') : nothing}
+          <div>
+            ${conditions.map(
+              ({name, summary, next}) =>
+                html`<div class="finding">
+                  <p><strong>${summary}</strong> <span class="badge">${name}</span></p>
+                  <p>${next}</p>
+                </div>`,
+            )}
+          </div>
+        </div>`;
+  }
+
+  /** @param {Status} status */
+  blobs({blobs, healthy}) {
+    if (healthy || !blobs) {
       return nothing;
     }
-    const done = missing - underReplicated;
+    const row = (/** @type {string} */ title, /** @type {number | null} */ count, /** @type {string} */ meaning) =>
+      html`<dt>${title}</dt>
+        <dd>${count === null ? 'Unknown' : number(count)} <span class="faint">${meaning}</span></dd>`;
+    return html`<section class="panel" aria-label="Blobs">
+      <header><h2>Blobs</h2></header>
+      <div>
+        <dl class="facts">
+          ${row('Degraded', blobs.degraded, 'can be read, from fewer copies')}
+          ${row('Unavailable', blobs.unavailable, 'cannot be read until a node is back')}
+          ${row('Lost', blobs.lost, 'have no sound copy')}
+        </dl>
+      </div>
+    </section>`;
+  }
+
+  /** @param {Status} status */
+  healingProgress(status) {
+    const {since, missing} = this.healing;
+    const left = copiesToMake(status);
+    const done = missing - left;
+    // Copies of lost blobs, and those for a full disk, are never made.
+    if (left === 0 || done === 0) {
+      return nothing;
+    }
     const seconds = (Date.now() - since) / 1000;
     return html`<section class="panel" aria-label="Healing">
       <header><h2>Healing</h2></header>
       <div>
         <progress max=${missing} value=${done} aria-label="Copies made"></progress>
-        <p>
-          ${number(underReplicated)} copies to make${done > 0
-            ? `, about ${duration((seconds / done) * underReplicated)}`
-            : ''}
-        </p>
+        <p>${number(left)} copies to make, about ${duration((seconds / done) * left)}</p>
       </div>
     </section>`;
   }
@@ -181,7 +210,7 @@ class ClusterView extends View {
             <span class="faint">${bytes(freeBytes)} free of ${bytes(size)}</span>`
         : nothing}
       ${leads.length > 0 ? html`<span class="faint">Leads: ${leads.join(', ')}</span>` : nothing}
-      ${left > 0 ? html`<span class="faint">${number(left)} copies to make</span>` : nothing}
+      ${left > 0 ? html`<span class="faint">${number(left)} ${left === 1 ? 'copy' : 'copies'} missing</span>` : nothing}
       ${lastCheck(node) ? html`<span class="faint">${lastCheck(node)}</span>` : nothing}
     </li>`;
   }
@@ -245,6 +274,11 @@ class ClusterView extends View {
   }
 }
 customElements.define('cluster-view', ClusterView);
+
+/** What the nodes that run have yet to fetch or hand over. @param {Status} status */
+function copiesToMake({nodes}) {
+  return nodes.filter(({alive}) => alive).reduce((sum, node) => sum + node.missingRuns + node.unmovedRuns, 0);
+}
 
 /** Adds a value to each series and forgets the oldest. @param {(number | null)[][]} data @param {(number | null)[]} values */
 function added(data, values) {

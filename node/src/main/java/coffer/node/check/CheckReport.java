@@ -61,7 +61,7 @@ public final class CheckReport implements CheckEvent.Sink {
       }
       case CheckEvent.Gap(var reason) -> {
         if (gaps.size() < GAPS_MAX) {
-          gaps.add(reason);
+          gaps.add(escaped(reason));
         }
       }
       case CheckEvent.Progress more -> {

@@ -57,8 +57,15 @@ final class GroupCheck {
     report();
   }
 
-  private void check(Bucket bucket) throws IOException, InterruptedException {
+  private void check(GroupRows.BucketRow row) throws IOException, InterruptedException {
     buckets++;
+    if (row.bucket().isEmpty()) {
+      sink.accept(
+          new CheckEvent.Gap(
+              "the row of bucket " + row.name() + " is damaged, so none of its objects is served"));
+      return;
+    }
+    var bucket = row.bucket().get();
     for (var pages : rows.versions(bucket)) {
       try {
         for (var page = pages.next(); page.isPresent(); page = pages.next()) {

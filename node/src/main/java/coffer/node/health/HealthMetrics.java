@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** The health as metrics. What is not known has no series. */
 public final class HealthMetrics {
+  private static final Map<List<String>, Long> NOT_ASKED_YET =
+      Map.of(labels(ConditionKind.BLOBS_UNKNOWN.name(), Condition.Severity.UNKNOWN), 1L);
+
   private HealthMetrics() {}
 
   /**
@@ -34,7 +37,7 @@ public final class HealthMetrics {
         "The count of each condition of the store as this node sees it; 0 while it does not apply.",
         "condition",
         "severity",
-        () -> health.recent().map(HealthMetrics::conditions).orElse(Map.of()));
+        () -> health.recent().map(HealthMetrics::conditions).orElse(NOT_ASKED_YET));
     metrics.gauge(
         "coffer_blobs",
         "Blobs of the store that are degraded, unavailable or lost; absent while unknown.",

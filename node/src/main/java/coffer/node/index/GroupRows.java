@@ -46,6 +46,13 @@ public final class GroupRows {
     Optional<List<T>> next();
   }
 
+  /**
+   * The row of a bucket.
+   *
+   * @param bucket empty if the row is damaged
+   */
+  public record BucketRow(String name, Optional<Bucket> bucket) {}
+
   /** A blob, and the key of the row that refers to it. */
   public record BlobRow(byte[] rowKey, String blobId, long storedBytes) {}
 
@@ -99,13 +106,18 @@ public final class GroupRows {
   }
 
   /** The buckets, by name. */
-  public Pages<Bucket> buckets() {
+  public Pages<BucketRow> buckets() {
     return walk(
         RowKeys.kind(RowKeys.BUCKET),
         (view, cursor, page) -> {
           var key = cursor.key();
           var name = new String(key, 1, key.length - 1, StandardCharsets.UTF_8);
-          page.add(BucketCodec.decode(name, cursor.value()));
+          try {
+            page.add(new BucketRow(name, Optional.of(BucketCodec.decode(name, cursor.value()))));
+          } catch (CorruptRowException damaged) {
+            rows.health().found(damaged);
+            page.add(new BucketRow(name, Optional.empty()));
+          }
           return 1;
         });
   }

@@ -1,6 +1,6 @@
 package coffer.node.status;
 
-import coffer.node.placement.Scope;
+import coffer.node.peer.Member;
 import coffer.node.status.NodeStatus.Group;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,7 +18,9 @@ final class GroupConditions {
     var down =
         reports.scopes().stream()
             .filter(scope -> reports.silent(scope) && !reports.emptyGroups().contains(scope.id()))
-            .map(Scope::id)
+            .flatMap(scope -> scope.among(reports.members()).stream())
+            .map(Member::zone)
+            .distinct()
             .toList();
     return Stream.of(
             ConditionKind.QUORUM_LOST.of(
@@ -31,8 +33,9 @@ final class GroupConditions {
                     .formatted(list(electing.stream().map(Group::name)))),
             ConditionKind.ZONE_DOWN.of(
                 down.size(),
-                "No node answers in %s: the directory buckets there are not served."
-                    .formatted(list(down.stream()))),
+                list(down.stream())
+                    + (down.size() == 1 ? " does not answer: its" : " do not answer: their")
+                    + " directory buckets cannot be used."),
             NodeConditions.about(
                 ConditionKind.REPLICAS_BEHIND,
                 reports.whose(

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.census;
+
+import org.jspecify.annotations.NullMarked;

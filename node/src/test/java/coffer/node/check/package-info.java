@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.check;
+
+import org.jspecify.annotations.NullMarked;
