@@ -86,6 +86,8 @@ final class ChaosRun {
       var failed = underFaults(load);
       long end = history.now();
       var stalled = stalls.longest();
+      // Also now, since healing may take minutes, and the run may be aborted meanwhile.
+      writeFaultLog();
       say("healing");
       Thread.sleep(SETTLE_TIME);
       // Damage that no read has hit yet must be found and repaired too.
@@ -152,8 +154,12 @@ final class ChaosRun {
           findings);
     } finally {
       watch.ifPresent(HealthWatch::close);
-      Files.write(options.folder().resolve("faults.log"), faults.log());
+      writeFaultLog();
     }
+  }
+
+  private void writeFaultLog() throws IOException {
+    Files.write(options.folder().resolve("faults.log"), faults.log());
   }
 
   /** Writes the objects that the load leaves alone, and starts to watch a local cluster. */
