@@ -71,7 +71,7 @@
     <lit-html.version>3.3.2</lit-html.version>
     <lit-reactive-element.version>2.1.2</lit-reactive-element.version>
     <logback.version>1.5.20</logback.version>
-    <!-- The AWS SDK, which tests use, brings the same. -->
+    <!-- The AWS SDK's asynchronous client, which tests use, brings the same. -->
     <netty.version>4.1.138.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>

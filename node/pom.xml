@@ -10,6 +10,10 @@
   <artifactId>node</artifactId>
   <name>Coffer: a node of the cluster</name>
 
+  <properties>
+    <s3.client.groups>software.amazon.awssdk,org.apache.httpcomponents</s3.client.groups>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.coffer</groupId>
@@ -93,6 +97,41 @@
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>
+    <!-- For backups in S3 buckets, with blocking calls only. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>apache5-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>eventstream</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Roles in profiles, and web identities as Kubernetes gives them. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>eventstream</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Finds barriers in the console; only its script is used. -->
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
@@ -129,14 +168,8 @@
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
-      <artifactId>s3</artifactId>
+      <artifactId>netty-nio-client</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>software.amazon.awssdk</groupId>
-          <artifactId>eventstream</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -194,6 +227,21 @@
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
+              <excludeGroupIds>${s3.client.groups}</excludeGroupIds>
+            </configuration>
+          </execution>
+          <!-- By their names deploy/bin/jvm.sh keeps these off the class path of a serving node. -->
+          <execution>
+            <id>s3-client</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeGroupIds>${s3.client.groups}</includeGroupIds>
+              <prependGroupId>true</prependGroupId>
             </configuration>
           </execution>
         </executions>

@@ -50,9 +50,22 @@ use_runtime() {
 class_path() {
   local LC_ALL=C IFS=: jar jars=()
   for jar in "$node_files"/node-*.jar "$node_files"/lib/*.jar; do
-    [[ "$java_home" == "$runtime" && "$jar" == */rocksdbjni-* ]] || jars+=("$jar")
+    [[ "$java_home" == "$runtime" && "$jar" == */rocksdbjni-* ]] || is_s3_client "$jar" || jars+=("$jar")
   done
   echo "${jars[*]}"
+}
+
+# The AWS SDK and its HTTP client, for backups in a bucket. A node would open each of their jars at its start.
+is_s3_client() {
+  [[ "$1" == */lib/software.amazon.awssdk.*.jar || "$1" == */lib/org.apache.httpcomponents.*.jar ]]
+}
+
+# Appended to the class path, where the cache allows more jars.
+add_s3_client() {
+  local jar
+  for jar in "$node_files"/lib/*.jar; do
+    ! is_s3_client "$jar" || CLASSPATH+=:$jar
+  done
 }
 
 # start_jvm ARGUMENT...: becomes the JVM in java_home, which runs the command that the arguments are.
@@ -68,6 +81,7 @@ start_jvm() {
   umask 077
   # Not by -cp: lists of processes stay legible.
   CLASSPATH=$(class_path)
+  [[ "${1:-}" != backup && "${1:-}" != restore ]] || add_s3_client
   export CLASSPATH
   # shellcheck disable=SC2086 # options are words
   exec "$java_home/bin/java" "${jvm_options[@]}" "${prepared[@]}" ${COFFER_JAVA_OPTS:-} coffer.node.Main "$@"

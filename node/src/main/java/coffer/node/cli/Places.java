@@ -4,7 +4,7 @@ import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.place.S3Place;
 import coffer.node.config.StartException;
-import java.nio.file.Path;
+import coffer.node.config.UserPath;
 import org.jspecify.annotations.Nullable;
 
 /** The places of backups that a command names. */
@@ -16,11 +16,11 @@ final class Places {
       throw new StartException(option + " needs a folder or s3://BUCKET/PREFIX");
     }
     if (named.startsWith("s3://")) {
-      return new S3Place(named, System.getenv());
+      return new S3Place(named);
     }
     if (named.contains("://")) {
       throw new StartException(option + " " + named + ": only s3:// is known");
     }
-    return new FolderPlace(Path.of(named).toAbsolutePath());
+    return new FolderPlace(UserPath.of(named).toAbsolutePath());
   }
 }

@@ -1,32 +1,34 @@
 package coffer.node.backup.place;
 
+import coffer.node.backup.place.S3Clients.Patience;
 import coffer.node.config.StartException;
 import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
+import java.net.UnknownHostException;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
- * Backups in an S3 bucket, of AWS or of any other store. Files above {@value #PART_BYTES} bytes are
- * uploaded in parts, and read in ranges, each of which is tried several times.
+ * Backups in an S3 bucket, of AWS or of any other store. Long files are uploaded in parts, and read
+ * in ranges, each of which is tried several times.
  */
 public final class S3Place implements BackupPlace {
-  private static final int PART_BYTES = 16 << 20;
   private static final String SCHEME = "s3://";
-  private static final String COMPLETE =
-      "<CompleteMultipartUpload xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">";
 
-  private final S3Requests requests;
+  private final S3Client client;
   private final String name;
+  private final String bucket;
 
   /** The prefix of all keys; empty, or ends with a slash. */
   private final String prefix;
@@ -37,203 +39,173 @@ public final class S3Place implements BackupPlace {
    * @throws StartException when something is missing or malformed
    */
   public S3Place(String name, Map<String, String> environment) {
+    this(name, S3Access.of(environment), Patience.USUAL);
+  }
+
+  /**
+   * With credentials, region and endpoint from wherever the AWS CLI would find them: this process's
+   * variables, a profile, or the role of the container or the machine.
+   *
+   * @param name {@code s3://BUCKET/PREFIX}
+   * @throws StartException when something is missing or malformed
+   */
+  public S3Place(String name) {
+    this(name, S3Access.ofProcess(), Patience.USUAL);
+  }
+
+  S3Place(String name, S3Access access, Patience patience) {
     this.name = name;
     var path = name.startsWith(SCHEME) ? name.substring(SCHEME.length()) : "";
     int slash = path.indexOf('/');
-    var bucket = slash < 0 ? path : path.substring(0, slash);
+    bucket = slash < 0 ? path : path.substring(0, slash);
     if (bucket.isEmpty()) {
       throw new StartException(name + " does not name a bucket: s3://BUCKET/PREFIX");
     }
     var rest = slash < 0 ? "" : path.substring(slash + 1);
     prefix = rest.isEmpty() || rest.endsWith("/") ? rest : rest + "/";
-    requests = new S3Requests(bucket, environment);
-  }
-
-  private String key(String file) {
-    return prefix + file;
+    try {
+      client = S3Clients.of(access, patience);
+    } catch (SdkException | IllegalArgumentException malformed) {
+      throw new StartException("the settings of AWS are unusable: " + malformed.getMessage());
+    }
   }
 
   @Override
   public void write(String file, Content content) throws IOException {
-    if (content.length() > PART_BYTES) {
-      writeParts(file, content);
-    } else {
-      requests.send("PUT", key(file), Map.of(), read(content, 0, (int) content.length()));
-    }
-  }
-
-  /** Reads as much as is asked for, which a content may give in slices. */
-  private static byte[] read(Content content, long offset, int length) throws IOException {
-    var bytes = new byte[length];
-    for (int at = 0; at < length; ) {
-      var slice = content.read(offset + at, length - at);
-      System.arraycopy(slice, 0, bytes, at, slice.length);
-      at += slice.length;
-    }
-    return bytes;
-  }
-
-  private void writeParts(String file, Content content) throws IOException {
-    var begun = requests.send("POST", key(file), Map.of("uploads", ""), new byte[0]);
-    var upload = texts(begun.body(), "UploadId").values().iterator().next();
     try {
-      var parts = new StringBuilder(COMPLETE);
-      int number = 1;
-      for (long at = 0; at < content.length(); number++) {
-        int length = (int) Math.min(PART_BYTES, content.length() - at);
-        var query = Map.of("partNumber", Integer.toString(number), "uploadId", upload);
-        var stored = requests.send("PUT", key(file), query, read(content, at, length));
-        parts
-            .append("<Part><PartNumber>")
-            .append(number)
-            .append("</PartNumber><ETag>")
-            .append(stored.header("etag").orElse("").replace("\"", "&quot;"))
-            .append("</ETag></Part>");
-        at += length;
-      }
-      var list = parts.append("</CompleteMultipartUpload>").toString();
-      complete(file, upload, list.getBytes(StandardCharsets.UTF_8), content.length());
-    } catch (IOException | RuntimeException failed) {
-      try {
-        requests.send("DELETE", key(file), Map.of("uploadId", upload), new byte[0]);
-      } catch (IOException left) {
-        failed.addSuppressed(left);
-      }
-      throw failed;
-    }
-  }
-
-  /** An answer may be lost, and the repeated request refused, although the object is there. */
-  private void complete(String file, String upload, byte[] parts, long length) throws IOException {
-    var failure = new IOException(file + " was not stored in " + name);
-    try {
-      var completed = requests.send("POST", key(file), Map.of("uploadId", upload), parts);
-      // The status comes before the outcome, which the body tells.
-      if (texts(completed.body(), "Code").isEmpty()) {
-        return;
-      }
-    } catch (IOException refused) {
-      failure.addSuppressed(refused);
-    }
-    if (requests.range(key(file), 0, 1).filter(found -> found.length() == length).isEmpty()) {
-      throw failure;
+      new S3Uploads(client, bucket).write(prefix + file, content);
+    } catch (SdkException failed) {
+      throw unreachable("write " + file, failed);
     }
   }
 
   @Override
   public InputStream read(String file) throws IOException {
-    var first = requests.range(key(file), 0, PART_BYTES);
-    if (first.isEmpty()) {
-      throw new FileNotFoundException(file + " is missing in " + name);
+    return new Ranges(file, range(file, 0));
+  }
+
+  /**
+   * A range of an object.
+   *
+   * @param length of the whole object
+   */
+  private record Range(byte[] bytes, long length) {}
+
+  private Range range(String file, long offset) throws IOException {
+    var range = "bytes=" + offset + "-" + (offset + S3Uploads.PART_BYTES - 1);
+    try {
+      return client.getObject(
+          get -> get.bucket(bucket).key(prefix + file).range(range), S3Place::received);
+    } catch (S3Exception refused) {
+      if (refused.statusCode() == 416) {
+        return new Range(new byte[0], 0);
+      }
+      if (refused.statusCode() == 404 && !(refused instanceof NoSuchBucketException)) {
+        throw new FileNotFoundException(file + " is missing in " + name);
+      }
+      throw unreachable("read " + file, refused);
+    } catch (SdkException failed) {
+      throw unreachable("read " + file, failed);
     }
-    return new Ranges(file, first.get());
+  }
+
+  /** Runs within an attempt, so that a body that stalls or breaks off is asked for again. */
+  private static Range received(GetObjectResponse answer, InputStream body) {
+    try {
+      var bytes = body.readAllBytes();
+      var range = answer.contentRange();
+      return new Range(
+          bytes,
+          range == null ? bytes.length : Long.parseLong(range.substring(range.indexOf('/') + 1)));
+    } catch (IOException broken) {
+      throw RetryableException.create("its answer broke off", broken);
+    }
   }
 
   /** A file, read range by range. */
   private final class Ranges extends InputStream {
     private final String file;
     private final long length;
-    private byte[] range;
-    private int at;
+    private ByteArrayInputStream range;
     private long next;
 
-    private Ranges(String file, S3Requests.Range first) {
+    private Ranges(String file, Range first) {
       this.file = file;
-      length = first.length();
-      range = first.bytes();
-      next = range.length;
+      length = first.length;
+      range = new ByteArrayInputStream(first.bytes);
+      next = first.bytes.length;
     }
 
     @Override
     public int read() throws IOException {
-      var one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+      return current().read();
     }
 
     @Override
     public int read(byte[] into, int offset, int count) throws IOException {
-      if (at == range.length && next < length) {
-        range =
-            requests
-                .range(key(file), next, PART_BYTES)
-                .orElseThrow(() -> new FileNotFoundException(file + " was deleted in " + name))
-                .bytes();
-        next += range.length;
-        at = 0;
+      return current().read(into, offset, count);
+    }
+
+    private InputStream current() throws IOException {
+      if (range.available() == 0 && next < length) {
+        range = new ByteArrayInputStream(range(file, next).bytes);
+        next += range.available();
       }
-      if (at == range.length) {
-        return -1;
-      }
-      int read = Math.min(count, range.length - at);
-      System.arraycopy(range, at, into, offset, read);
-      at += read;
-      return read;
+      return range;
     }
   }
 
   @Override
   public SortedMap<String, Long> list(String folder) throws IOException {
     var found = new TreeMap<String, Long>();
-    var token = Optional.<String>empty();
-    do {
-      var query = new LinkedHashMap<String, String>();
-      query.put("list-type", "2");
-      query.put("prefix", key(folder + "/"));
-      query.put("delimiter", "/");
-      token.ifPresent(next -> query.put("continuation-token", next));
-      var page = requests.send("GET", "", query, new byte[0]).body();
-      texts(page, "Key", "Size")
-          .forEach((key, size) -> found.put(key.substring(prefix.length()), Long.parseLong(size)));
-      token = texts(page, "NextContinuationToken").values().stream().findFirst();
-    } while (token.isPresent());
-    return found;
-  }
-
-  /** The texts of an element. */
-  private static Map<String, String> texts(byte[] xml, String element) throws IOException {
-    return texts(xml, element, element);
-  }
-
-  /** The texts of a first element, and of the next second one after each. */
-  private static Map<String, String> texts(byte[] xml, String first, String second)
-      throws IOException {
-    var texts = new LinkedHashMap<String, String>();
-    if (xml.length == 0) {
-      return texts;
-    }
-    var factory = XMLInputFactory.newFactory();
-    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     try {
-      var reader = factory.createXMLStreamReader(new ByteArrayInputStream(xml));
-      var key = "";
-      while (reader.hasNext()) {
-        if (reader.next() == XMLStreamConstants.START_ELEMENT) {
-          var element = reader.getLocalName();
-          if (element.equals(first)) {
-            key = reader.getElementText();
-          } else if (element.equals(second)) {
-            texts.put(key, reader.getElementText());
-          }
-          if (element.equals(first) && first.equals(second)) {
-            texts.put(key, key);
-          }
-        }
-      }
-      return texts;
-    } catch (XMLStreamException malformed) {
-      throw new IOException("the store's answer is no XML", malformed);
+      client
+          .listObjectsV2Paginator(
+              list -> list.bucket(bucket).prefix(prefix + folder + "/").delimiter("/"))
+          .contents()
+          .forEach(object -> found.put(object.key().substring(prefix.length()), object.size()));
+    } catch (SdkException failed) {
+      throw unreachable("list " + folder, failed);
     }
+    // The object by which consoles stand in for a folder.
+    found.remove(folder + "/");
+    return found;
   }
 
   @Override
   public void delete(String file) throws IOException {
-    requests.send("DELETE", key(file), Map.of(), new byte[0]);
+    try {
+      client.deleteObject(delete -> delete.bucket(bucket).key(prefix + file));
+    } catch (SdkException failed) {
+      throw unreachable("delete " + file, failed);
+    }
+  }
+
+  private IOException unreachable(String action, SdkException failed) {
+    return new UnreachablePlaceException(
+        "cannot " + action + " in " + name + ": " + reason(failed), failed);
+  }
+
+  private static String reason(SdkException failed) {
+    if (failed instanceof AwsServiceException refused && refused.awsErrorDetails() != null) {
+      var details = refused.awsErrorDetails();
+      return "the store answers %d %s %s"
+          .formatted(
+              refused.statusCode(),
+              Objects.toString(details.errorCode(), ""),
+              Objects.toString(details.errorMessage(), ""));
+    }
+    Throwable cause = failed;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return (cause instanceof UnknownHostException ? "unknown host " : "the store fails: ")
+        + cause.getMessage();
   }
 
   @Override
   public void close() {
-    requests.close();
+    client.close();
   }
 
   @Override

@@ -1,0 +1,134 @@
+package coffer.node.backup.place;
+
+import coffer.node.config.StartException;
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.profiles.Profile;
+import software.amazon.awssdk.profiles.ProfileFileSupplier;
+
+/**
+ * Where an S3 store is, and who asks it.
+ *
+ * @param endpoint empty for AWS, and where the profile names one, which the SDK finds there
+ * @param custom whether the store is another than AWS
+ */
+record S3Access(
+    AwsCredentialsProvider credentials, String region, Optional<URI> endpoint, boolean custom) {
+  private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
+
+  /**
+   * What these variables say, and nothing else.
+   *
+   * @throws StartException when one is missing or malformed
+   */
+  static S3Access of(Map<String, String> environment) {
+    return of(environment, keysIn(environment), Optional.empty());
+  }
+
+  /**
+   * What this process is given, in the order of the AWS CLI: variables, a profile, the role of the
+   * container or the machine. Credentials that expire are fetched again.
+   *
+   * @throws StartException when there are no credentials, or something is malformed
+   */
+  static S3Access ofProcess() {
+    var environment = System.getenv();
+    var named = text(environment, "AWS_PROFILE");
+    try {
+      var files = ProfileFileSupplier.defaultSupplier();
+      var profile = files.get().profile(named.orElse("default"));
+      if (text(environment, KEY_ID).isPresent()) {
+        return of(environment, keysIn(environment), profile);
+      }
+      if (named.isEmpty()) {
+        return of(environment, firstFound(), profile);
+      }
+      if (profile.isEmpty()) {
+        throw new StartException("AWS_PROFILE: the files of AWS have no profile " + named.get());
+      }
+      // Not the chain, which would go on to the machine's role when the profile fails.
+      var credentials =
+          ProfileCredentialsProvider.builder().profileFile(files).profileName(named.get()).build();
+      credentials.resolveCredentials();
+      return of(environment, credentials, profile);
+    } catch (SdkException | IllegalArgumentException | IllegalStateException unusable) {
+      throw new StartException(
+          "the AWS profile " + named.orElse("default") + " is unusable: " + unusable.getMessage());
+    }
+  }
+
+  private static AwsCredentialsProvider firstFound() {
+    var chain =
+        DefaultCredentialsProvider.builder()
+            .profileFile(ProfileFileSupplier.defaultSupplier())
+            .build();
+    try {
+      chain.resolveCredentials();
+      return chain;
+    } catch (SdkException none) {
+      throw new StartException(
+          "a backup in S3 needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile"
+              + " (AWS_PROFILE), or a role of the container or the machine: none gave credentials");
+    }
+  }
+
+  private static S3Access of(
+      Map<String, String> environment,
+      AwsCredentialsProvider credentials,
+      Optional<Profile> profile) {
+    var region =
+        text(environment, "AWS_REGION")
+            .or(() -> text(environment, "AWS_DEFAULT_REGION"))
+            .or(() -> profile.flatMap(found -> found.property("region")))
+            .orElse("us-east-1");
+    var endpoint =
+        text(environment, "AWS_ENDPOINT_URL_S3")
+            .or(() -> text(environment, "AWS_ENDPOINT_URL"))
+            .map(S3Access::uri);
+    var inProfile =
+        profile.flatMap(
+            found -> found.property("endpoint_url").or(() -> found.property("services")));
+    return new S3Access(
+        credentials, region, endpoint, endpoint.isPresent() || inProfile.isPresent());
+  }
+
+  private static AwsCredentialsProvider keysIn(Map<String, String> environment) {
+    var id = required(environment, KEY_ID);
+    var secret = required(environment, "AWS_SECRET_ACCESS_KEY");
+    var token = text(environment, "AWS_SESSION_TOKEN");
+    return StaticCredentialsProvider.create(
+        token.isPresent()
+            ? AwsSessionCredentials.create(id, secret, token.get())
+            : AwsBasicCredentials.create(id, secret));
+  }
+
+  private static URI uri(String text) {
+    try {
+      var uri = URI.create(text);
+      if (uri.getHost() != null
+          && ("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
+        return uri;
+      }
+    } catch (IllegalArgumentException malformed) {
+      // Refused below.
+    }
+    throw new StartException("AWS_ENDPOINT_URL is not a URL: " + text);
+  }
+
+  private static Optional<String> text(Map<String, String> environment, String name) {
+    return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
+  }
+
+  private static String required(Map<String, String> environment, String name) {
+    return text(environment, name)
+        .orElseThrow(() -> new StartException("a backup in S3 needs " + name));
+  }
+}
