@@ -1,6 +1,7 @@
 package coffer.node.backup;
 
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.place.ProcessMark;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * A mark that a command works in a place of backups: a file in {@code running/} with its kind and
  * the time, renewed every minute. Backups and reads go on beside each other, a prune alone. A mark
- * that was not renewed for {@link #DEAD_AFTER} is that of a killed command.
+ * that was not renewed for {@link #DEAD_AFTER} is that of a killed command, and so is at once one
+ * whose {@link ProcessMark} says so.
  */
 final class PlaceLock implements AutoCloseable {
   static final String FOLDER = "running";
@@ -30,13 +32,19 @@ final class PlaceLock implements AutoCloseable {
   private final ScheduledExecutorService renewing =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("coffer-lock").factory());
+  private final Thread atExit = new Thread(this::giveUp, "coffer-unlock");
   private volatile Instant renewed = Instant.MIN;
+
+  /** Whether others may have taken this command for dead at some time. */
+  private volatile boolean lapsed;
 
   private PlaceLock(BackupPlace place, Clock clock, boolean exclusive) {
     this.place = place;
     this.clock = clock;
     this.exclusive = exclusive;
-    name = FOLDER + "/" + (exclusive ? "prune-" : "backup-") + UUID.randomUUID();
+    // In the name, since earlier releases take a file with more than the time for a dead one's.
+    var process = ProcessMark.of(ProcessHandle.current().pid());
+    name = FOLDER + "/" + (exclusive ? "prune-" : "backup-") + UUID.randomUUID() + process;
   }
 
   /** For work that only adds files, or reads them. */
@@ -69,9 +77,16 @@ final class PlaceLock implements AutoCloseable {
       lock.requireFree();
       long pause = RENEWAL.toMillis();
       lock.renewing.scheduleWithFixedDelay(lock::renewOrRetry, pause, pause, TimeUnit.MILLISECONDS);
+      if (!lock.exclusive) {
+        Runtime.getRuntime().addShutdownHook(lock.atExit);
+      }
       return lock;
     } catch (IOException | RuntimeException refused) {
-      lock.close();
+      try {
+        lock.close();
+      } catch (IOException left) {
+        refused.addSuppressed(left);
+      }
       throw refused;
     }
   }
@@ -89,7 +104,7 @@ final class PlaceLock implements AutoCloseable {
                 + other
                 + " counts for "
                 + DEAD_AFTER.toMinutes()
-                + " minutes after its last sign of life");
+                + " minutes after its last sign of life, or until you delete that file");
       }
     }
   }
@@ -97,7 +112,7 @@ final class PlaceLock implements AutoCloseable {
   private boolean isAlive(String other) throws IOException {
     try (var in = place.read(other)) {
       var since = Instant.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8).strip());
-      if (clock.instant().isBefore(since.plus(DEAD_AFTER))) {
+      if (clock.instant().isBefore(since.plus(DEAD_AFTER)) && !ProcessMark.hasEnded(other)) {
         return true;
       }
     } catch (FileNotFoundException ended) {
@@ -114,7 +129,23 @@ final class PlaceLock implements AutoCloseable {
   private void renew() throws IOException {
     var now = clock.instant();
     place.write(name, (now + "\n").getBytes(StandardCharsets.UTF_8));
+    lapsed |= !renewed.equals(Instant.MIN) && isOverdue();
     renewed = now;
+  }
+
+  private boolean isOverdue() {
+    return clock.instant().minus(DEAD_AFTER.dividedBy(2)).isAfter(renewed);
+  }
+
+  /** At SIGTERM or SIGINT, for commands on other machines. A prune goes on deleting until then. */
+  private void giveUp() {
+    lapsed = true;
+    renewing.shutdownNow();
+    try {
+      place.delete(name);
+    } catch (IOException left) {
+      // It ends by itself.
+    }
   }
 
   private void renewOrRetry() {
@@ -129,7 +160,7 @@ final class PlaceLock implements AutoCloseable {
    * Checks that nobody can have taken this command for dead, as after a long sleep of the machine.
    */
   void requireHeld() throws IOException {
-    if (clock.instant().minus(DEAD_AFTER.dividedBy(2)).isAfter(renewed)) {
+    if (lapsed || isOverdue()) {
       throw new IOException(
           "this command stood still for too long, and files that it needs in "
               + place
@@ -139,6 +170,11 @@ final class PlaceLock implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    try {
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException exiting) {
+      // The hook runs.
+    }
     renewing.shutdown();
     try {
       if (!renewing.awaitTermination(1, TimeUnit.MINUTES)) {

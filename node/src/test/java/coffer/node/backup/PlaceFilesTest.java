@@ -8,7 +8,9 @@ import coffer.node.backup.Manifest.Group;
 import coffer.node.backup.Manifest.StoredFile;
 import coffer.node.backup.place.BackupPlace.Content;
 import coffer.node.backup.place.FolderPlace;
+import coffer.node.backup.place.ProcessMark;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -147,6 +149,28 @@ final class PlaceFilesTest {
       }
     }
     assertEquals(Map.of(), place.list(PlaceLock.FOLDER));
+  }
+
+  @Test
+  void markOfKilledBackupDoesNotBlockPrune() throws Exception {
+    backup("a", NOW);
+    var backup = new ProcessBuilder("cat").start();
+    try {
+      var mark = PlaceLock.FOLDER + "/backup-1" + ProcessMark.of(backup.pid());
+      place.write(mark, (NOW + "\n").getBytes(StandardCharsets.UTF_8));
+      assertThrows(IOException.class, () -> PlaceLock.exclusive(place, CLOCK));
+    } finally {
+      backup.destroyForcibly().waitFor();
+    }
+    assertEquals(1, Prune.run(place, Optional.of(1), Optional.empty(), CLOCK).left());
+    assertEquals(Map.of(), place.list(PlaceLock.FOLDER));
+  }
+
+  @Test
+  void markOfAnotherMachineBlocksPrune() throws Exception {
+    var mark = PlaceLock.FOLDER + "/backup-1." + "0".repeat(32) + ".99999999.1";
+    place.write(mark, (NOW + "\n").getBytes(StandardCharsets.UTF_8));
+    assertThrows(IOException.class, () -> PlaceLock.exclusive(place, CLOCK));
   }
 
   @Test
