@@ -1,5 +1,6 @@
 package coffer.clients;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,7 +56,7 @@ final class BackupIT {
   /** Signed requests, uploads in parts, listings: the store itself is a place, too. */
   private static void assertFitsABucket(StartedServer server) throws Exception {
     server.s3().createBucket(bucket -> bucket.bucket("place"));
-    var content = RequestBody.fromBytes(Bytes.of(1, 20 << 20));
+    var content = RequestBody.fromBytes(Bytes.of(1, 100 << 20));
     server.s3().putObject(put -> put.bucket("plain").key("long"), content);
     var environment =
         Map.of(
@@ -65,12 +66,87 @@ final class BackupIT {
             StartedServer.ACCESS_KEY,
             "AWS_SECRET_ACCESS_KEY",
             StartedServer.SECRET,
+            "AWS_EC2_METADATA_DISABLED",
+            "true",
+            "COFFER_JAVA_OPTS",
+            "-Xmx256m",
             "AWS_REGION",
             StartedServer.REGION);
     var place = "s3://place/of backups";
     var data = server.data().toString();
     assertDone(StoredData.coffer(environment, "backup", "--to", place, "--data", data));
     assertDone(StoredData.coffer(environment, "backup", "verify", "--to", place));
+    var pruned = StoredData.coffer(environment, "backup", "prune", "--to", place, "--keep", "1");
+    assertDone(pruned);
+  }
+
+  /** A node has to start without the AWS SDK, which only commands with a bucket need. */
+  @Test
+  void onlyTheCommandLoadsTheClientOfS3(@TempDir Path folder) throws Exception {
+    var ofNode = folder.resolve("node.log");
+    var ofCommand = folder.resolve("command.log");
+    var logging = "-Dcoffer.warming-rounds=0 -Xlog:class+load:file=";
+    try (var server = StartedServer.startWith(Map.of("COFFER_JAVA_OPTS", logging + ofNode))) {
+      server.s3().createBucket(bucket -> bucket.bucket("place"));
+      // All from a profile, whose credentials a program gives.
+      var credentials =
+          Files.writeString(
+              folder.resolve("credentials.json"),
+              "{\"Version\":1,\"AccessKeyId\":\"%s\",\"SecretAccessKey\":\"%s\"}"
+                  .formatted(StartedServer.ACCESS_KEY, StartedServer.SECRET));
+      var profile =
+          Files.writeString(
+              folder.resolve("config"),
+              "[profile other]\nregion = %s\nendpoint_url = %s\ncredential_process = cat %s\n"
+                  .formatted(StartedServer.REGION, server.endpoint("localhost"), credentials));
+      var environment =
+          Map.of(
+              "AWS_EC2_METADATA_DISABLED",
+              "true",
+              "AWS_ACCESS_KEY_ID",
+              "",
+              "AWS_PROFILE",
+              "other",
+              "AWS_CONFIG_FILE",
+              profile.toString(),
+              "AWS_SHARED_CREDENTIALS_FILE",
+              folder.resolve("none").toString(),
+              "COFFER_JAVA_OPTS",
+              logging + ofCommand);
+      var data = server.data().toString();
+      assertDone(StoredData.coffer(environment, "backup", "--to", "s3://place", "--data", data));
+      var process = Files.readString(Path.of("/proc/" + server.pid() + "/environ"));
+      assertTrue(process.contains("/lib/pekko-"), "the class path is in the environment");
+      assertFalse(process.contains("awssdk"));
+    }
+    assertTrue(Files.readString(ofCommand).contains(" software.amazon.awssdk."));
+    assertTrue(Files.readString(ofNode).contains(" coffer.node.backup.BackupCalls "));
+    assertFalse(Files.readString(ofNode).contains(" software.amazon.awssdk."));
+  }
+
+  /** {@code backup-3bcc319.tar.gz}: a place with the object {@code old/k}, and its root key. */
+  @Test
+  void backupOfEarlierReleaseIsRestoredAndBuiltUpon(@TempDir Path folder) throws Exception {
+    var archive =
+        Path.of(System.getProperty("coffer.checkout"), "node/src/test/resources")
+            .resolve("backup-3bcc319.tar.gz");
+    var tar = new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", folder.toString());
+    assertEquals(0, tar.inheritIO().start().waitFor());
+    var place = folder.resolve("place").toString();
+    var data = folder.resolve("data").toString();
+    var key = folder.resolve("root-key").toString();
+    assertDone(StoredData.coffer("restore", "--from", place, "--data", data, "--root-key", key));
+    try (var server = StartedServer.startIn(Path.of(data))) {
+      assertDone(
+          StoredData.coffer(
+              "restore", "--from", place, "--data", data, "--bucket", "old", "--prefix", "k"));
+      var content = server.s3().getObjectAsBytes(get -> get.bucket("old").key("k"));
+      assertEquals("x".repeat(20_000), content.asUtf8String());
+      var next = StoredData.coffer("backup", "--to", place, "--data", data);
+      assertTrue(next.contains(" 0 new blobs"), next);
+    }
+    var verified = StoredData.coffer("backup", "verify", "--to", place);
+    assertTrue(verified.contains("2 backups are whole"), verified);
   }
 
   private static String first(Path folder) throws Exception {

@@ -102,6 +102,24 @@ final class ZonesIT {
     }
   }
 
+  /** The node that is asked has the rows of neither bucket. */
+  @Test
+  void directoryBucketIsRestoredIntoAnotherZone(@TempDir Path folder) throws Exception {
+    var large = Bytes.of(6, 700_000);
+    var saved = create(clients.getFirst(), "moved", 1);
+    var copy = create(clients.getFirst(), "copy", 3);
+    put(clients.getFirst(), saved, "dir/large", large);
+    var place = folder.toString();
+    var data = cluster.data(2, 1).toString();
+    var made = StoredData.coffer("backup", "--to", place, "--data", data);
+    assertTrue(made.endsWith("exit 0"), made);
+    var restored =
+        StoredData.coffer(
+            "restore", "--from", place, "--data", data, "--bucket", saved, "--as", copy);
+    assertTrue(restored.endsWith("exit 0"), restored);
+    clients.forEach(client -> assertArrayEquals(large, get(client, copy, "dir/large")));
+  }
+
   @Test
   void bucketsAreAccessibleFromAllZones() {
     var small = Bytes.of(3, 3_000);

@@ -7,6 +7,7 @@ import coffer.node.backup.NodeCall.Frozen;
 import coffer.node.backup.NodeCall.SavedFile;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.BackupPlace.Content;
+import coffer.node.backup.place.PlaceFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -15,6 +16,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -22,7 +24,7 @@ import java.util.function.Consumer;
  * A backup of the cluster of a running node. First the rows of each group are saved as of one
  * moment, the region's last, since it has the KMS keys of all others. Then table files and blobs
  * that the place lacks are copied, while the cluster keeps its garbage. The {@link Manifest} comes
- * last.
+ * last. Only files that are {@linkplain PlaceFiles#isSound sound} count as being in the place.
  */
 public final class Backup {
   private static final String TABLE = ".sst";
@@ -30,6 +32,7 @@ public final class Backup {
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
   private final BackupPlace place;
+  private final PlaceFiles files;
   private final NodeConnection node;
   private final Pace pace;
   private final Clock clock;
@@ -37,8 +40,10 @@ public final class Backup {
   private final Map<String, StoredFile> before = new HashMap<>();
   private long fileBytes;
 
-  private Backup(BackupPlace place, NodeConnection node, long bytesPerSecond, Clock clock) {
+  private Backup(BackupPlace place, NodeConnection node, long bytesPerSecond, Clock clock)
+      throws IOException {
     this.place = place;
+    files = new PlaceFiles(place);
     this.node = node;
     this.clock = clock;
     pace = Pace.of(bytesPerSecond);
@@ -49,7 +54,8 @@ public final class Backup {
    *
    * @param data the folder of a running node
    * @param bytesPerSecond limit for reading from the node
-   * @param progress receives sentences about the progress
+   * @param progress receives sentences about the progress, and the names of objects that no node
+   *     could read
    * @throws IOException when it failed; earlier backups are as they were
    */
   public static Manifest run(
@@ -59,12 +65,29 @@ public final class Backup {
       var about = node.call(new NodeCall.Describe(), Description.class);
       PlaceOwner.require(place, about.cluster());
       try (var lock = PlaceLock.shared(place, clock)) {
-        return new Backup(place, node, bytesPerSecond, clock).make(about, lock, progress);
+        var made = new Backup(place, node, bytesPerSecond, clock).make(data, about, lock, progress);
+        nameUnread(made, place, node, progress);
+        return made;
       }
     }
   }
 
-  private Manifest make(Description about, PlaceLock lock, Consumer<String> progress)
+  private static void nameUnread(
+      Manifest made, BackupPlace place, BackupKeys keys, Consumer<String> progress) {
+    if (made.missing().isEmpty()) {
+      return;
+    }
+    try (var saved = SavedGroups.temporary(place, keys)) {
+      saved.forEachAffected(
+          made.groups(),
+          made.neverCopied(),
+          name -> progress.accept("unreadable, not in the backup: " + name));
+    } catch (IOException failed) {
+      progress.accept("cannot name the objects that are not in the backup: " + failed.getMessage());
+    }
+  }
+
+  private Manifest make(Path data, Description about, PlaceLock lock, Consumer<String> progress)
       throws IOException {
     var began = clock.instant();
     try (var held = HeldGarbage.hold(node, job)) {
@@ -73,14 +96,12 @@ public final class Backup {
         frozen.add(node.call(new NodeCall.Freeze(job, group), Frozen.class));
       }
       readBefore(progress);
-      try (var blobs = new BlobCopy(node, place, pace, progress)) {
+      try (var blobs = new BlobCopy(node, place, files, pace, progress)) {
         var groups = new ArrayList<Group>();
         for (int at = 0; at < frozen.size(); at++) {
           groups.add(copy(about.groups().get(at), frozen.get(at), blobs));
         }
         blobs.finish();
-        held.requireHeld();
-        lock.requireHeld();
         var manifest =
             new Manifest(
                 Manifest.VERSION,
@@ -94,10 +115,25 @@ public final class Backup {
                 groups,
                 blobs.count(),
                 fileBytes + blobs.bytes(),
-                blobs.missing());
+                blobs.missing(),
+                data.toAbsolutePath().toString());
+        requireStored(manifest, blobs);
+        held.requireHeld();
+        lock.requireHeld();
         manifest.write(place, digest -> node.call(new NodeCall.Seal(digest), String.class));
         return manifest;
       }
+    }
+  }
+
+  /** A backup may take hours, and a store may lose what it has acknowledged. */
+  private void requireStored(Manifest manifest, BlobCopy blobs) throws IOException {
+    var now = new PlaceFiles(place);
+    if (!files.packsAreIn(now)
+        || !blobs.isStoredIn(now)
+        || !manifest.files().stream().allMatch(file -> now.isSound(file.stored(), file.bytes()))) {
+      throw new IOException(
+          "files in " + place + " were lost or damaged during the backup: start it again");
     }
   }
 
@@ -112,58 +148,91 @@ public final class Backup {
         group.files().forEach(file -> before.put(group.name() + " " + file.source(), file));
       }
     } catch (IOException damaged) {
+      PlaceFiles.requireDamage(damaged);
       progress.accept(damaged.getMessage() + ": copying the whole index again");
     }
   }
 
   private Group copy(String group, Frozen frozen, BlobCopy blobs) throws IOException {
-    var files = new ArrayList<StoredFile>();
+    var copies = new ArrayList<StoredFile>();
     for (var file : frozen.files()) {
-      var known = before.get(group + " " + file.source());
-      if (known != null && hasBlobs(known, blobs)) {
-        files.add(known);
+      var known = Optional.ofNullable(before.get(group + " " + file.source()));
+      var copy =
+          known.filter(this::isSound).isPresent()
+              ? known.get()
+              : write(file, known, stored -> encrypted(group, file, stored));
+      var list = known.map(StoredFile::blobs);
+      if (known.isPresent() && (list.isEmpty() || hasAll(list.get(), blobs))) {
+        copies.add(copy.with(list.orElse(null)));
       } else {
-        var copied = known == null ? copy(group, file) : known;
-        files.add(file.name().endsWith(TABLE) ? withBlobs(group, copied, blobs) : copied);
+        copies.add(file.name().endsWith(TABLE) ? withBlobs(group, copy, list, blobs) : copy);
       }
     }
-    return new Group(group, files);
+    return new Group(group, copies);
   }
 
-  /** Whether the place has all blobs of a table that was copied before. */
-  private boolean hasBlobs(StoredFile table, BlobCopy blobs) {
-    var list = table.blobs();
+  private boolean isSound(StoredFile file) {
+    return files.isSound(file.stored(), file.bytes());
+  }
+
+  /** Whether a list that was copied before is whole, and the place has all of its blobs. */
+  private boolean hasAll(StoredFile list, BlobCopy blobs) throws IOException {
+    var all = new boolean[] {true};
     try {
-      return list == null || blobs.hasAll(place.read(list.stored()));
+      BlobList.read(place, list, (blob, storedBytes) -> all[0] &= blobs.has(blob));
+      files.foundWhole(list.stored());
+      return all[0];
     } catch (IOException damaged) {
+      PlaceFiles.requireDamage(damaged);
+      files.foundDamaged(list.stored(), list.bytes(), damaged);
       return false;
     }
   }
 
   /** Copies the blobs that rows of the table refer to now. */
-  private StoredFile withBlobs(String group, StoredFile table, BlobCopy blobs) throws IOException {
+  private StoredFile withBlobs(
+      String group, StoredFile table, Optional<StoredFile> listBefore, BlobCopy blobs)
+      throws IOException {
     var list = node.call(new NodeCall.ListBlobs(job, group, table.name()), SavedFile.class);
     if (list.bytes() == 0) {
       return table.with(null);
     }
     blobs.add(group, new NodeFile(node, job, group, list, pace));
-    return table.with(write(list, newName(), new NodeFile(node, job, group, list, pace)));
+    return table.with(
+        write(
+            list,
+            listBefore.filter(old -> !isSound(old)),
+            stored -> new NodeFile(node, job, group, list, pace)));
   }
 
-  /** Copies a file of the index, encrypted. */
-  private StoredFile copy(String group, SavedFile file) throws IOException {
-    var stored = newName();
-    var cipher = new FileCipher(node.call(new NodeCall.FileKey(stored)));
-    return write(file, stored, cipher.encrypted(new NodeFile(node, job, group, file, pace)));
+  private Content encrypted(String group, SavedFile file, String stored) throws IOException {
+    return new FileCipher(node.fileKey(stored))
+        .encrypted(new NodeFile(node, job, group, file, pace));
   }
 
-  private static String newName() {
-    return "tables/" + UUID.randomUUID().toString().replace("-", "");
+  /** The content of a file, which depends on its name in the place. */
+  @FunctionalInterface
+  private interface Source {
+    Content as(String stored) throws IOException;
   }
 
-  private StoredFile write(SavedFile file, String stored, Content content) throws IOException {
-    var digested = new DigestedContent(content);
+  /**
+   * Copies a file.
+   *
+   * @param damaged an earlier copy. It is replaced if the new one has its very bytes, which mends
+   *     the earlier backups too; other bytes must not be encrypted under its key
+   */
+  private StoredFile write(SavedFile file, Optional<StoredFile> damaged, Source source)
+      throws IOException {
+    var stored =
+        damaged.isPresent()
+                && DigestedContent.sha256Of(source.as(damaged.get().stored()))
+                    .equals(damaged.get().sha256())
+            ? damaged.get().stored()
+            : "tables/" + UUID.randomUUID().toString().replace("-", "");
+    var digested = new DigestedContent(source.as(stored));
     place.write(stored, digested);
+    files.foundWhole(stored);
     fileBytes += digested.length();
     return new StoredFile(
         file.name(), file.source(), stored, digested.length(), digested.sha256(), null);

@@ -4,6 +4,7 @@ import coffer.kms.stage.StageFailure;
 import coffer.node.backup.NodeCall.Chunk;
 import coffer.node.backup.NodeCall.Description;
 import coffer.node.blob.replica.ChunkCalls;
+import coffer.node.index.ObjectRestore;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.placement.Scope;
@@ -28,12 +29,16 @@ import java.util.concurrent.TimeoutException;
 final class BackupCalls {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final byte[] NOTHING = {};
+  private static final String WAY_OUT =
+      "start the nodes that are down, or use coffer recover if they are gone for good";
+  private static final String NOT_WRITTEN = "the rows were not written";
 
   private final BackupService.Dependencies node;
   private final GarbageHold hold;
   private final FrozenIndexes frozen;
   private final NodeSecrets secrets;
   private final RestoreMark mark;
+  private final RestoredBuckets buckets;
   private final ChunkReads chunks;
 
   /** The node that has the saved files, by job and group. */
@@ -45,6 +50,7 @@ final class BackupCalls {
     frozen = new FrozenIndexes(node.data(), node.index().backup(), hold);
     secrets = new NodeSecrets(node.rootKey());
     mark = new RestoreMark(node.index().keyRing());
+    buckets = new RestoredBuckets(node.index());
     chunks =
         new ChunkReads(
             node.disk(),
@@ -111,19 +117,38 @@ final class BackupCalls {
       case NodeCall.ReadChunks(var group, var wanted) -> read(Scope.parse(group), wanted);
       case NodeCall.FileKey(var stored) -> secrets.fileKey(stored);
       case NodeCall.Seal(var digest) -> NodeCall.JSON.writeValueAsBytes(secrets.seal(digest));
-      case NodeCall.WriteRows(var from, var to, var unbound) -> {
-        var rows = new byte[call.data().remaining()];
-        call.data().get(rows);
-        var refused = node.index().backup().restore(from, to, unbound, rows);
-        yield ByteBuffer.allocate(Integer.BYTES)
-            .putInt(done(refused, "the rows were not written"))
-            .array();
+      case NodeCall.WriteRows(var from, var to, var unbound) ->
+          refused(node.index().backup().restore(from, to, unbound, call.bytes()));
+      case NodeCall.HideObjects(var from, var to, var unbound) -> {
+        done(node.index().backup().hide(from, to, unbound, call.bytes()), NOT_WRITTEN);
+        yield NOTHING;
       }
+      case NodeCall.RequireObjectRestore(var here) ->
+          here ? NOTHING : broadcast(new NodeCall.RequireObjectRestore(true));
+      case NodeCall.OpenBucket open ->
+          NodeCall.JSON.writeValueAsBytes(buckets.open(open, call.bytes()));
+      case NodeCall.EnsureKey key ->
+          new byte[] {(byte) (buckets.ensureKey(key, call.bytes()) ? 1 : 0)};
+      case NodeCall.PlanObjects(var from, var target, var ids) when isHere(target.group()) -> {
+        awaitIndex();
+        yield NodeCall.JSON.writeValueAsBytes(objects(from).plan(target, ids, call.bytes()));
+      }
+      case NodeCall.PlanObjects plan -> forward(received, "", plan.target().group());
+      case NodeCall.WriteObjects(var from, var target, var ids) ->
+          refused(objects(from).write(target, ids, call.bytes()));
       case NodeCall.WriteChunks(var group, var written) -> {
         restored.write(Scope.parse(group), written, call.data());
         yield NOTHING;
       }
     };
+  }
+
+  private ObjectRestore objects(NodeCall.From from) {
+    return node.index().backup().objects(from.group(), from.unbound());
+  }
+
+  private static byte[] refused(CompletionStage<Integer> written) throws IOException {
+    return ByteBuffer.allocate(Integer.BYTES).putInt(done(written, NOT_WRITTEN)).array();
   }
 
   private Description describe() throws IOException {
@@ -142,11 +167,16 @@ final class BackupCalls {
         node.others().isEmpty(),
         node.index().backup().unbound(),
         secrets.recognition(),
-        secrets.sealed(node.data(), node.credentials()));
+        secrets.sealed(node.data(), node.credentials()),
+        true);
   }
 
   private void awaitIndex() throws IOException {
-    done(node.index().caughtUp(), "a group of the index has no leader");
+    try {
+      done(node.index().caughtUp(), "no answer");
+    } catch (IOException | RuntimeException leaderless) {
+      throw new IOException("a group of the index has no quorum: " + WAY_OUT, leaderless);
+    }
   }
 
   private static byte[] changed(CompletionStage<Boolean> mark) throws IOException {
@@ -187,7 +217,7 @@ final class BackupCalls {
               throw new IOException(
                   "node "
                       + member.nodeId()
-                      + " does not take part in backups: it runs an earlier release, or is"
+                      + " does not take part: it runs an earlier release, or is"
                       + " starting",
                   failed);
             }
@@ -202,7 +232,8 @@ final class BackupCalls {
     var others =
         node.others().orElseThrow(() -> new IOException("this node has no group " + group));
     var known = remote.get(job + " " + group);
-    var failure = new IOException("no node of " + group + " answers");
+    var failure =
+        new IOException("no node of " + group + " answers, or they have no quorum: " + WAY_OUT);
     for (var member :
         known != null ? List.of(known) : Scope.parse(group).among(others.members().all())) {
       try {

@@ -2,6 +2,7 @@ package coffer.node.backup;
 
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** A set of blob ids that takes about 32 bytes for each. Not safe for use by several threads. */
 final class BlobIds {
@@ -11,6 +12,9 @@ final class BlobIds {
   private long[] table = new long[1 << 11];
 
   private int size;
+
+  /** Differs between sets: filled in the order of another's slots, a set would probe for ever. */
+  private final long seed = ThreadLocalRandom.current().nextLong();
 
   /** Adds an id; returns whether it is new. */
   boolean add(String id) {
@@ -45,9 +49,20 @@ final class BlobIds {
     return size;
   }
 
+  /** The ids that another set lacks. */
+  BlobIds without(BlobIds other) {
+    var rest = new BlobIds();
+    for (int at = 0; at < table.length; at += WORDS) {
+      if (table[at] != 0 && !other.contains(table[at], table[at + 1])) {
+        rest.add(table[at], table[at + 1]);
+      }
+    }
+    return rest;
+  }
+
   private int slot(long high, long low) {
     int mask = table.length / WORDS - 1;
-    long mixed = (low ^ high) * 0x9e3779b97f4a7c15L;
+    long mixed = (low ^ high ^ seed) * 0x9e3779b97f4a7c15L;
     int slot = (int) (mixed >>> 32) & mask;
     while (table[slot * WORDS] != 0
         && (table[slot * WORDS] != high || table[slot * WORDS + 1] != low)) {

@@ -1,5 +1,7 @@
 package coffer.node.backup;
 
+import coffer.node.backup.Manifest.StoredFile;
+import coffer.node.backup.place.BackupPlace;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
 import java.util.HexFormat;
 
 /**
@@ -42,6 +45,19 @@ final class BlobList {
     @Override
     public void close() throws IOException {
       out.close();
+    }
+  }
+
+  /**
+   * Reads a list of a place.
+   *
+   * @throws IOException when it is missing or damaged, which may show only after the last visit
+   */
+  static void read(BackupPlace place, StoredFile list, Visitor visitor) throws IOException {
+    var digest = Manifest.digest();
+    read(new DigestInputStream(place.read(list.stored()), digest), visitor);
+    if (!HexFormat.of().formatHex(digest.digest()).equals(list.sha256())) {
+      throw new IOException(list.stored() + " in " + place + " is damaged");
     }
   }
 

@@ -42,6 +42,10 @@ record ChunkReads(LocalBlobs local, Optional<Others> cluster) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     var first = order.getFirst();
+    if (!Placement.same(first, self) && !others.calls.usable(first)) {
+      // Each chunk would wait for its timeout. The command asks again for what it did not get.
+      return next(order.subList(1, order.size()), self, others, chunk);
+    }
     var read =
         Placement.same(first, self)
             ? local.readVerified(chunk.blob(), chunk.number())

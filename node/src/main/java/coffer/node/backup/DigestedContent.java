@@ -14,6 +14,15 @@ final class DigestedContent implements Content {
     this.content = content;
   }
 
+  /** Reads a content to its end. */
+  static String sha256Of(Content content) throws IOException {
+    var digested = new DigestedContent(content);
+    for (long at = 0; at < content.length(); ) {
+      at += digested.read(at, (int) Math.min(1 << 20, content.length() - at)).length;
+    }
+    return digested.sha256();
+  }
+
   @Override
   public long length() {
     return content.length();

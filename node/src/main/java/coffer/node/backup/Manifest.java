@@ -1,6 +1,7 @@
 package coffer.node.backup;
 
 import coffer.node.backup.place.BackupPlace;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param blobs number of the blobs copied for this backup
  * @param bytes length of all files written for this backup
  * @param missing blobs that no node had when they were copied
+ * @param folder the data folder of the node that was asked, where a command on its machine can get
+ *     the keys; null in backups of earlier releases
  */
 public record Manifest(
     int version,
@@ -45,7 +48,8 @@ public record Manifest(
     List<Group> groups,
     long blobs,
     long bytes,
-    List<String> missing) {
+    List<String> missing,
+    @Nullable String folder) {
   static final int VERSION = 1;
   static final String FOLDER = "backups";
 
@@ -53,6 +57,25 @@ public record Manifest(
       new ObjectMapper()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
+
+  /** A manifest that names no data folder. */
+  public Manifest(
+      int version,
+      String id,
+      String created,
+      String cluster,
+      String zone,
+      boolean unbound,
+      String rootKey,
+      Map<String, byte[]> sealed,
+      List<Group> groups,
+      long blobs,
+      long bytes,
+      List<String> missing) {
+    this(
+        version, id, created, cluster, zone, unbound, rootKey, sealed, groups, blobs, bytes,
+        missing, null);
+  }
 
   /** The saved files of an index group. */
   public record Group(String name, List<StoredFile> files) {}
@@ -75,11 +98,24 @@ public record Manifest(
     StoredFile with(@Nullable StoredFile list) {
       return new StoredFile(name, source, stored, bytes, sha256, list);
     }
+
+    /** Whether this is a {@link BlobList}. */
+    @JsonIgnore
+    boolean isList() {
+      return source.isEmpty();
+    }
   }
 
   /** When the backup began. */
   public Instant time() {
     return Instant.parse(created);
+  }
+
+  /** The {@link #missing} blobs. */
+  BlobIds neverCopied() {
+    var ids = new BlobIds();
+    missing.forEach(ids::add);
+    return ids;
   }
 
   /** The names of all files that belong to this backup alone or with others. */

@@ -1,5 +1,7 @@
 package coffer.node.backup;
 
+import coffer.node.index.NewIds;
+import coffer.node.index.ObjectRestore.Target;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call to a node's {@link BackupService}, from a command or from another node: u32 length of the
@@ -79,6 +82,55 @@ sealed interface NodeCall {
   /** Writes rows, which follow the call. */
   record WriteRows(String from, String to, boolean unbound) implements NodeCall {}
 
+  /** Writes delete markers for the objects that a restore leaves out, whose rows follow. */
+  record HideObjects(String from, String to, boolean unbound) implements NodeCall {}
+
+  /**
+   * Is refused unless all nodes that answer can read what {@link WriteObjects} writes.
+   *
+   * @param here whether this node alone is asked
+   */
+  record RequireObjectRestore(boolean here) implements NodeCall {}
+
+  /**
+   * Asks for the {@link FoundBucket} that gets the objects of a saved one, whose row follows.
+   *
+   * @param zone of a directory bucket
+   * @param millis the time, since 1970
+   * @param create whether to create it if there is none
+   */
+  record OpenBucket(
+      From from, String saved, String name, @Nullable String zone, long millis, boolean create)
+      implements NodeCall {}
+
+  /**
+   * Asks whether the cluster has the key whose saved row follows: 1 or 0.
+   *
+   * @param restore whether to restore a KMS key that it lacks
+   */
+  record EnsureKey(boolean unbound, boolean restore) implements NodeCall {}
+
+  /** Asks for the placement of each saved version whose row follows. */
+  record PlanObjects(From from, Target target, NewIds ids) implements NodeCall {}
+
+  /** Writes saved versions, whose rows follow; answered as {@link WriteRows}. */
+  record WriteObjects(From from, Target target, NewIds ids) implements NodeCall {}
+
+  /**
+   * The origin of saved rows.
+   *
+   * @param unbound whether they may lack an authentication code
+   */
+  record From(String group, boolean unbound) {}
+
+  /**
+   * The bucket that gets objects.
+   *
+   * @param id null while there is none
+   * @param expiring whether it has lifecycle rules
+   */
+  record FoundBucket(@Nullable String id, String group, boolean created, boolean expiring) {}
+
   /**
    * Writes chunks, which follow the call one after the other. Those of one blob come in order, and
    * other blobs only after its last.
@@ -93,6 +145,7 @@ sealed interface NodeCall {
    * @param unbound whether the index may have rows without an authentication code
    * @param rootKey a value by which the root key is recognized
    * @param sealed small files of the data folder, encrypted, by name
+   * @param restoresObjects whether it knows {@link WriteObjects}; absent from earlier releases
    */
   record Description(
       String cluster,
@@ -102,7 +155,8 @@ sealed interface NodeCall {
       boolean alone,
       boolean unbound,
       String rootKey,
-      Map<String, byte[]> sealed) {}
+      Map<String, byte[]> sealed,
+      boolean restoresObjects) {}
 
   /** The saved files of a group. */
   record Frozen(List<SavedFile> files) {}
@@ -138,6 +192,13 @@ sealed interface NodeCall {
    * @param data after the JSON
    */
   record Received(NodeCall call, ByteBuffer data) {
+    /** A copy of the data. */
+    byte[] bytes() {
+      var bytes = new byte[data.remaining()];
+      data.duplicate().get(bytes);
+      return bytes;
+    }
+
     static Received of(byte[] bytes) throws IOException {
       var all = ByteBuffer.wrap(bytes);
       int length = all.remaining() < Integer.BYTES ? -1 : all.getInt();

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A connection of a command to the node that serves a data folder. One call at a time. */
-final class NodeConnection implements AutoCloseable {
+final class NodeConnection implements BackupKeys {
   private static final byte[] NOTHING = {};
 
   private final Path data;
@@ -82,6 +82,11 @@ final class NodeConnection implements AutoCloseable {
 
   <T> T call(NodeCall call, Class<T> answer) throws IOException {
     return NodeCall.JSON.readValue(call(call, NOTHING), answer);
+  }
+
+  @Override
+  public byte[] fileKey(String stored) throws IOException {
+    return call(new NodeCall.FileKey(stored));
   }
 
   @Override

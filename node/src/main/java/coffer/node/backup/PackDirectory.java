@@ -1,6 +1,7 @@
 package coffer.node.backup;
 
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.place.PlaceFiles;
 import coffer.node.blob.disk.ChunkLayout;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -9,10 +10,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Lists of packs, the files of the blobs' chunks, in {@code directories/<SHA-256 of the file>}. All
@@ -135,34 +134,43 @@ final class PackDirectory {
     return packs;
   }
 
-  /** A receiver of lists. */
+  /** A receiver of lists, or of the blobs in them. */
   @FunctionalInterface
-  interface Visitor {
-    void list(List<Pack> packs) throws IOException;
+  interface Visitor<T> {
+    void visit(T found) throws IOException;
   }
 
   /**
-   * Visits all lists of a place, one at a time. A list has every piece of its blobs, or the blob
+   * Visits the lists of a place, one at a time. A list has every piece of its blobs, or the blob
    * was lost while it was copied.
+   *
+   * @return a sentence for each list that is damaged, and was passed over
    */
-  static void forEach(BackupPlace place, Visitor visitor) throws IOException {
+  static List<String> forEach(BackupPlace place, Visitor<List<Pack>> visitor) throws IOException {
+    var damage = new ArrayList<String>();
     for (var name : place.list(FOLDER).keySet()) {
-      visitor.list(read(place, name));
+      List<Pack> list;
+      try {
+        list = read(place, name);
+      } catch (IOException failed) {
+        PlaceFiles.requireDamage(failed);
+        damage.add(String.valueOf(failed.getMessage()));
+        continue;
+      }
+      visitor.visit(list);
     }
+    return damage;
   }
 
-  /** The blobs of a list that are whole in it; several times when they were copied twice. */
-  static void forEachBlob(List<Pack> list, Consumer<Piece> visitor) {
-    var parts = new HashMap<String, Long>();
-    for (var pack : list) {
-      for (var piece : pack.pieces) {
-        boolean whole =
-            piece.bytes == piece.storedBytes
-                || parts.merge(piece.blob(), (long) piece.bytes, Long::sum) == piece.storedBytes;
-        if (whole) {
-          visitor.accept(piece);
-        }
-      }
-    }
+  /** As {@link #forEach}, for each whole copy of a blob. */
+  static List<String> forEachBlob(BackupPlace place, Visitor<PackedBlob> visitor)
+      throws IOException {
+    return forEach(
+        place,
+        list -> {
+          for (var blob : PackedBlob.in(list)) {
+            visitor.visit(blob);
+          }
+        });
   }
 }

@@ -4,19 +4,21 @@ import coffer.node.backup.PackDirectory.Pack;
 import coffer.node.backup.PackDirectory.Piece;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.BackupPlace.Content;
+import coffer.node.backup.place.PlaceFiles;
 import coffer.node.blob.disk.ChunkLayout;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The writer of packs. Chunks are collected in memory; full packs are written on threads of their
@@ -27,19 +29,23 @@ final class PackWriter implements AutoCloseable {
   private static final int PACK_BYTES = 32 * ChunkLayout.CHUNK_BYTES;
   private static final int PARALLEL = 2;
   private static final int LISTED = 32;
+  private static final byte[] NO_BUFFER = {};
 
   private final BackupPlace place;
   private final ExecutorService threads =
       Executors.newFixedThreadPool(
           PARALLEL, Thread.ofPlatform().daemon().name("coffer-pack-", 0).factory());
-  private final AtomicLong written = new AtomicLong();
+
+  /** The lengths of the packs that are written, by file. */
+  private final Map<String, Long> written = new ConcurrentHashMap<>();
+
   private final List<Future<Pack>> writing = new ArrayList<>();
   private List<Pack> unlisted = new ArrayList<>();
 
   /** Arrays of packs that are written. */
   private final Queue<byte[]> free = new ConcurrentLinkedQueue<>();
 
-  private byte[] buffer = new byte[PACK_BYTES];
+  private byte[] buffer = NO_BUFFER;
   private int length;
   private List<Piece> pieces = new ArrayList<>();
 
@@ -60,6 +66,10 @@ final class PackWriter implements AutoCloseable {
       if (chunk == 0 && unlisted.size() + writing.size() >= LISTED) {
         list();
       }
+    }
+    if (buffer.length == 0) {
+      var reused = free.poll();
+      buffer = reused == null ? new byte[PACK_BYTES] : reused;
     }
     System.arraycopy(bytes, offset, buffer, length, count);
     var last = pieces.isEmpty() ? null : pieces.getLast();
@@ -87,8 +97,7 @@ final class PackWriter implements AutoCloseable {
     int bytes = length;
     var listed = List.copyOf(pieces);
     writing.add(threads.submit(() -> write(full, bytes, listed)));
-    var reused = free.poll();
-    buffer = reused == null ? new byte[PACK_BYTES] : reused;
+    buffer = NO_BUFFER;
     length = 0;
     pieces = new ArrayList<>();
   }
@@ -103,7 +112,7 @@ final class PackWriter implements AutoCloseable {
             HexFormat.of().formatHex(digest.digest()),
             listed);
     place.write(pack.file(), Content.of(bytes, count));
-    written.addAndGet(count);
+    written.put(pack.file(), pack.bytes());
     free.add(bytes);
     return pack;
   }
@@ -140,7 +149,12 @@ final class PackWriter implements AutoCloseable {
 
   /** Length of the packs written so far. */
   long bytes() {
-    return written.get();
+    return written.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** Whether a later listing of the place has all packs that were written. */
+  boolean isStoredIn(PlaceFiles later) {
+    return written.entrySet().stream().allMatch(pack -> later.has(pack.getKey(), pack.getValue()));
   }
 
   @Override

@@ -1,11 +1,9 @@
 package coffer.node.backup;
 
-import coffer.node.backup.NodeCall.Chunk;
 import coffer.node.backup.NodeCall.Description;
 import coffer.node.backup.RestoreMark.Progress;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.index.SavedIndex;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -25,28 +23,59 @@ import java.util.function.Consumer;
  * can be repeated.
  */
 public final class Restore {
-  private static final String REGION = "region";
+  static final String REGION = "region";
 
-  private final BackupPlace place;
   private final NodeConnection node;
+  private final Manifest manifest;
+  private final BlobRestore blobs;
+  private final boolean skipDamaged;
   private final Consumer<String> progress;
-  private final List<Chunk> chunks = new ArrayList<>();
-  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private String group = "";
-  private long blobs;
+
+  /** The groups that are restored, the region's first, since it has the keys. */
+  private final List<Source> sources = new ArrayList<>();
+
+  private long missing;
+  private long refused;
+  private long leftOut;
+  private long objectsLeftOut;
 
   /**
    * What was restored.
    *
    * @param refused rows left out, since they had been changed on the disk before the backup
    * @param missing blobs that the backup does not have
+   * @param leftOut objects, versions and uploads that consist of these, and zones whose index is
+   *     lost
    */
-  public record Result(long buckets, long objects, long blobs, long refused, long missing) {}
+  public record Result(
+      long buckets, long objects, long blobs, long refused, long missing, long leftOut) {
+    /** A result that does not count what was left out. */
+    public Result(long buckets, long objects, long blobs, long refused, long missing) {
+      this(buckets, objects, blobs, refused, missing, 0);
+    }
+  }
 
-  private Restore(BackupPlace place, NodeConnection node, Consumer<String> progress) {
-    this.place = place;
+  /** A saved group, and the group that gets its rows. */
+  private record Source(String from, String to, SavedIndex index) {
+    BlobIds blobs() throws IOException {
+      var ids = new BlobIds();
+      index.forEachBlob(blob -> ids.add(blob.blobId()));
+      return ids;
+    }
+  }
+
+  private Restore(
+      BackupPlace place,
+      NodeConnection node,
+      Manifest manifest,
+      boolean skipDamaged,
+      Consumer<String> progress)
+      throws IOException {
     this.node = node;
+    this.manifest = manifest;
+    this.skipDamaged = skipDamaged;
     this.progress = progress;
+    blobs = new BlobRestore(place, node, progress);
   }
 
   /** Whether a node serves the folder. */
@@ -73,22 +102,27 @@ public final class Restore {
   public static Result run(
       Path data, BackupPlace place, String id, Clock clock, Consumer<String> progress)
       throws IOException {
+    return run(data, place, id, false, clock, progress);
+  }
+
+  /**
+   * As {@link #run(Path, BackupPlace, String, Clock, Consumer)}.
+   *
+   * @param skipDamaged whether to go on without what the backup has lost; {@code progress} receives
+   *     the names
+   */
+  public static Result run(
+      Path data,
+      BackupPlace place,
+      String id,
+      boolean skipDamaged,
+      Clock clock,
+      Consumer<String> progress)
+      throws IOException {
     try (var node = NodeConnection.open(data);
         var lock = PlaceLock.readOnly(place, clock)) {
-      var sealed = Manifest.read(place, id);
       var about = node.call(new NodeCall.Describe(), Description.class);
-      var manifest = sealed.manifest();
-      if (!manifest.rootKey().equals(about.rootKey())) {
-        throw new IOException(
-            "backup "
-                + id
-                + " was made with another root key than that of "
-                + data
-                + "; nothing was written");
-      }
-      if (!sealed.seal().equals(node.call(new NodeCall.Seal(sealed.digest()), String.class))) {
-        throw new IOException("the manifest of backup " + id + " was changed; nothing was written");
-      }
+      var manifest = authentic(place, id, node, about, data);
       var targets = targets(manifest, about);
       var begun = findBegun(node);
       if (begun.isEmpty()) {
@@ -103,16 +137,32 @@ public final class Restore {
                 + begun.get().backup()
                 + "; nothing was written");
       }
-      boolean dataWritten = begun.isPresent() && begun.get().dataWritten();
-      if (!dataWritten) {
-        node.call(new NodeCall.MarkRestore(new Progress(id, false)));
-      }
       var restored =
-          new Restore(place, node, progress).restore(manifest, targets, data, dataWritten);
+          new Restore(place, node, manifest, skipDamaged, progress)
+              .restore(place, targets, data, begun);
       lock.requireHeld();
       node.call(new NodeCall.EndRestore());
       return restored;
     }
+  }
+
+  /** Reads a manifest, and checks that it was sealed under the node's root key. */
+  static Manifest authentic(
+      BackupPlace place, String id, NodeConnection node, Description about, Path data)
+      throws IOException {
+    var sealed = Manifest.read(place, id);
+    if (!sealed.manifest().rootKey().equals(about.rootKey())) {
+      throw new IOException(
+          "backup "
+              + id
+              + " was made with another root key than that of "
+              + data
+              + "; nothing was written");
+    }
+    if (!sealed.seal().equals(node.call(new NodeCall.Seal(sealed.digest()), String.class))) {
+      throw new IOException("the manifest of backup " + id + " was changed; nothing was written");
+    }
+    return sealed.manifest();
   }
 
   private static Optional<Progress> findBegun(NodeConnection node) throws IOException {
@@ -129,8 +179,8 @@ public final class Restore {
         throw new IOException(
             "the cluster of "
                 + data
-                + " has buckets, keys or users already: restore into an empty one; nothing was"
-                + " written");
+                + " has buckets, keys or users already: restore into an empty one, or one bucket"
+                + " with --bucket; nothing was written");
       }
     }
   }
@@ -157,106 +207,109 @@ public final class Restore {
   }
 
   /**
-   * @param dataWritten whether an interrupted restore has written everything but names
+   * @param begun the mark of an interrupted restore
    */
   private Result restore(
-      Manifest manifest, Map<String, String> targets, Path data, boolean dataWritten)
+      BackupPlace place, Map<String, String> targets, Path data, Optional<Progress> begun)
       throws IOException {
     var job = "restore-" + UUID.randomUUID();
-    var opened = new LinkedHashMap<String, SavedIndex>();
     try (var held = HeldGarbage.hold(node, job);
         var saved = new SavedGroups(place, node, FrozenIndexes.folder(data, job))) {
-      for (var group : manifest.groups()) {
-        opened.put(group.name(), saved.open(group));
+      for (var target : targets.entrySet()) {
+        open(saved, target.getKey(), target.getValue());
       }
-      long missing = 0;
-      long refused = 0;
-      if (!dataWritten) {
-        missing = restoreBlobs(opened, targets);
-        progress.accept(blobs + " blobs restored, now the index");
-        refused = restoreRows(opened, targets, manifest.unbound(), SavedIndex::forEachDataBatch);
+      if (begun.filter(Progress::dataWritten).isPresent()) {
+        leftOut = Math.max(leftOut, begun.get().leftOut());
+      } else {
+        requireWhole();
+        node.call(new NodeCall.MarkRestore(new Progress(manifest.id(), false)));
+        restoreData(begun.isEmpty());
         held.requireHeld();
-        node.call(new NodeCall.MarkRestore(new Progress(manifest.id(), true)));
+        node.call(new NodeCall.MarkRestore(new Progress(manifest.id(), true, leftOut)));
       }
-      refused +=
-          restoreRows(
-              opened,
-              targets,
-              manifest.unbound(),
-              (index, batches) -> index.forEachNameBatch(RestoreMark.ROW, batches));
       long buckets = 0;
-      long objects = 0;
-      for (var index : opened.values()) {
-        buckets += index.buckets();
-        objects += index.objects();
+      long objects = -objectsLeftOut;
+      for (var source : sources) {
+        source.index.forEachNameBatch(RestoreMark.ROW, rows -> write(source, rows));
+        buckets += source.index.buckets();
+        objects += source.index.objects();
       }
-      return new Result(buckets, objects, blobs, refused, missing);
-    } finally {
-      opened.values().forEach(SavedIndex::close);
+      return new Result(buckets, objects, blobs.count(), refused, missing, leftOut);
     }
   }
 
-  /** Returns the number of blobs that the backup lacks. */
-  private long restoreBlobs(Map<String, SavedIndex> opened, Map<String, String> targets)
-      throws IOException {
-    long missing = 0;
-    for (var each : opened.entrySet()) {
-      var wanted = new BlobIds();
-      each.getValue().forEachBlob(blob -> wanted.add(blob.blobId()));
-      var done = new BlobIds();
-      group = targets.getOrDefault(each.getKey(), each.getKey());
-      if (wanted.size() > 0) {
-        new PackReader(place)
-            .read((high, low) -> wanted.contains(high, low) && done.add(high, low), this::restore);
-        send();
+  /** Half an index would bring back what was deleted, so a group is restored whole or not. */
+  private void open(SavedGroups saved, String from, String to) throws IOException {
+    try {
+      sources.add(new Source(from, to, saved.index(manifest, from)));
+    } catch (SavedGroups.DamagedFileException lost) {
+      if (from.equals(REGION) || !skipDamaged) {
+        throw new IOException(
+            lost.getMessage()
+                + ": --backup takes another backup"
+                + (from.equals(REGION) ? "" : ", and --skip-damaged goes on without that zone"),
+            lost);
       }
-      blobs += done.size();
-      missing += wanted.size() - done.size();
-    }
-    return missing;
-  }
-
-  private void restore(PackDirectory.Piece piece, byte[] pack) throws IOException {
-    piece.forEachChunk(
-        (number, offset, length) -> {
-          if (bytes.size() + length > NodeCall.DATA_BYTES_MAX) {
-            send();
-          }
-          chunks.add(new Chunk(piece.blob(), number, piece.storedBytes()));
-          bytes.write(pack, offset, length);
-        });
-  }
-
-  private void send() throws IOException {
-    if (!chunks.isEmpty()) {
-      node.call(new NodeCall.WriteChunks(group, List.copyOf(chunks)), bytes.toByteArray());
-      chunks.clear();
-      bytes.reset();
+      leftOut++;
+      progress.accept("left out: the directory buckets of " + from + "; " + lost.getMessage());
     }
   }
 
-  /** A selection of a group's rows. */
-  @FunctionalInterface
-  private interface Selection {
-    void forEachBatch(SavedIndex index, SavedIndex.Batches visitor) throws IOException;
-  }
-
-  /** Returns the number of rows that were left out. */
-  private long restoreRows(
-      Map<String, SavedIndex> opened,
-      Map<String, String> targets,
-      boolean unbound,
-      Selection selection)
-      throws IOException {
-    var refused = new long[1];
-    for (var target : targets.entrySet()) {
-      var index = opened.get(target.getKey());
-      if (index != null) {
-        var call = new NodeCall.WriteRows(target.getKey(), target.getValue(), unbound);
-        selection.forEachBatch(
-            index, rows -> refused[0] += ByteBuffer.wrap(node.call(call, rows)).getInt());
+  /** Blobs that the backup never had do not count: nobody can expect them. */
+  private void requireWhole() throws IOException {
+    if (skipDamaged) {
+      return;
+    }
+    long objects = 0;
+    for (var source : sources) {
+      var lost = blobs.lacking(source.blobs());
+      if (lost.without(manifest.neverCopied()).size() > 0) {
+        objects +=
+            source
+                .index
+                .damage(lost::contains)
+                .forEachName(name -> progress.accept("lost in the backup: " + name));
       }
     }
-    return refused[0];
+    if (objects > 0) {
+      throw BlobRestore.refusal(manifest, objects);
+    }
+  }
+
+  /**
+   * @param first whether no earlier attempt has written rows
+   */
+  private void restoreData(boolean first) throws IOException {
+    var lost = new ArrayList<BlobIds>();
+    try {
+      for (var source : sources) {
+        lost.add(blobs.restore(source.to, source.blobs(), id -> id, this::requireWhole));
+      }
+    } catch (SavedGroups.DamagedFileException damaged) {
+      if (first) {
+        // The cluster is still empty, and may take another backup.
+        node.call(new NodeCall.EndRestore());
+      }
+      throw damaged;
+    }
+    progress.accept(blobs.count() + " blobs restored, now the index");
+    for (int at = 0; at < sources.size(); at++) {
+      restoreRows(sources.get(at), lost.get(at));
+    }
+  }
+
+  private void restoreRows(Source source, BlobIds lost) throws IOException {
+    missing += lost.size();
+    var damage = lost.size() == 0 ? source.index.noDamage() : source.index.damage(lost::contains);
+    leftOut += damage.forEachName(name -> progress.accept("left out, its data is lost: " + name));
+    objectsLeftOut += damage.objects();
+    source.index.forEachDataBatch(damage, rows -> write(source, rows));
+    var hide = new NodeCall.HideObjects(source.from, source.to, manifest.unbound());
+    damage.forEachHiddenBatch(rows -> node.call(hide, rows));
+  }
+
+  private void write(Source source, byte[] rows) throws IOException {
+    var call = new NodeCall.WriteRows(source.from, source.to, manifest.unbound());
+    refused += ByteBuffer.wrap(node.call(call, rows)).getInt();
   }
 }

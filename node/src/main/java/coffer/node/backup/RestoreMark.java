@@ -23,8 +23,13 @@ final class RestoreMark {
    * A restore that has begun.
    *
    * @param dataWritten whether everything but KMS keys, identities and buckets is there
+   * @param leftOut number of the damaged objects that are not, once the data is written
    */
-  record Progress(String backup, boolean dataWritten) {}
+  record Progress(String backup, boolean dataWritten, long leftOut) {
+    Progress(String backup, boolean dataWritten) {
+      this(backup, dataWritten, 0);
+    }
+  }
 
   RestoreMark(KeyRing ring) {
     this.ring = ring;

@@ -1,47 +1,111 @@
 package coffer.node.backup;
 
+import coffer.http.bucket.BucketKind;
+import coffer.http.bucket.BucketNames;
 import coffer.kms.durable.DurableFile;
 import coffer.node.backup.Manifest.Group;
 import coffer.node.backup.Manifest.StoredFile;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.config.DataFolder;
 import coffer.node.index.SavedIndex;
+import coffer.node.index.SavedName;
 import java.io.BufferedInputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 
 /** The index of a backup, decrypted in a temporary folder, where it can be read. */
 final class SavedGroups implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 20;
 
   private final BackupPlace place;
-  private final NodeConnection node;
+  private final BackupKeys keys;
   private final Path folder;
+  private final Map<String, SavedIndex> opened = new HashMap<>();
+
+  /** A file of the backup is not as it was written, so that trying again is of no use. */
+  static final class DamagedFileException extends IOException {
+    DamagedFileException(String message) {
+      super(message);
+    }
+  }
 
   /**
-   * @param node has the root key
    * @param folder made here, and deleted at the end
    */
-  SavedGroups(BackupPlace place, NodeConnection node, Path folder) throws IOException {
+  SavedGroups(BackupPlace place, BackupKeys keys, Path folder) throws IOException {
     this.place = place;
-    this.node = node;
+    this.keys = keys;
     this.folder = folder;
     DurableFile.createFolders(folder);
   }
 
-  /** Opens the rows of a group; fails when a file is missing or damaged. */
-  SavedIndex open(Group group) throws IOException {
+  /** In a folder of the system's that only this user can read. */
+  static SavedGroups temporary(BackupPlace place, BackupKeys keys) throws IOException {
+    return new SavedGroups(place, keys, Files.createTempDirectory("coffer-index-"));
+  }
+
+  /** Visits the objects, versions and uploads that consist of any of these blobs. */
+  void forEachAffected(List<Group> groups, BlobIds lost, Consumer<SavedName> visitor)
+      throws IOException {
+    for (var group : groups) {
+      index(group).damage(lost::contains).forEachName(visitor);
+    }
+  }
+
+  /** The name of the group that has a bucket; fails with a sentence when none does. */
+  String holding(Manifest manifest, String bucket) throws IOException {
+    boolean general = BucketNames.kindOf(bucket) == BucketKind.GENERAL_PURPOSE;
+    var named = BucketNames.zone(bucket).map(zone -> "zone/" + zone).orElse(Restore.REGION);
+    // A standalone node has the directory buckets of every zone in its own.
+    for (var name : general ? List.of(named) : List.of(named, "zone/" + manifest.zone())) {
+      if (manifest.groups().stream().anyMatch(group -> group.name().equals(name))
+          && index(manifest, name).bucket(bucket).isPresent()) {
+        return name;
+      }
+    }
+    throw new IOException(
+        "backup " + manifest.id() + " has no bucket " + bucket + ": --backup takes another backup");
+  }
+
+  /** As {@link #index(Group)}, by the group's name. */
+  SavedIndex index(Manifest manifest, String name) throws IOException {
+    return index(
+        manifest.groups().stream()
+            .filter(group -> group.name().equals(name))
+            .findFirst()
+            .orElseThrow(() -> new IOException("the backup has no group " + name)));
+  }
+
+  /** The rows of a group, open until this is closed; fails when a file is missing or damaged. */
+  SavedIndex index(Group group) throws IOException {
+    var index = opened.get(group.name());
+    if (index == null) {
+      index = open(group);
+      opened.put(group.name(), index);
+    }
+    return index;
+  }
+
+  private SavedIndex open(Group group) throws IOException {
     var database = Files.createTempDirectory(folder, "group-");
     for (var file : group.files()) {
       var copy = database.resolve(file.name() + ".encrypted");
       try (var out = Files.newOutputStream(copy)) {
         verify(place, file, out);
+      } catch (FileNotFoundException | DamagedFileException lost) {
+        throw new DamagedFileException(
+            "the index of " + group.name() + " is lost, since " + lost.getMessage());
       }
-      var cipher = new FileCipher(node.call(new NodeCall.FileKey(file.stored())));
+      var cipher = new FileCipher(keys.fileKey(file.stored()));
       try (var in = new BufferedInputStream(Files.newInputStream(copy));
           var out = Files.newOutputStream(database.resolve(file.name()))) {
         cipher.decrypt(in, out);
@@ -62,8 +126,8 @@ final class SavedGroups implements AutoCloseable {
     }
   }
 
-  static void verify(InputStream in, long bytes, String sha256, String name, OutputStream to)
-      throws IOException {
+  private static void verify(
+      InputStream in, long bytes, String sha256, String name, OutputStream to) throws IOException {
     var digest = Manifest.digest();
     var buffer = new byte[BUFFER_BYTES];
     long length = 0;
@@ -73,12 +137,13 @@ final class SavedGroups implements AutoCloseable {
       length += read;
     }
     if (length != bytes || !HexFormat.of().formatHex(digest.digest()).equals(sha256)) {
-      throw new IOException(name + " is damaged");
+      throw new DamagedFileException(name + " is damaged");
     }
   }
 
   @Override
   public void close() {
+    opened.values().forEach(SavedIndex::close);
     DataFolder.delete(folder);
   }
 }

@@ -10,6 +10,7 @@ import coffer.node.backup.place.BackupPlace;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.StartException;
+import coffer.node.config.UserPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,8 +51,8 @@ final class BackupCommand implements Runnable {
       names = {"--to", "--from"},
       paramLabel = "PLACE",
       description =
-          "a folder, or s3://BUCKET/PREFIX with credentials, region and endpoint from the AWS_*"
-              + " environment variables")
+          "a folder, or s3://BUCKET/PREFIX with credentials, region and endpoint where the AWS CLI"
+              + " finds them")
   private @Nullable String place;
 
   @Option(
@@ -65,6 +66,12 @@ final class BackupCommand implements Runnable {
       paramLabel = "ID",
       description = "verify: only this backup (default: all)")
   private @Nullable String id;
+
+  @Option(
+      names = "--root-key",
+      paramLabel = "FILE",
+      description = "verify: names damaged objects with this copy of the root key, if no node runs")
+  private @Nullable String rootKey;
 
   @Option(names = "--keep", paramLabel = "N", description = "prune: keep the newest N backups")
   private @Nullable String keep;
@@ -101,16 +108,17 @@ final class BackupCommand implements Runnable {
             named,
             Quantities.bytes("--limit", limit),
             Clock.systemUTC(),
-            text -> System.out.println("coffer: " + text));
+            BackupCommand::tell);
     System.out.println(
         "coffer: backup %s in %s: %,d new blobs, %s written"
             .formatted(made.id(), named, made.blobs(), size(made.bytes())));
     System.out.println("coffer: " + rootKeyAdvice(settings));
     if (!made.missing().isEmpty()) {
       throw new StartException(
-          "the backup is whole but for "
-              + made.missing().size()
-              + " blobs that no node has: objects that consist of them are damaged");
+          ("the backup is incomplete: no node can read %,d blobs. All other objects are in it."
+                  + " Start the nodes that are down and back up again; coffer check shows what is"
+                  + " lost")
+              .formatted(made.missing().size()));
     }
   }
 
@@ -147,8 +155,15 @@ final class BackupCommand implements Runnable {
       try {
         var manifest = Manifest.of(named, each);
         System.out.println(
-            "%s  %s  %,d new blobs, %s written"
-                .formatted(each, manifest.created(), manifest.blobs(), size(manifest.bytes())));
+            "%s  %s  %,d new blobs, %s written%s"
+                .formatted(
+                    each,
+                    manifest.created(),
+                    manifest.blobs(),
+                    size(manifest.bytes()),
+                    manifest.missing().isEmpty()
+                        ? ""
+                        : ", without %,d unreadable blobs".formatted(manifest.missing().size())));
       } catch (IOException damaged) {
         System.out.println(each + "  " + damaged.getMessage());
       }
@@ -163,10 +178,15 @@ final class BackupCommand implements Runnable {
     if (ids.isEmpty()) {
       throw new StartException("there are no backups in " + named);
     }
-    var found = Verification.run(named, ids, Clock.systemUTC());
-    found.problems().forEach(problem -> System.out.println("coffer: " + problem));
+    var keys =
+        new VerifyKeys(
+            folder::settings, Optional.ofNullable(rootKey).map(UserPath::of), BackupCommand::tell);
+    var found = Verification.run(named, ids, Clock.systemUTC(), keys::of, BackupCommand::tell);
     if (!found.problems().isEmpty()) {
-      throw new StartException("the backups in " + named + " are damaged");
+      throw new StartException(
+          "the backups in "
+              + named
+              + " are damaged: the next backup copies again what the cluster still has");
     }
     System.out.println(
         "coffer: %d backups are whole: %,d blobs, %s read"
@@ -187,6 +207,10 @@ final class BackupCommand implements Runnable {
     gone.backups().forEach(each -> System.out.println("coffer: deleted backup " + each));
     System.out.println(
         "coffer: %d backups left, %s freed".formatted(gone.left(), size(gone.bytes())));
+  }
+
+  private static void tell(String text) {
+    System.out.println("coffer: " + text);
   }
 
   static String size(long bytes) {

@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.node.backup.BucketRestore;
 import coffer.node.backup.Manifest;
 import coffer.node.backup.Restore;
 import coffer.node.backup.place.BackupPlace;
@@ -7,12 +8,14 @@ import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
+import coffer.node.config.UserPath;
 import coffer.node.start.FolderRestore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code coffer restore}. */
@@ -21,6 +24,7 @@ import picocli.CommandLine.Option;
     customSynopsis = "coffer restore --from PLACE [OPTIONS]",
     description = {
       "Restores a backup into an empty data folder, or into the empty cluster of a running node.",
+      "With --bucket it restores one bucket, or a part of it, into a cluster that is in use.",
       "It needs the root key that the backup was made with."
     },
     sortOptions = false,
@@ -41,8 +45,7 @@ final class RestoreCommand implements Runnable {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description =
-          "an empty folder, or that of a running node whose cluster is empty (default: data)")
+      description = "an empty folder, or that of a running node (default: data)")
   private @Nullable String data;
 
   @Option(
@@ -63,13 +66,38 @@ final class RestoreCommand implements Runnable {
           "makes the empty folder of a new cluster's first node, with the root key and credentials")
   private boolean keysOnly;
 
+  @Option(
+      names = "--skip-damaged",
+      description = "goes on without the objects whose data the backup has lost, and lists them")
+  private boolean skipDamaged;
+
+  @Mixin private BucketRestoreOptions part = new BucketRestoreOptions();
+
   @Option(names = "--config", paramLabel = "FILE", description = "configuration file of the node")
   private @Nullable String config;
 
   @Override
   public void run() {
+    var request = part.request(skipDamaged);
+    if (request.isPresent() && (keysOnly || zone != null)) {
+      throw new StartException(
+          "--keys-only and --zone make a new folder, and --bucket needs a running node");
+    }
     try (var named = Places.of("--from", place)) {
       var chosen = id == null ? newest(named) : id;
+      if (request.isPresent()) {
+        var result =
+            BucketRestore.run(
+                settings().data(),
+                named,
+                chosen,
+                request.get(),
+                OffsetClock.system(),
+                RestoreCommand::tell);
+        BucketRestoreOptions.summary(chosen, request.get(), result).forEach(RestoreCommand::tell);
+        requireComplete(result.leftOut(), result.refused());
+        return;
+      }
       if (keysOnly) {
         FolderRestore.keys(settings(), chosenZone(), keyFile(), named, chosen);
         tell("made " + settings().data() + " with the keys of backup " + chosen);
@@ -79,13 +107,20 @@ final class RestoreCommand implements Runnable {
       System.out.println(
           "coffer: restored backup %s: %,d buckets, %,d objects, %,d blobs"
               .formatted(chosen, restored.buckets(), restored.objects(), restored.blobs()));
-      if (restored.missing() + restored.refused() > 0) {
-        throw new StartException(
-            "%,d blobs are missing, and %,d rows of the index were changed on a disk and left out"
-                .formatted(restored.missing(), restored.refused()));
-      }
+      requireComplete(restored.leftOut(), restored.refused());
     } catch (IOException failed) {
       throw FileFailure.of(failed);
+    }
+  }
+
+  private static void requireComplete(long leftOut, long refused) {
+    if (leftOut + refused > 0) {
+      throw new StartException(
+          "the restore is incomplete: %,d were left out as listed".formatted(leftOut)
+              + (refused == 0
+                  ? ""
+                  : ", and so were %,d rows of the index that had been changed on a disk"
+                      .formatted(refused)));
     }
   }
 
@@ -100,7 +135,8 @@ final class RestoreCommand implements Runnable {
   private Restore.Result restore(BackupPlace named, String chosen) throws IOException {
     var folder = settings().data();
     if (Restore.isServed(folder)) {
-      return Restore.run(folder, named, chosen, OffsetClock.system(), RestoreCommand::tell);
+      return Restore.run(
+          folder, named, chosen, skipDamaged, OffsetClock.system(), RestoreCommand::tell);
     }
     return FolderRestore.run(
         this::settings,
@@ -108,6 +144,7 @@ final class RestoreCommand implements Runnable {
         keyFile(),
         named,
         chosen,
+        skipDamaged,
         OffsetClock.system(),
         RestoreCommand::tell);
   }
@@ -117,7 +154,7 @@ final class RestoreCommand implements Runnable {
   }
 
   private Optional<Path> keyFile() {
-    return Optional.ofNullable(rootKey).map(Path::of);
+    return Optional.ofNullable(rootKey).map(UserPath::of);
   }
 
   private NodeSettings settings() {

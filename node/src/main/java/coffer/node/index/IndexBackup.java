@@ -5,8 +5,10 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.database.IndexRows;
+import coffer.node.index.decision.RestoreDecision;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.ForgedRowException;
+import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
@@ -14,12 +16,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** The part of the index that saves a group's rows, and writes saved rows to an empty cluster. */
+/** The part of the index that saves a group's rows, and writes saved rows. */
 public final class IndexBackup {
   private final Map<String, IndexRows> rows;
   private final IndexCalls calls;
@@ -99,6 +102,41 @@ public final class IndexBackup {
     return calls
         .call(to, new IndexCall.Restore(restored.encode()), IndexReply.Done.class)
         .thenApply(done -> left);
+  }
+
+  /**
+   * Writes a delete marker for each object that a restore leaves out, so that no older version
+   * passes for it.
+   *
+   * @param encoded a batch of {@link SavedDamage#forEachHiddenBatch}
+   * @see #restore
+   */
+  public CompletionStage<Void> hide(String from, String to, boolean unbound, byte[] encoded) {
+    var binding = bound.binding(from);
+    var markers = new RowChanges();
+    for (var row : RowChanges.decode(encoded).rows().entrySet()) {
+      var key = SavedVersion.keyIn(row.getKey());
+      var bucketId = HexFormat.of().formatHex(row.getKey(), 1, 1 + RowKeys.ID_BYTES);
+      open(binding, unbound, row.getKey(), row.getValue().orElseThrow())
+          .map(value -> RestoreDecision.markerAbove(ObjectRow.decode(key, value)))
+          .ifPresent(
+              marker ->
+                  markers.put(
+                      RowKeys.version(bucketId, key, marker.version().order()), marker.encode()));
+    }
+    return calls
+        .call(to, new IndexCall.Restore(markers.encode()), IndexReply.Done.class)
+        .thenAccept(done -> {});
+  }
+
+  /**
+   * The restore of single objects.
+   *
+   * @see #restore
+   */
+  public ObjectRestore objects(String from, boolean unbound) {
+    var binding = bound.binding(from);
+    return new ObjectRestore(this::of, calls, (key, stored) -> open(binding, unbound, key, stored));
   }
 
   private static Optional<byte[]> open(

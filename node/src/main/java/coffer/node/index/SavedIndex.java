@@ -10,16 +10,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The rows of one group in a backup, as {@link IndexBackup#checkpoint} saved them. Needs no root
  * key: {@link IndexBackup#restore} authenticates the rows.
  */
 public final class SavedIndex implements AutoCloseable {
-  /** Most bytes of the rows in a batch, unless it has only one. */
-  private static final long BATCH_BYTES = 1L << 20;
-
   /**
    * The kinds that belong to the group that was saved, and not to its data: the position in its
    * log, garbage, members, and calls.
@@ -85,13 +84,19 @@ public final class SavedIndex implements AutoCloseable {
 
   /** Visits the rows of objects, versions and uploads, for {@link IndexBackup#restore}. */
   public void forEachDataBatch(Batches visitor) throws IOException {
-    var batch = new Batch(visitor);
+    forEachDataBatch(noDamage(), visitor);
+  }
+
+  /** As {@link #forEachDataBatch(Batches)}, without what is damaged. */
+  public void forEachDataBatch(SavedDamage leftOut, Batches visitor) throws IOException {
+    var batch = new RowBatch(visitor);
     rows.forEach(
         new byte[0],
         (key, stored) -> {
           if (key[0] != RowKeys.BUCKET
               && key[0] != RowKeys.KEY_RING
-              && !LEFT_OUT.contains(key[0])) {
+              && !LEFT_OUT.contains(key[0])
+              && !leftOut.has(key, stored)) {
             batch.add(key, stored);
           }
         });
@@ -106,7 +111,7 @@ public final class SavedIndex implements AutoCloseable {
    * @param leftOut id of a row of the key ring that is not restored
    */
   public void forEachNameBatch(String leftOut, Batches visitor) throws IOException {
-    var batch = new Batch(visitor);
+    var batch = new RowBatch(visitor);
     var without = RowKeys.keyRing(leftOut);
     rows.forEach(
         RowKeys.kind(RowKeys.KEY_RING),
@@ -119,28 +124,38 @@ public final class SavedIndex implements AutoCloseable {
     batch.end();
   }
 
-  /** The rows that are sent next. */
-  private static final class Batch {
-    private final Batches visitor;
-    private RowChanges rows = new RowChanges();
+  /** The objects, versions and uploads that consist of any of these blobs. */
+  public SavedDamage damage(Predicate<String> lost) throws IOException {
+    return new SavedDamage(rows, Optional.of(lost));
+  }
 
-    private Batch(Batches visitor) {
-      this.visitor = visitor;
-    }
+  /** The damage where no blob is lost. */
+  public SavedDamage noDamage() throws IOException {
+    return new SavedDamage(rows, Optional.empty());
+  }
 
-    private void add(byte[] key, byte[] stored) throws IOException {
-      if (rows.bytes() + key.length + stored.length > BATCH_BYTES) {
-        end();
+  /** The bucket of this name, if the group has it. */
+  public Optional<SavedBucket> bucket(String name) throws IOException {
+    return rows.get(RowKeys.bucket(name)).map(stored -> new SavedBucket(rows, name, stored));
+  }
+
+  /**
+   * The row of a key in the region's group, for {@link ObjectRestore#keyRow}.
+   *
+   * @param arn as {@link SavedVersion#keyArn}
+   */
+  public Optional<byte[]> keyRow(String arn) throws IOException {
+    var parts = arn.split("[:/]");
+    var name = parts.length < 3 ? "" : parts[parts.length - 3] + "/" + parts[parts.length - 1];
+    for (var id :
+        arn.isEmpty() ? List.of(KeyRestore.STORE_KEY) : List.of("key/" + name, "key-v2/" + name)) {
+      var key = RowKeys.keyRing(id);
+      var found = rows.get(key);
+      if (found.isPresent()) {
+        return Optional.of(new RowChanges().put(key, found.get()).encode());
       }
-      rows.put(key, stored);
     }
-
-    private void end() throws IOException {
-      if (!rows.isEmpty()) {
-        visitor.accept(rows.encode());
-        rows = new RowChanges();
-      }
-    }
+    return Optional.empty();
   }
 
   @Override

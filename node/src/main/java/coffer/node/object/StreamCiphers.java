@@ -19,6 +19,7 @@ import coffer.kms.envelope.StreamEncryptor;
 import coffer.kms.envelope.StreamHeader;
 import coffer.kms.envelope.TamperedException;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.StreamOrigin;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -96,7 +97,7 @@ final class StreamCiphers {
    */
   CompletionStage<StreamDecryptor> open(Bucket bucket, Extent extent, Requester requester) {
     var under = extent.sealedKey();
-    var binding = new KeyBinding(bucket.id(), extent.streamId());
+    var binding = new KeyBinding(StreamOrigin.bucketId(extent, bucket.id()), extent.streamId());
     var wrapped = extent.wrappedKey();
     var caller = requester.principal();
     return switch (under.purpose()) {
@@ -128,7 +129,7 @@ final class StreamCiphers {
    */
   CompletionStage<byte[]> rewrap(
       Bucket bucket, Extent extent, SealedKey under, Requester requester) {
-    var binding = new KeyBinding(bucket.id(), extent.streamId());
+    var binding = new KeyBinding(StreamOrigin.bucketId(extent, bucket.id()), extent.streamId());
     var caller = requester.principal();
     return keys.open(extent.sealedKey(), extent.wrappedKey(), binding, caller)
         .thenCompose(
@@ -139,7 +140,7 @@ final class StreamCiphers {
 
   private static StreamDecryptor once(Extent extent, DataKey opened, KeyBinding binding) {
     try (var key = opened) {
-      return new SegmentDecryptor(StreamHeader.decode(extent.streamHeader()), key, binding);
+      return new SegmentDecryptor(StreamHeader.decode(StreamOrigin.header(extent)), key, binding);
     }
   }
 
@@ -147,7 +148,7 @@ final class StreamCiphers {
       Extent extent, DataKey openedInner, DataKey openedOuter, KeyBinding binding) {
     try (var inner = openedInner;
         var outer = openedOuter) {
-      return new DualLayerDecryptor(extent.streamHeader(), inner, outer, binding);
+      return new DualLayerDecryptor(StreamOrigin.header(extent), inner, outer, binding);
     }
   }
 

@@ -2,7 +2,6 @@ package coffer.node.start;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.RootKey;
-import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.backup.Manifest;
@@ -33,16 +32,14 @@ public final class FolderRestore {
   private final Path data;
   private final Manifest manifest;
   private final RootKeySource source;
-
-  /** Empty for a root key that is outside of data folders. */
-  private final Optional<KeptRootKey> rootKeyFile;
+  private final BackupRootKey key;
 
   private FolderRestore(
       Path data, Manifest manifest, RootKeySource source, Optional<Path> rootKeyFile) {
     this.data = data;
     this.manifest = manifest;
     this.source = source;
-    this.rootKeyFile = KeptRootKey.of(source, rootKeyFile);
+    key = new BackupRootKey(manifest, source, rootKeyFile);
   }
 
   /**
@@ -76,11 +73,29 @@ public final class FolderRestore {
       Clock clock,
       Consumer<String> progress)
       throws IOException {
+    return run(settings, zone, keyFile, place, id, false, clock, progress);
+  }
+
+  /**
+   * Restores a backup. Blocks.
+   *
+   * @param skipDamaged whether to go on without what the backup has lost
+   */
+  public static Restore.Result run(
+      Supplier<NodeSettings> settings,
+      Optional<String> zone,
+      Optional<Path> keyFile,
+      BackupPlace place,
+      String id,
+      boolean skipDamaged,
+      Clock clock,
+      Consumer<String> progress)
+      throws IOException {
     var first = settings.get();
     var data = first.data();
     requireEmpty(data);
     var restore = new FolderRestore(data, Manifest.of(place, id), first.rootKey(), keyFile);
-    restore.requireRootKey();
+    restore.key.open().close();
     boolean existed = Files.exists(data);
     try {
       DurableFile.createFolders(data);
@@ -91,7 +106,7 @@ public final class FolderRestore {
       Restore.Result result;
       var started = Node.start(onLoopback(settings.get()), clock, () -> {});
       try {
-        result = Restore.run(data, place, id, clock, progress);
+        result = Restore.run(data, place, id, skipDamaged, clock, progress);
       } finally {
         started.node().close();
       }
@@ -138,7 +153,7 @@ public final class FolderRestore {
     requireEmpty(settings.data());
     var restore =
         new FolderRestore(settings.data(), Manifest.of(place, id), settings.rootKey(), keyFile);
-    restore.requireRootKey();
+    restore.key.open().close();
     DurableFile.createFolders(settings.data());
     restore.prepare(zone.orElse(restore.manifest.zone()));
   }
@@ -157,46 +172,6 @@ public final class FolderRestore {
     }
   }
 
-  /** Checks the root key without writing to the data folder. */
-  private void requireRootKey() throws IOException {
-    var aside = Files.createTempDirectory("coffer-restore-");
-    try {
-      writeRootKeyTo(aside);
-      try (var rootKey = RootKeys.open(source, aside)) {
-        if (!new NodeSecrets(rootKey).recognition().equals(manifest.rootKey())) {
-          throw new StartException(
-              "this is not the root key that backup "
-                  + manifest.id()
-                  + " was made with; nothing was written");
-        }
-      }
-    } catch (RootKeyException refused) {
-      var reason = String.valueOf(refused.getMessage());
-      throw new StartException(
-          rootKeyFile.map(file -> file.named(reason, aside)).orElse(reason)
-              + "; nothing was written");
-    } finally {
-      DataFolder.delete(aside);
-    }
-  }
-
-  /** Writes the file that the root key is opened from, if data folders have one. */
-  private void writeRootKeyTo(Path folder) throws IOException {
-    if (rootKeyFile.isPresent()) {
-      rootKeyFile.get().copyTo(folder);
-    } else if (source instanceof RootKeySource.Outside) {
-      var content = manifest.sealed().get(RootKeys.WRAPPED_FILE);
-      if (content == null) {
-        throw new StartException(
-            "backup "
-                + manifest.id()
-                + " was made with a root key that was not sealed outside: restore it with that key,"
-                + " then use coffer root-key move; nothing was written");
-      }
-      DurableFile.replace(folder.resolve(RootKeys.WRAPPED_FILE), content);
-    }
-  }
-
   private void writeSealed(String name) throws IOException {
     var content = manifest.sealed().get(name);
     if (content != null) {
@@ -210,7 +185,7 @@ public final class FolderRestore {
     for (var name : NodeSecrets.files()) {
       writeSealed(name);
     }
-    writeRootKeyTo(data);
+    key.writeTo(data);
     try (var folder = DataFolder.open(data, zone, Optional.of(manifest.cluster()));
         RootKey rootKey = RootKeys.open(source, data)) {
       new NodeSecrets(rootKey).credentials(manifest.sealed()).ifPresent(folder::save);

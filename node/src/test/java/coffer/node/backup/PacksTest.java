@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.backup.place.FolderPlace;
+import coffer.node.backup.place.PlaceFiles;
 import coffer.node.blob.disk.ChunkLayout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,9 +64,7 @@ final class PacksTest {
       writer.finish();
     }
     var whole = new BlobIds();
-    PackDirectory.forEach(
-        place,
-        list -> PackDirectory.forEachBlob(list, piece -> whole.add(piece.high(), piece.low())));
+    PackDirectory.forEachBlob(place, blob -> blob.addTo(whole));
     assertTrue(whole.contains(SHORT));
     assertFalse(whole.contains(LONG));
     assertEquals(1, read().size());
@@ -106,13 +105,18 @@ final class PacksTest {
 
   private Map<String, byte[]> read() throws IOException {
     var found = new HashMap<String, ByteArrayOutputStream>();
-    new PackReader(new FolderPlace(folder))
-        .read(
-            (high, low) -> true,
-            (piece, pack) ->
-                found
-                    .computeIfAbsent(piece.blob(), blob -> new ByteArrayOutputStream())
-                    .write(pack, piece.offset(), piece.bytes()));
+    var place = new FolderPlace(folder);
+    var reader = new PackReader(place, new PlaceFiles(place));
+    PackDirectory.forEachBlob(
+        place,
+        blob -> {
+          for (var part : blob.parts()) {
+            var pack = reader.content(part.pack()).orElseThrow(() -> new IOException("damaged"));
+            found
+                .computeIfAbsent(part.piece().blob(), id -> new ByteArrayOutputStream())
+                .write(pack, part.piece().offset(), part.piece().bytes());
+          }
+        });
     var blobs = new HashMap<String, byte[]>();
     found.forEach((blob, content) -> blobs.put(blob, content.toByteArray()));
     return blobs;

@@ -4,6 +4,7 @@ import coffer.node.index.row.RowKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -45,6 +46,15 @@ public final class SavedRows implements AutoCloseable {
       reading.close();
       options.close();
       throw new IOException("the index in " + folder + " cannot be read", failed);
+    }
+  }
+
+  /** The value of one row, with its code. Far cheaper than {@link #forEach}, which reads ahead. */
+  public Optional<byte[]> get(byte[] key) throws IOException {
+    try {
+      return Optional.ofNullable(rocks.get(key));
+    } catch (RocksDBException damaged) {
+      throw new IOException("the saved index is damaged", damaged);
     }
   }
 

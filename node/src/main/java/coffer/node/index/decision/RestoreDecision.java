@@ -5,6 +5,7 @@ import coffer.http.error.S3Exception;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
+import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
@@ -15,10 +16,13 @@ import java.util.Optional;
  * are, and so do locked objects: an interrupted restore is repeated while clients may already use
  * what it has restored. A pure function.
  */
-final class RestoreDecision {
+public final class RestoreDecision {
   private RestoreDecision() {}
 
   static Decision<Void> restore(IndexView view, byte[] encoded) {
+    if (encoded.length > 0 && encoded[0] == RestoredObjects.VERSION) {
+      return ObjectRestoreDecision.restore(view, RestoredObjects.decode(encoded));
+    }
     var changes = new RowChanges();
     RowChanges.decode(encoded)
         .rows()
@@ -30,6 +34,13 @@ final class RestoreDecision {
               }
             });
     return BucketDecisions.done(changes);
+  }
+
+  /** A delete marker that follows a version at once, the same for each call. */
+  public static VersionRow markerAbove(ObjectRow object) {
+    return VersionRow.marker(
+        new ObjectVersion(object.versionOrNull().order() + 1, object.tail(), false),
+        object.info().lastModified());
   }
 
   private static boolean isNew(IndexView view, byte[] key, byte[] value) {

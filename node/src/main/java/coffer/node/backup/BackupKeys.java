@@ -1,0 +1,49 @@
+package coffer.node.backup;
+
+import coffer.kms.rootkey.RootKey;
+import coffer.node.backup.NodeCall.Description;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The keys of a backup's index, and so of its names: from a running node, or from the root key. */
+public interface BackupKeys extends AutoCloseable {
+  /** The key of a file, by its name in the place. */
+  byte[] fileKey(String stored) throws IOException;
+
+  @Override
+  default void close() throws IOException {}
+
+  /** Asks the node that serves a folder; empty if none does, or it has another root key. */
+  static Optional<BackupKeys> ofNode(Path data, Manifest manifest) {
+    var found = NodeConnection.find(data);
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    try (var node = found.get()) {
+      var about = node.call(new NodeCall.Describe(), Description.class);
+      return about.rootKey().equals(manifest.rootKey())
+          ? Optional.of(node.again())
+          : Optional.empty();
+    } catch (IOException stopped) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * @param rootKey closed with the result
+   */
+  static BackupKeys of(RootKey rootKey) {
+    return new BackupKeys() {
+      @Override
+      public byte[] fileKey(String stored) {
+        return new NodeSecrets(rootKey).fileKey(stored);
+      }
+
+      @Override
+      public void close() {
+        rootKey.close();
+      }
+    };
+  }
+}

@@ -1,0 +1,167 @@
+package coffer.node.index;
+
+import coffer.http.bucket.Bucket;
+import coffer.node.index.database.SavedRows;
+import coffer.node.index.row.BucketCodec;
+import coffer.node.index.row.ExtentCodec;
+import coffer.node.index.row.RowBinding;
+import coffer.node.index.row.RowKeys;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+/**
+ * The objects, versions and uploads in a saved group that consist of lost blobs. Found by scans in
+ * key order, with 8 bytes of memory for each lost blob.
+ */
+public final class SavedDamage {
+  private static final int BUCKET_END = 1 + RowKeys.ID_BYTES;
+  private static final byte UPLOAD = RowKeys.uploads("0".repeat(2 * RowKeys.ID_BYTES))[0];
+
+  private final SavedRows rows;
+  private final Map<String, Bucket> buckets = new HashMap<>();
+
+  /** The {@link #digest}s of the extent groups with a lost blob, sorted. */
+  private final long[] groups;
+
+  /** The keys of the rows that point to a damaged version {@code null}. */
+  private final Set<ByteBuffer> pointers = new HashSet<>();
+
+  /**
+   * @param lost empty if no blob is, which saves a scan
+   */
+  SavedDamage(SavedRows rows, Optional<Predicate<String>> lost) throws IOException {
+    this.rows = rows;
+    var found = LongStream.builder();
+    if (lost.isPresent()) {
+      rows.forEach(RowKeys.kind(RowKeys.BUCKET), this::addBucket);
+      rows.forEach(
+          RowKeys.kind(RowKeys.EXTENT),
+          (key, stored) -> {
+            if (ExtentCodec.blobId(RowBinding.unchecked(stored)).filter(lost.get()).isPresent()) {
+              found.add(digest(key));
+            }
+          });
+    }
+    groups = found.build().sorted().toArray();
+  }
+
+  private void addBucket(byte[] key, byte[] stored) {
+    var name = new String(key, 1, key.length - 1, StandardCharsets.UTF_8);
+    var bucket = BucketCodec.decode(name, RowBinding.unchecked(stored));
+    buckets.put(bucket.id(), bucket);
+  }
+
+  /** Of the random ids of bucket and group at the beginning of an extent's key. */
+  private static long digest(byte[] extentKey) {
+    var ids = ByteBuffer.wrap(extentKey, 1, 2 * RowKeys.ID_BYTES);
+    long digest = 0;
+    while (ids.hasRemaining()) {
+      digest = 31 * digest + ids.getLong();
+    }
+    return digest;
+  }
+
+  private boolean isDamaged(byte[] extentKey) {
+    return Arrays.binarySearch(groups, digest(extentKey)) >= 0;
+  }
+
+  /** Visits the damaged objects, then older versions, then uploads; returns their number. */
+  public long forEachName(Consumer<SavedName> visitor) throws IOException {
+    var count = new long[1];
+    if (groups.length > 0) {
+      for (byte kind : new byte[] {RowKeys.OBJECT, RowKeys.VERSION, UPLOAD}) {
+        rows.forEach(
+            RowKeys.kind(kind),
+            (key, stored) ->
+                damaged(key, stored)
+                    .ifPresent(
+                        name -> {
+                          count[0]++;
+                          visitor.accept(name);
+                        }));
+      }
+    }
+    return count[0];
+  }
+
+  /** Number of the damaged objects, without older versions. */
+  public long objects() throws IOException {
+    var count = new long[1];
+    if (groups.length > 0) {
+      rows.forEach(RowKeys.kind(RowKeys.OBJECT), (key, row) -> count[0] += has(key, row) ? 1 : 0);
+    }
+    return count[0];
+  }
+
+  /** Whether a row belongs to something damaged. To be asked in key order. */
+  boolean has(byte[] key, byte[] stored) {
+    if (groups.length == 0) {
+      return false;
+    }
+    return key[0] == RowKeys.EXTENT
+        ? isDamaged(key)
+        : damaged(key, stored).isPresent() || pointers.contains(ByteBuffer.wrap(key));
+  }
+
+  private Optional<SavedName> damaged(byte[] key, byte[] stored) {
+    if (key[0] != RowKeys.OBJECT && key[0] != RowKeys.VERSION && key[0] != UPLOAD) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(buckets.get(HexFormat.of().formatHex(key, 1, BUCKET_END)))
+        .flatMap(bucket -> key[0] == UPLOAD ? upload(bucket, key) : version(bucket, key, stored));
+  }
+
+  private Optional<SavedName> version(Bucket bucket, byte[] key, byte[] stored) {
+    var version = new SavedVersion(rows, bucket, key, stored);
+    var damaged =
+        version
+            .row()
+            .object()
+            .filter(object -> isDamaged(RowKeys.extents(bucket.id(), object.group())))
+            .map(object -> version.name());
+    if (damaged.isPresent() && !version.isCurrent() && version.row().version().isNull()) {
+      pointers.add(ByteBuffer.wrap(RowKeys.nullVersion(bucket.id(), damaged.get().key())));
+    }
+    return damaged;
+  }
+
+  private Optional<SavedName> upload(Bucket bucket, byte[] rowKey) {
+    var upload = RowKeys.uploadName(rowKey);
+    var key = new String(upload.key(), StandardCharsets.UTF_8);
+    return isDamaged(RowKeys.extents(bucket.id(), RowKeys.uploadGroup(key, upload.uploadId())))
+        ? Optional.of(
+            new SavedName(bucket.name(), key, Optional.empty(), Optional.of(upload.uploadId())))
+        : Optional.empty();
+  }
+
+  /**
+   * Visits the rows of the damaged objects in buckets with versioning, for {@link
+   * IndexBackup#hide}.
+   */
+  public void forEachHiddenBatch(SavedIndex.Batches visitor) throws IOException {
+    var batch = new RowBatch(visitor);
+    for (var bucket : buckets.values()) {
+      if (bucket.versioning().isPresent()) {
+        rows.forEach(
+            RowKeys.objects(bucket.id()),
+            (key, stored) -> {
+              if (has(key, stored)) {
+                batch.add(key, stored);
+              }
+            });
+      }
+    }
+    batch.end();
+  }
+}

@@ -1,0 +1,107 @@
+package coffer.node.index;
+
+import coffer.http.bucket.Bucket;
+import coffer.node.index.database.SavedRows;
+import coffer.node.index.record.Extent;
+import coffer.node.index.row.ExtentCodec;
+import coffer.node.index.row.ObjectRow;
+import coffer.node.index.row.RowBinding;
+import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.VersionRow;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** An object, an older version or a delete marker in a backup. Not authenticated yet. */
+public final class SavedVersion {
+  private final SavedRows rows;
+  private final Bucket bucket;
+  private final byte[] rowKey;
+  private final byte[] stored;
+  private final String key;
+  private final VersionRow row;
+
+  /**
+   * @param rowKey of an object's or a version's row
+   */
+  SavedVersion(SavedRows rows, Bucket bucket, byte[] rowKey, byte[] stored) {
+    this.rows = rows;
+    this.bucket = bucket;
+    this.rowKey = rowKey;
+    this.stored = stored;
+    key = keyIn(rowKey);
+    var value = RowBinding.unchecked(stored);
+    row = isCurrent() ? VersionRow.of(ObjectRow.decode(key, value)) : VersionRow.decode(key, value);
+  }
+
+  /** The object key in the key of an object's or a version's row. */
+  static String keyIn(byte[] rowKey) {
+    return new String(
+        rowKey[0] == RowKeys.OBJECT ? RowKeys.objectName(rowKey) : RowKeys.versionName(rowKey),
+        StandardCharsets.UTF_8);
+  }
+
+  public SavedName name() {
+    return new SavedName(
+        bucket.name(), key, bucket.versioning().map(on -> row.version().id()), Optional.empty());
+  }
+
+  /** Whether it is the object that its key has. */
+  public boolean isCurrent() {
+    return rowKey[0] == RowKeys.OBJECT;
+  }
+
+  public boolean isMarker() {
+    return row.object().isEmpty();
+  }
+
+  /** The ARN of the KMS key that it needs, or "" for Coffer's own key; empty with SSE-C. */
+  public Optional<String> keyArn() {
+    return row.object()
+        .map(object -> object.info().encryption())
+        .filter(encryption -> encryption.customerKeySeal().isEmpty())
+        .map(encryption -> encryption.kmsKeyArn().orElse(""));
+  }
+
+  /** The ids of the blobs that it consists of. */
+  public List<String> blobs() throws IOException {
+    var blobs = new ArrayList<String>();
+    forEachExtent(
+        (extent, value) ->
+            ExtentCodec.blobOf(RowBinding.unchecked(value))
+                .map(Extent.Blob::blobId)
+                .ifPresent(blobs::add));
+    return blobs;
+  }
+
+  void forEachExtent(SavedRows.Visitor visitor) throws IOException {
+    if (extents() == 1) {
+      var object = row.object().orElseThrow();
+      var extent = RowKeys.extent(bucket.id(), object.group(), object.lastNumber());
+      var found = rows.get(extent);
+      if (found.isPresent()) {
+        visitor.row(extent, found.get());
+      }
+    } else if (extents() > 1) {
+      rows.forEach(RowKeys.extents(bucket.id(), row.object().orElseThrow().group()), visitor);
+    }
+  }
+
+  int extents() {
+    return row.object().map(ObjectRow::extents).orElse(0);
+  }
+
+  VersionRow row() {
+    return row;
+  }
+
+  byte[] rowKey() {
+    return rowKey;
+  }
+
+  byte[] stored() {
+    return stored;
+  }
+}

@@ -1,0 +1,168 @@
+package coffer.node.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.backup.Manifest.Group;
+import coffer.node.backup.Manifest.StoredFile;
+import coffer.node.backup.place.FolderPlace;
+import coffer.node.blob.disk.ChunkLayout;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Pruning a place that has lost files must not lose more. */
+final class PruneDamageTest {
+  private static final String ONE = "01".repeat(16);
+  private static final String TWO = "02".repeat(16);
+  private static final Clock CLOCK = Clock.systemUTC();
+
+  @TempDir private Path folder = Path.of("");
+  private FolderPlace place = new FolderPlace(Path.of(""));
+
+  @BeforeEach
+  void use() throws IOException {
+    place = new FolderPlace(folder);
+    PlaceOwner.require(place, "c");
+  }
+
+  /** Returns the new packs. */
+  private Set<String> copy(String blob, int chunks) throws IOException {
+    var before = files("packs");
+    var chunk = new byte[ChunkLayout.CHUNK_BYTES];
+    try (var writer = new PackWriter(place)) {
+      for (int number = 0; number < chunks; number++) {
+        writer.add(blob, (long) chunks * chunk.length, number, chunk, 0, chunk.length);
+      }
+      writer.finish();
+    }
+    var added = new HashSet<>(files("packs"));
+    added.removeAll(before);
+    return added;
+  }
+
+  private void backup(String id, String... blobs) throws IOException {
+    var bytes = ByteBuffer.allocate(BlobList.ENTRY_BYTES * blobs.length);
+    for (var blob : blobs) {
+      bytes.put(HexFormat.of().parseHex(blob)).putLong(1);
+    }
+    var table = stored("tables/" + id, id, new byte[1]);
+    var list = stored("tables/list-" + id, "", bytes.array());
+    var groups = List.of(new Group("region", List.of(table.with(list))));
+    var now = CLOCK.instant().toString();
+    new Manifest(Manifest.VERSION, id, now, "c", "z", false, "", Map.of(), groups, 0, 0, List.of())
+        .write(place, digest -> "seal");
+  }
+
+  private StoredFile stored(String name, String source, byte[] content) throws IOException {
+    place.write(name, content);
+    return new StoredFile(name, source, name, content.length, Manifest.sha256(content), null);
+  }
+
+  private Set<String> files(String in) throws IOException {
+    return place.list(in).keySet();
+  }
+
+  private void flip(String file) throws IOException {
+    var content = Files.readAllBytes(folder.resolve(file));
+    content[content.length / 2] ^= 1;
+    Files.write(folder.resolve(file), content);
+  }
+
+  private Prune.Result prune(int keep) throws IOException {
+    return Prune.run(place, Optional.of(keep), Optional.empty(), CLOCK);
+  }
+
+  private List<String> problems() throws IOException {
+    return Verification.run(place, Manifest.ids(place), CLOCK).problems();
+  }
+
+  @Test
+  void wholeCopyOfLongBlobStaysAndDamagedOneGoes() throws Exception {
+    var first = copy(ONE, 33);
+    backup("a", ONE);
+    flip(first.iterator().next());
+    assertFalse(problems().isEmpty());
+    assertEquals(1, files("damaged").size());
+    var second = copy(ONE, 33);
+    assertEquals(List.of(), problems());
+    prune(1);
+    assertEquals(second, files("packs"));
+    assertEquals(Set.of(), files("damaged"));
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void oneOfSeveralCopiesIsReadBeforeTheOthersGo() throws Exception {
+    backup("a", ONE);
+    for (int damaged = 0; damaged < 4; damaged++) {
+      flip(copy(ONE, 1).iterator().next());
+    }
+    var whole = copy(ONE, 1);
+    prune(1);
+    assertEquals(whole, files("packs"));
+  }
+
+  @Test
+  void packsOfLostDirectoryStay() throws Exception {
+    var packs = copy(ONE, 1);
+    backup("a", ONE);
+    place.delete(files("directories").iterator().next());
+    prune(1);
+    assertEquals(packs, files("packs"));
+  }
+
+  @Test
+  void nothingGoesWhereManifestsAreMissing() throws Exception {
+    var packs = copy(ONE, 1);
+    backup("a", ONE);
+    place.delete("backups/a");
+    assertEquals(0, prune(1).bytes());
+    assertEquals(packs, files("packs"));
+    assertEquals(2, files("tables").size());
+  }
+
+  @Test
+  void truncatedListStopsPrune() throws Exception {
+    copy(ONE, 1);
+    copy(TWO, 1);
+    backup("a", ONE, TWO);
+    var list = folder.resolve("tables/list-a");
+    Files.write(list, Arrays.copyOf(Files.readAllBytes(list), BlobList.ENTRY_BYTES));
+    assertThrows(IOException.class, () -> prune(1));
+    assertEquals(2, files("packs").size());
+  }
+
+  @Test
+  void wholeBackupDoesNotGoForDamagedOne() throws Exception {
+    copy(ONE, 1);
+    backup("a", ONE);
+    place.delete(copy(TWO, 1).iterator().next());
+    backup("b", TWO);
+    var refused = assertThrows(IOException.class, () -> prune(1));
+    assertTrue(String.valueOf(refused.getMessage()).contains("backup b would stay and is damaged"));
+    assertEquals(List.of("a", "b"), Manifest.ids(place));
+  }
+
+  @Test
+  void damagedManifestGoesWhenItIsDue() throws Exception {
+    backup("a");
+    backup("b");
+    flip("backups/a");
+    assertEquals(List.of("a"), prune(1).backups());
+  }
+}
