@@ -152,6 +152,10 @@ public final class ClusterHealth implements NodeHealth {
 
   @Override
   public boolean ready() {
+    if (readiness.ready(false)) {
+      return true;
+    }
+    // A leader may have been elected since the last tick.
     var own = parts.source().own();
     return readiness.ready(Readiness.serves(own.id(), recent.with(own), recent.unasked()));
   }

@@ -14,6 +14,7 @@ import coffer.node.cluster.ZoneCluster;
 import coffer.node.config.NodeSettings;
 import coffer.node.dispatch.RepeatedTask;
 import coffer.node.health.ClusterHealth;
+import coffer.node.health.RepairProgress;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.log.raft.LeadershipTransfer;
@@ -30,7 +31,6 @@ import coffer.node.topology.TopologyKeeper;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -77,9 +77,7 @@ final class ClusterServices implements AutoCloseable {
   private final Members members;
   private final FileSupport files;
   private final BlobStore blobs;
-  private volatile long unmoved = 1;
-  private final Clock clock;
-  private final SteadyClock steady;
+  private final RepairProgress repaired;
   private final KeptQuarantine quarantine;
   private final Healing healing;
   private final IndexCatchUp catchUp;
@@ -100,8 +98,7 @@ final class ClusterServices implements AutoCloseable {
       NodeClock time) {
     this.peering = peering;
     this.index = index;
-    this.clock = clock;
-    steady = SteadyClock.from(clock);
+    var steady = SteadyClock.from(clock);
     members = index.members().orElseThrow();
     var chunkCalls = ChunkCalls.over(peering.calls());
     quarantine = NodeQuarantine.start(settings, index, disk, clock);
@@ -116,6 +113,7 @@ final class ClusterServices implements AutoCloseable {
             settings.data(),
             HealingSettings.usual(settings.lifecycle().garbageGrace()),
             steady);
+    repaired = new RepairProgress(healing, members, clock, steady);
     files =
         new FileSupport(
             node -> FeatureCheck.ask(node, peering.calls(), FeatureCheck.BLOB_FILES), members);
@@ -127,7 +125,7 @@ final class ClusterServices implements AutoCloseable {
             members,
             peering.calls(),
             index::replicas,
-            this::copies,
+            repaired,
             time::reading,
             peering.cluster()::membersUp,
             settings.rootKey()::isLost,
@@ -186,7 +184,7 @@ final class ClusterServices implements AutoCloseable {
     healing.onOpenBlobs(chunks::abandonIdle);
     healing.start();
     catchUp.start();
-    repeat("counting the blobs to move", this::countUnmoved, Duration.ofSeconds(2));
+    repeat("counting the blobs to move", repaired::countUnmoved, Duration.ofSeconds(2));
     repeat("asking for the layouts of blobs", files::check, LAYOUTS_PAUSE);
     repeat("flushing the region's rows", index::flushRegion, Duration.ofSeconds(FLUSH_S));
     repeat("abandoning idle blobs", chunks::expireIdle, Duration.ofMinutes(1));
@@ -250,27 +248,6 @@ final class ClusterServices implements AutoCloseable {
     } else {
       thread.schedule(() -> joinKnownZone(ending), KNOWN_PAUSE_MS, TimeUnit.MILLISECONDS);
     }
-  }
-
-  /** Counts the blobs that other nodes still lack, while this node leaves. */
-  private void countUnmoved() {
-    if (members.self().state() == Member.State.LEAVING) {
-      healing.unmoved().thenAccept(left -> unmoved = left);
-    }
-  }
-
-  private ClusterStatusSource.Copies copies() {
-    var progress = healing.progress();
-    return new ClusterStatusSource.Copies(
-        progress.missing() + progress.lost(),
-        progress.healed(),
-        members.self().state() == Member.State.LEAVING ? unmoved : 0,
-        progress.lastFullComparison().isPresent(),
-        progress.scrubbed().map(this::byTheClock).orElse(0L));
-  }
-
-  private long byTheClock(Instant steadily) {
-    return clock.millis() - (steady.millis() - steadily.toEpochMilli());
   }
 
   /** Completes when the local rows include everything acknowledged before the call. */
@@ -363,12 +340,20 @@ final class ClusterServices implements AutoCloseable {
    * knows few members stores few replicas. Both waits are limited.
    */
   void awaitLeader() {
+    awaitLeader(() -> false);
+  }
+
+  /** As {@link #awaitLeader()}; returns at once when there is a reason to give up. */
+  void awaitLeader(BooleanSupplier giveUp) {
     var log = index.replicas().getLast().log();
     long start = System.nanoTime();
     long deadline = start + LEADER_MAX.toNanos();
     while (log.leader().isEmpty()
         || !index.known()
         || !catchUp.done() && System.nanoTime() - start < CURRENT_MAX.toNanos()) {
+      if (giveUp.getAsBoolean()) {
+        return;
+      }
       if (System.nanoTime() > deadline) {
         LOG.warn(
             "the zone's group has no leader yet; check that more than half of its voters are"

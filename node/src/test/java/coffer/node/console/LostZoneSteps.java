@@ -92,8 +92,15 @@ public final class LostZoneSteps {
     browser.open("cluster");
     browser.see(zone + " does not answer: its directory buckets cannot be used.");
     browser.see("Does not answer");
-    // The plots have begun.
-    browser.page().locator(".legend strong").getByText("ms").first().waitFor();
+    browser.see("BLOBS_DEGRADED");
+    browser.see("can be read, from fewer copies");
+    // The plots begin with the next request.
+    var page = browser.page();
+    page.waitForCondition(
+        () -> {
+          page.request().get(browser.url().resolve("/").toString());
+          return page.locator(".legend strong").getByText("ms").count() > 0;
+        });
     browser.picture("zone-lost");
     assertEquals(List.of(), browser.barriers());
   }

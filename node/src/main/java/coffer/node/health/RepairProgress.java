@@ -1,0 +1,50 @@
+package coffer.node.health;
+
+import coffer.node.peer.Member;
+import coffer.node.peer.Members;
+import coffer.node.repair.Healing;
+import coffer.node.status.ClusterStatusSource;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.function.Supplier;
+
+/** The progress of a node's repair, as its report to other nodes has it. */
+public final class RepairProgress implements Supplier<ClusterStatusSource.Copies> {
+  private final Healing healing;
+  private final Members members;
+  private final Clock clock;
+  private final Clock steady;
+  private volatile long unmoved = 1;
+
+  /**
+   * @param steady the clock of the repair, which does not jump
+   */
+  public RepairProgress(Healing healing, Members members, Clock clock, Clock steady) {
+    this.healing = healing;
+    this.members = members;
+    this.clock = clock;
+    this.steady = steady;
+  }
+
+  /** Counts the blobs that other nodes still lack, while this node leaves. */
+  public void countUnmoved() {
+    if (members.self().state() == Member.State.LEAVING) {
+      healing.unmoved().thenAccept(left -> unmoved = left);
+    }
+  }
+
+  @Override
+  public ClusterStatusSource.Copies get() {
+    var progress = healing.progress();
+    return new ClusterStatusSource.Copies(
+        progress.missing() + progress.lost(),
+        progress.healed(),
+        members.self().state() == Member.State.LEAVING ? unmoved : 0,
+        progress.lastFullComparison().isPresent(),
+        progress.scrubbed().map(this::byTheClock).orElse(0L));
+  }
+
+  private long byTheClock(Instant steadily) {
+    return clock.millis() - (steady.millis() - steadily.toEpochMilli());
+  }
+}
