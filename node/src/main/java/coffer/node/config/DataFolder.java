@@ -83,6 +83,11 @@ public final class DataFolder implements AutoCloseable {
     }
   }
 
+  /** Whether the folder has an identity, which it gets before anything else. */
+  public static boolean exists(Path path) {
+    return FolderIdentity.isIn(path);
+  }
+
   private static void requireKnown(Path path) throws IOException {
     try {
       StoredVersion.requireKnown(path);

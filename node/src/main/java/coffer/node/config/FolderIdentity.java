@@ -46,7 +46,8 @@ record FolderIdentity(String cluster, String node, String zone) {
     }
     if (cluster.isPresent() && !cluster.get().equals(found.cluster)) {
       throw new StartException(
-          "the data folder " + folder + " does not belong to cluster " + cluster.get());
+          "the data folder %s does not belong to cluster %s, but to %s"
+              .formatted(folder, cluster.get(), found.cluster));
     }
     return found;
   }
@@ -66,6 +67,10 @@ record FolderIdentity(String cluster, String node, String zone) {
     } catch (IOException failed) {
       throw new StartException(file + " cannot be read: " + failed.getMessage());
     }
+  }
+
+  static boolean isIn(Path folder) {
+    return !Files.notExists(folder.resolve(FILE));
   }
 
   /** Reads the zone of a folder; empty if the folder is new or its identity is damaged. */

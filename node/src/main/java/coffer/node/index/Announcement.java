@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * The first call of a node without an index: announces it to the cluster through the seed nodes.
- */
+/** The calls of a node without an index, through the seed nodes; above all its announcement. */
 public final class Announcement {
   private Announcement() {}
 
@@ -26,18 +24,39 @@ public final class Announcement {
    */
   public static CompletionStage<String> send(
       PeerCalls calls, Member self, List<Member> seeds, Duration deadline) {
-    var known = List.copyOf(seeds);
-    var client =
-        new IndexClient(
-            new IndexClient.Parts(
-                Map.of(),
-                calls,
-                peer -> Optional.empty(),
-                group -> known,
-                IndexClient.Pauses.REAL,
-                System::nanoTime));
-    return client
+    return client(calls, seeds)
         .call(BucketGroups.REGION, new IndexCall.Announce(self), deadline)
         .thenApply(reply -> ((IndexReply.Announced) reply).founder());
+  }
+
+  /**
+   * Completes once the region's group and that of the zone have each confirmed a leader by a
+   * quorum. For a node whose own replicas do not run; fails with {@link
+   * coffer.http.error.S3Exception}.
+   */
+  public static CompletionStage<Void> awaitQuorums(
+      PeerCalls calls, String zone, List<Member> seeds, Duration deadline) {
+    var client = client(calls, seeds);
+    var barrier = new IndexCall.Barrier(Optional.empty());
+    return client
+        .call(BucketGroups.REGION, barrier, deadline)
+        .thenAcceptBoth(
+            client.call(BucketGroups.ofZone(zone), barrier, deadline), (one, other) -> {});
+  }
+
+  private static IndexClient client(PeerCalls calls, List<Member> seeds) {
+    var known = List.copyOf(seeds);
+    return new IndexClient(
+        new IndexClient.Parts(
+            Map.of(),
+            calls,
+            peer -> Optional.empty(),
+            group -> group.equals(BucketGroups.REGION) ? known : ofGroup(known, group),
+            IndexClient.Pauses.REAL,
+            System::nanoTime));
+  }
+
+  private static List<Member> ofGroup(List<Member> members, String group) {
+    return members.stream().filter(each -> BucketGroups.ofZone(each.zone()).equals(group)).toList();
   }
 }

@@ -294,6 +294,11 @@ public final class IndexNode implements AutoCloseable {
         .toList();
   }
 
+  /** The sum of the applied positions of the groups. */
+  public long appliedEntries() {
+    return rows.values().stream().mapToLong(of -> of.applied().index()).sum();
+  }
+
   /** Handlers of requests from other nodes, by path prefix; empty for a standalone node. */
   public Map<String, PeerHandler> handlers() {
     return cluster

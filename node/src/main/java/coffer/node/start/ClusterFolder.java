@@ -12,6 +12,7 @@ import coffer.node.join.JoinClient;
 import coffer.node.join.JoinReply;
 import coffer.node.join.JoinTokens;
 import coffer.node.local.LocalCluster;
+import coffer.node.part.StoreParts;
 import coffer.node.peer.Member;
 import coffer.node.tls.ClusterAuthority;
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ public final class ClusterFolder implements LocalCluster.Commands {
   public static ClusterToken init(NodeSettings settings, Clock clock) {
     var cluster =
         settings.cluster().orElseThrow(() -> new StartException("init needs --cluster-host"));
-    try (var folder = DataFolder.open(settings.data(), settings.zone());
+    StoreParts.requireStoreOrNew(settings.data(), settings.store());
+    try (var folder = DataFolder.open(settings.data(), settings.zone(), settings.store());
         var rootKey = RootKeys.open(settings.rootKey(), folder.path())) {
       if (folder.place().filter(place -> !place.foundsRegion()).isPresent()) {
         throw new StartException("the data folder " + folder.path() + " has joined a cluster");

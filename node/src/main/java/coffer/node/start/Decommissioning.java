@@ -1,18 +1,13 @@
 package coffer.node.start;
 
-import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.status.ClusterStatus;
 import coffer.node.status.StatusPage;
-import coffer.node.tls.ClusterAuthority;
-import coffer.node.tls.NodeName;
-import coffer.node.tls.NodeTls;
 import coffer.node.tls.TlsContexts;
 import java.net.URI;
 import java.time.Duration;
@@ -43,7 +38,7 @@ public final class Decommissioning {
   }
 
   public void run(String nodeId) {
-    var cluster = DataFolder.clusterIdOf(settings.data());
+
     var folder = DataFolder.openUnlocked(settings.data());
     var peers = folder.peers();
     var others = peers.stream().filter(member -> !member.nodeId().equals(nodeId)).toList();
@@ -53,19 +48,12 @@ public final class Decommissioning {
     if (folder.nodeId().equals(nodeId) || !isIn(settings.zone(), nodeId, peers)) {
       requireOthersInZone(nodeId, peers);
     }
-    try (var rootKey = RootKeys.open(settings.rootKey(), settings.data())) {
-      var authority =
-          ClusterAuthority.open(ClusterFolder.tls(settings.data()), rootKey, OffsetClock.system());
-      var name = new NodeName(cluster, settings.zone(), folder.nodeId());
-      var host = folder.place().map(DataFolder.Place::host);
-      var tls = new NodeTls(authority, name, host.stream().toList());
-      try (var calls = new HttpPeerCalls(tls)) {
-        call(calls, others, MembershipHandler.LEAVE + nodeId);
-        out.accept("coffer: " + nodeId + " is leaving; other nodes are copying its data");
-        awaitMoved(others, nodeId, TlsContexts.trusting(authority.certificate()));
-        call(calls, others, MembershipHandler.REMOVE + nodeId);
-        out.accept("coffer: " + nodeId + " has left the cluster; it can be stopped");
-      }
+    try (var access = ClusterAccess.open(settings, folder)) {
+      call(access.calls(), others, MembershipHandler.LEAVE + nodeId);
+      out.accept("coffer: " + nodeId + " is leaving; other nodes are copying its data");
+      awaitMoved(others, nodeId, TlsContexts.trusting(access.authority().certificate()));
+      call(access.calls(), others, MembershipHandler.REMOVE + nodeId);
+      out.accept("coffer: " + nodeId + " has left the cluster; it can be stopped");
     }
   }
 
@@ -92,7 +80,7 @@ public final class Decommissioning {
   }
 
   private static void call(HttpPeerCalls calls, List<Member> others, String operation) {
-    var failure = "";
+    boolean answered = false;
     for (var member : others) {
       try {
         calls
@@ -104,10 +92,15 @@ public final class Decommissioning {
         if (failed.getCause() instanceof PeerException refused && refused.status() == 404) {
           throw new StartException(String.valueOf(refused.getMessage()));
         }
-        failure = String.valueOf(failed.getCause());
+        // A node that cannot reach the region's leader fails the call without a reason.
+        answered |=
+            failed.getCause() instanceof PeerException peer
+                && peer.kind() != PeerException.Kind.UNREACHED;
       }
     }
-    throw new StartException("no node of the cluster accepted the request: " + failure);
+    throw new StartException(
+        "no node of the cluster accepted the request: "
+            + (answered ? PeerEndpoint.NO_QUORUM : "none answers at its cluster port"));
   }
 
   private void awaitMoved(List<Member> others, String nodeId, SSLContext trust) {
@@ -142,6 +135,11 @@ public final class Decommissioning {
   private static long left(ClusterStatus status, String nodeId) {
     var node = status.nodes().stream().filter(of -> of.id().equals(nodeId)).findFirst();
     long voting = status.groups().stream().filter(group -> group.voters().contains(nodeId)).count();
-    return voting + status.underReplicated() + (node.isPresent() ? node.get().unmovedRuns() : 0);
+    return voting
+        + status.nodes().stream()
+            .filter(ClusterStatus.Node::alive)
+            .mapToLong(of -> of.missingRuns() + of.unmovedRuns())
+            .sum()
+        + (node.isPresent() ? node.get().unmovedRuns() : 0);
   }
 }

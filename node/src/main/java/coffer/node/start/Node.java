@@ -22,7 +22,9 @@ import coffer.node.index.IndexNode;
 import coffer.node.join.JoinReply;
 import coffer.node.join.JoinServer;
 import coffer.node.join.RootKeyShare;
-import coffer.node.log.DamagedLogException;
+import coffer.node.part.Part;
+import coffer.node.part.PartRounds;
+import coffer.node.part.StoreParts;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.tls.ClusterAuthority;
@@ -49,13 +51,13 @@ public final class Node implements AutoCloseable {
   private static final Executor ASIDE =
       task -> Thread.ofPlatform().daemon().name("coffer-start").start(task);
 
-  private final Deque<Part> parts = new ArrayDeque<>();
+  private final Deque<Running> running = new ArrayDeque<>();
   private final NodeSettings settings;
   private final Clock clock;
   private volatile boolean ready;
 
   /** A started part that must be stopped. */
-  private record Part(String name, AutoCloseable stop) {}
+  private record Running(String name, AutoCloseable stop) {}
 
   private final Runnable restart;
 
@@ -94,31 +96,40 @@ public final class Node implements AutoCloseable {
     // Runs in the background, since it is needed only later.
     CompletableFuture.runAsync(Disk::loadLibrary, ASIDE);
     var joining = settings.cluster().flatMap(ClusterSettings::join);
+    StoreParts.requireStoreOrNew(settings.data(), settings.store().filter(id -> joining.isEmpty()));
     var folder =
         DataFolder.open(
-            settings.data(), settings.zone(), joining.map(ClusterSettings.Join::clusterId));
+            settings.data(),
+            settings.zone(),
+            joining.map(ClusterSettings.Join::clusterId).or(settings::store));
     stopWith("data folder", folder);
-    UserPolicyReview.run(settings.accounts(), folder.path());
-    var time = NodeClock.start(folder.path(), clock);
-    stopWith("clock", time);
+    var parts = checkedParts(folder);
     var taken =
         joining
             .filter(join -> folder.place().isEmpty())
             .map(join -> ClusterFolder.join(folder, join, settings.rootKey(), clock));
+    var rootKey = RootKeys.open(settings.rootKey(), folder.path());
+    stopWith("root key", rootKey);
+    parts.require(rootKey);
+    UserPolicyReview.run(settings.accounts(), folder.path());
+    var time = NodeClock.start(folder.path(), clock);
+    stopWith("clock", time);
     var kept =
         settings.rootCredentials().isPresent()
             ? Optional.<RootCredentials>empty()
             : Optional.of(folder.rootCredentials());
     var credentials =
         settings.rootCredentials().or(() -> kept.map(RootCredentials::credentials)).orElseThrow();
-    var rootKey = RootKeys.open(settings.rootKey(), folder.path());
-    stopWith("root key", rootKey);
     if (settings.rootKey() instanceof RootKeySource.Outside(var seal)) {
       stopWith("watch of the root key's seal", new SealWatch(seal));
     }
     var several = settings.cluster().isPresent() || folder.place().isPresent();
     var base =
-        several ? clustered(folder, rootKey, taken, time) : standalone(folder, rootKey, time);
+        several
+            ? clustered(folder, parts, rootKey, taken, time)
+            : standalone(folder, parts, rootKey, time);
+    parts.opened(Part.LOG, Part.INDEX);
+    stopWith("records of the parts", PartRounds.start(parts, base.index()::appliedEntries));
     var port =
         new ClientServices(settings, clock, base, () -> ready, this::stopWith)
             .serve(
@@ -145,10 +156,20 @@ public final class Node implements AutoCloseable {
             : Optional.empty());
   }
 
+  private StoreParts checkedParts(DataFolder folder) {
+    var parts = StoreParts.of(folder, settings.rootKey(), clock);
+    if (!parts.flaws().stream()
+        .allMatch(flaw -> MemberStart.canRefill(flaw, folder, settings.zone()))) {
+      throw parts.refusal(parts.flaws());
+    }
+    return parts;
+  }
+
   /**
    * Starts a standalone node, without a port for other nodes, a Pekko cluster or node certificates.
    */
-  private NodeComponents standalone(DataFolder folder, RootKey rootKey, NodeClock time) {
+  private NodeComponents standalone(
+      DataFolder folder, StoreParts parts, RootKey rootKey, NodeClock time) {
     var certifying =
         CompletableFuture.supplyAsync(
             () ->
@@ -158,11 +179,33 @@ public final class Node implements AutoCloseable {
             ASIDE);
     var system = StandaloneActorSystem.start(settings.zone());
     stopWith("actor system", () -> StandaloneActorSystem.stop(system));
-    Supplier<Disk> chunks = () -> Disk.open(folder.path().resolve("chunks"), clock, system);
-    if (!settings.s3()) {
+    Supplier<Disk> chunks =
+        () -> {
+          var disk = Disk.open(Part.CHUNKS.in(folder.path()), clock, system);
+          parts.opened(Part.CHUNKS);
+          return disk;
+        };
+    if (!settings.s3() || parts.mayLackChunks()) {
       var index = index(folder, rootKey, system, Optional.empty(), time);
       stopWith("index", index);
-      var disk = new DeferredDisk(chunks);
+      Supplier<Disk> checked =
+          () -> {
+            if (parts.mayLackChunks()) {
+              index
+                  .index()
+                  .forEachBlob(
+                      (group, blob) -> {
+                        throw parts.refusal(List.of(StoreParts.NO_CHUNKS));
+                      });
+            }
+            return chunks.get();
+          };
+      if (settings.s3()) {
+        var disk = checked.get();
+        stopWith("chunk store", disk);
+        return standalone(system, index, disk, certifying, time);
+      }
+      var disk = new DeferredDisk(checked);
       stopWith("chunk store", disk);
       return standalone(system, index, disk, certifying, time);
     }
@@ -219,18 +262,26 @@ public final class Node implements AutoCloseable {
   }
 
   private NodeComponents clustered(
-      DataFolder folder, RootKey rootKey, Optional<List<Member>> taken, NodeClock time) {
+      DataFolder folder,
+      StoreParts parts,
+      RootKey rootKey,
+      Optional<List<Member>> taken,
+      NodeClock time) {
     // Ratis needs the platform beans during the start, so load them in the background.
     CompletableFuture.runAsync(ManagementFactory::getPlatformMBeanServer, ASIDE);
     var authority = authority(folder, rootKey);
     var peering = PeerEndpoint.start(settings, folder, authority, taken);
     stopWith("actor system", peering.cluster());
     stopWith("calls between nodes", peering);
-    var index = clusteredIndex(folder, rootKey, peering, time);
+    var system = peering.cluster().system();
+    var index =
+        new MemberStart(parts, peering)
+            .index(
+                () -> index(folder, rootKey, system, Optional.of(peering.indexSettings()), time));
     stopWith("index", index);
-    var disk =
-        Disk.openOrReplace(folder.path().resolve("chunks"), clock, peering.cluster().system());
+    var disk = Disk.openOrReplace(Part.CHUNKS.in(folder.path()), clock, system);
     stopWith("chunk store", disk);
+    parts.opened(Part.CHUNKS);
     var others = ClusterServices.start(peering, index, disk, settings, clock, time, new Ended());
     stopWith("membership", others);
     var hold = new GarbageHold();
@@ -246,7 +297,7 @@ public final class Node implements AutoCloseable {
                 clock));
     peering.cluster().startBuckets(index.index(), clock);
     return new NodeComponents(
-        peering.cluster().system(),
+        system,
         peering.cluster(),
         index,
         disk,
@@ -255,24 +306,6 @@ public final class Node implements AutoCloseable {
         Optional.of(others),
         hold,
         time);
-  }
-
-  private IndexNode clusteredIndex(
-      DataFolder folder, RootKey rootKey, PeerEndpoint peering, NodeClock time) {
-    try {
-      return index(
-          folder, rootKey, peering.cluster().system(), Optional.of(peering.indexSettings()), time);
-    } catch (DamagedLogException damage) {
-      // The rows are deleted too: either they are damaged, or the log that follows them was
-      // deleted.
-      LOG.error(
-          "discarding this node's damaged replicas, to be restored from other nodes: {}",
-          damage.getMessage());
-      peering.rejoinWithNewId(damage);
-      DataFolder.delete(folder.path().resolve("index"));
-      return index(
-          folder, rootKey, peering.cluster().system(), Optional.of(peering.indexSettings()), time);
-    }
   }
 
   private JoinReply joinReply(
@@ -316,14 +349,14 @@ public final class Node implements AutoCloseable {
   }
 
   private void stopWith(String name, AutoCloseable stop) {
-    parts.push(new Part(name, stop));
+    running.push(new Running(name, stop));
   }
 
   /** Waits for requests in progress, then stops all parts in reverse order. */
   @Override
   public synchronized void close() {
-    while (!parts.isEmpty()) {
-      var part = parts.pop();
+    while (!running.isEmpty()) {
+      var part = running.pop();
       try {
         part.stop.close();
       } catch (Exception failed) {

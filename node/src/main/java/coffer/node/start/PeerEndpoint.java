@@ -1,5 +1,7 @@
 package coffer.node.start;
 
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
 import coffer.node.cluster.ZoneCluster;
 import coffer.node.config.DataFolder;
 import coffer.node.config.DataFolder.Place;
@@ -9,9 +11,11 @@ import coffer.node.index.Announcement;
 import coffer.node.index.IndexNode;
 import coffer.node.log.PeerTransport;
 import coffer.node.log.raft.RatisServer;
+import coffer.node.part.Part;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerServer;
+import coffer.node.status.ClusterStatusSource;
 import coffer.node.tls.ClusterAuthority;
 import coffer.node.tls.NodeName;
 import coffer.node.tls.NodeTls;
@@ -21,6 +25,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The endpoint of a node towards the others: its certificate, the port for their calls, its calls
@@ -28,6 +34,13 @@ import java.util.Optional;
  */
 final class PeerEndpoint implements AutoCloseable {
   private static final Duration ANNOUNCED_MAX = Duration.ofSeconds(60);
+  private static final Duration CALL_MAX = Duration.ofSeconds(2);
+
+  /** What an operator can do when the region's group does not answer. */
+  static final String NO_QUORUM =
+      "it has no quorum. Start the nodes that are down; if most are lost for good, run coffer"
+          + " recover";
+
   private static final String ANY_PORT = ":0";
 
   private final DataFolder folder;
@@ -129,7 +142,7 @@ final class PeerEndpoint implements AutoCloseable {
   }
 
   private static Path raft(DataFolder folder) {
-    return folder.path().resolve("raft");
+    return Part.LOG.in(folder.path());
   }
 
   /**
@@ -137,46 +150,77 @@ final class PeerEndpoint implements AutoCloseable {
    * placed on it, and no group waits for it, until it announces itself again as ready.
    */
   private void announce() {
-    var founder =
-        StartupFutures.on(
-            Announcement.send(calls, self.in(Member.State.JOINING), seeds, ANNOUNCED_MAX)
-                .toCompletableFuture());
+    String founder;
+    try {
+      founder =
+          StartupFutures.on(
+              Announcement.send(calls, self.in(Member.State.JOINING), seeds, ANNOUNCED_MAX)
+                  .toCompletableFuture());
+    } catch (S3Exception refused) {
+      throw new StartException(
+          "the cluster has not admitted this node: "
+              + (refused.error() == S3Error.ServiceUnavailable ? NO_QUORUM : refused.getMessage()));
+    }
     place = new Place(place.host(), place.port(), false, founder.equals(self.nodeId()));
   }
 
+  private List<Member> others() {
+    return seeds.stream().filter(member -> !member.nodeId().equals(folder.nodeId())).toList();
+  }
+
+  private List<Member> ofZone() {
+    return others().stream().filter(member -> member.zone().equals(self.zone())).toList();
+  }
+
+  boolean othersInZone() {
+    return !ofZone().isEmpty();
+  }
+
+  /** Whether another node of the zone has started, or does so within a minute. Blocks. */
+  boolean zoneAnswers() {
+    long deadline = System.nanoTime() + ANNOUNCED_MAX.toNanos();
+    while (System.nanoTime() - deadline < 0) {
+      for (var member : ofZone()) {
+        if (succeeds(calls.call(member, ClusterStatusSource.PATH, new byte[0], CALL_MAX))) {
+          return true;
+        }
+      }
+      LockSupport.parkNanos(CALL_MAX.toNanos() / 4);
+    }
+    return false;
+  }
+
   /**
-   * Rejoins after a log was found damaged: deletes the log and the Raft peer id, so that the
-   * leaders add this node as a new replica.
-   *
-   * @throws StartException when no other node has the zone's index
+   * Whether both groups of this node work without it within a minute; then the others hold all that
+   * it has acknowledged. Blocks.
    */
-  void rejoinWithNewId(RuntimeException damage) {
-    var others =
-        seeds.stream()
-            .filter(member -> !member.nodeId().equals(self.nodeId()))
-            .filter(member -> member.zone().equals(self.zone()))
-            .toList();
-    if (others.isEmpty()) {
-      throw new StartException(
-          damage.getMessage() + "; no other node of the zone has a replica of its index");
-    }
-    try {
-      RatisServer.forget(raft(folder));
-      self =
-          new Member(
-              self.nodeId(),
-              self.zone(),
-              self.host(),
-              self.port(),
-              RatisServer.peerId(raft(folder)),
-              self.state(),
-              self.url());
-    } catch (IOException failed) {
-      throw new StartException("cannot delete the damaged log: " + failed);
-    }
-    announce();
+  boolean othersHaveQuorum() {
+    return succeeds(Announcement.awaitQuorums(calls, self.zone(), others(), ANNOUNCED_MAX));
+  }
+
+  private static boolean succeeds(CompletionStage<?> stage) {
+    return stage.handle((answer, failure) -> failure == null).toCompletableFuture().join();
+  }
+
+  /** Deletes the logs and the Raft peer id. */
+  void forgetReplicas() throws IOException {
+    // First, since a founder without logs would form its groups a second time.
     place = new Place(place.host(), place.port(), false, false);
     folder.save(place);
+    RatisServer.forget(raft(folder));
+  }
+
+  /** Announces a new Raft peer id, so that the leaders add this node as a new replica. */
+  void announceNewReplicas() {
+    var joined = place;
+    self = withRaftPeer(self, raftPeer(folder));
+    announce();
+    place = joined;
+  }
+
+  private static Member withRaftPeer(Member node, String raftPeer) {
+    return new Member(
+        node.nodeId(), node.zone(), node.host(), node.port(), raftPeer, node.state(), node.url());
   }
 
   /**

@@ -138,7 +138,10 @@ public record RaftFolder(Path directory) {
     DurableFile.forceFolder(directory);
     try (var files = Files.newDirectoryStream(directory)) {
       for (var file : files) {
-        deleteTree(file);
+        // The folder may be the root of a file system.
+        if (!file.endsWith("lost+found")) {
+          deleteTree(file);
+        }
       }
     }
     DurableFile.forceFolder(directory);
