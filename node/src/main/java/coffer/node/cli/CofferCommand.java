@@ -40,7 +40,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  COFFER_BUILD         never: bin/coffer runs the existing build even if sources have"
           + " changed",
       "",
-      "coffer COMMAND --help lists the options of a command.",
+      "coffer COMMAND --help lists the options of a command; coffer --version is coffer version.",
       "All settings: docs/reference/configuration.md"
     })
 public final class CofferCommand {
@@ -52,6 +52,7 @@ public final class CofferCommand {
           "status",
           "check",
           "decommission",
+          "recover",
           "clock",
           "quarantine",
           "audit",
@@ -74,7 +75,7 @@ public final class CofferCommand {
     if (words.isEmpty()) {
       throw new StartException("no command given: try coffer --help");
     }
-    var name = words.getFirst();
+    var name = words.getFirst().equals("--version") ? "version" : words.getFirst();
     var options = words.subList(1, words.size());
     if (isHelp(name) || name.equals("help")) {
       return () -> System.out.print(usage(options.isEmpty() ? "" : options.getFirst()));
@@ -113,6 +114,7 @@ public final class CofferCommand {
       case "status" -> Optional.of(new StatusCommand());
       case "check" -> Optional.of(new CheckCommand());
       case "decommission" -> Optional.of(new DecommissionCommand());
+      case "recover" -> Optional.of(new RecoverCommand());
       case "clock" -> Optional.of(new ClockCommand());
       case "quarantine" -> Optional.of(new QuarantineCommand());
       case "audit" -> Optional.of(new AuditCommand());

@@ -32,11 +32,20 @@ final class Quantities {
 
   /** {@code 30d}, {@code 12h}, {@code 8w}. */
   static Duration age(String option, String text) {
+    return duration(option, text, "an age in h, d or w, for example 30d");
+  }
+
+  /** {@code 30s}, {@code 2min}. */
+  static Duration duration(String option, String text) {
+    return duration(option, text, "a duration in s or min, for example 30s");
+  }
+
+  private static Duration duration(String option, String text, String expected) {
     return Duration.ofSeconds(
         number(
             option,
             text,
-            "an age in h, d or w, for example 30d",
+            expected,
             unit ->
                 switch (unit) {
                   case "s" -> 1L;

@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The data folder of a node, locked by one process at a time. Apart from the folders of other
@@ -27,6 +29,7 @@ import java.util.Properties;
  *   <li>{@code identity}, see {@link FolderIdentity},
  *   <li>{@code cluster}, a {@link CheckedFile} with the node's {@link Place} in its cluster,
  *   <li>{@code peers}, the last known nodes of the cluster: {@link PeersFile},
+ *   <li>{@code fenced}, a {@link CheckedFile} with the ids that recoveries have shut out,
  *   <li>{@code root-credentials}, if Coffer generated them: {@link RootCredentials}.
  * </ul>
  */
@@ -86,6 +89,18 @@ public final class DataFolder implements AutoCloseable {
   /** Whether the folder has an identity, which it gets before anything else. */
   public static boolean exists(Path path) {
     return FolderIdentity.isIn(path);
+  }
+
+  /** Whether another process has locked the folder. */
+  public static boolean inUse(Path path) {
+    try {
+      locked(path).close();
+      return false;
+    } catch (StartException held) {
+      return true;
+    } catch (IOException failed) {
+      throw new StartException("cannot use the data folder " + path + ": " + failed.getMessage());
+    }
   }
 
   private static void requireKnown(Path path) throws IOException {
@@ -190,6 +205,34 @@ public final class DataFolder implements AutoCloseable {
   /** Saves the nodes of the cluster, for a start at which no other source is available. */
   public void save(List<Member> members) {
     new PeersFile(path).write(members);
+  }
+
+  /** Returns the ids that recoveries have fenced, as far as this node knows. */
+  public Set<String> fenced() {
+    var file = path.resolve("fenced");
+    try {
+      return Files.exists(file)
+          ? Set.of(CheckedFile.load(file).getProperty("ids", "").split(" "))
+          : Set.of();
+    } catch (IOException failed) {
+      throw new StartException(file + " cannot be read: " + failed.getMessage());
+    }
+  }
+
+  /** Replaces the ids that are fenced. */
+  public void saveFenced(Set<String> ids) {
+    if (ids.isEmpty()) {
+      return;
+    }
+    var properties = new Properties();
+    properties.setProperty("version", VERSION);
+    properties.setProperty("ids", String.join(" ", new TreeSet<>(ids)));
+    try {
+      CheckedFile.write(path.resolve("fenced"), properties);
+    } catch (IOException failed) {
+      throw new StartException(
+          "cannot save the fenced nodes in " + path + ": " + failed.getMessage());
+    }
   }
 
   /** Saves the root credentials of the cluster that the node joins. */

@@ -2,6 +2,7 @@ package coffer.node.log;
 
 import coffer.node.log.raft.LeadershipCheck;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -87,6 +88,16 @@ public interface ReplicatedLog {
 
   /** The id of the leading {@link LogPeer}, as far as this replica knows. */
   Optional<String> leader();
+
+  /**
+   * The end of this replica's log. Blocks.
+   *
+   * @param applied the position of its state machine
+   */
+  default LogTail tail(LogPosition applied) {
+    var voters = members().voters().stream().map(LogPeer::id).toList();
+    return new LogTail(leadership().term(), applied, List.of(), List.of(voters));
+  }
 
   /** The replicas of the log, as far as this one knows. */
   LogMembers members();

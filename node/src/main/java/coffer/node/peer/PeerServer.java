@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * The server for calls of other nodes, over HTTPS with mutual authentication. Clients without a
@@ -45,7 +46,10 @@ public final class PeerServer implements AutoCloseable {
   /** Several TLS records at once, which is cheaper for long bodies. */
   private static final int READ_BYTES_MAX = 256 * 1024;
 
+  private static final String FENCED = "fenced";
+
   private final NodeTls tls;
+  private volatile Predicate<String> fenced = nodeId -> false;
   private final ConcurrentSkipListMap<String, PeerHandler> handlers =
       new ConcurrentSkipListMap<>(
           Comparator.comparingInt(String::length).reversed().thenComparing(path -> path));
@@ -113,6 +117,18 @@ public final class PeerServer implements AutoCloseable {
     forStrangers.put(path, handler);
   }
 
+  /** Refuses all calls of the nodes with these ids from now on; see {@link #saysFenced}. */
+  public void shutOut(Predicate<String> nodeIds) {
+    fenced = nodeIds;
+  }
+
+  /** Whether a call failed because the called node has shut out this one. */
+  public static boolean saysFenced(Throwable failure) {
+    return failure instanceof PeerException refused
+        && refused.status() == HttpResponseStatus.FORBIDDEN.code()
+        && FENCED.equals(refused.getMessage());
+  }
+
   private final class Arriving implements PeerChannel.Calls {
     @Override
     public Admission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from) {
@@ -130,6 +146,9 @@ public final class PeerServer implements AutoCloseable {
       var known = caller.filter(name -> name.cluster().equals(tls.name().cluster()));
       if (known.isEmpty()) {
         return new Turned(HttpResponseStatus.FORBIDDEN, "", false);
+      }
+      if (fenced.test(known.get().node())) {
+        return new Turned(HttpResponseStatus.FORBIDDEN, FENCED, true);
       }
       for (Map.Entry<String, PeerHandler> entry : handlers.entrySet()) {
         if (path.startsWith(entry.getKey())) {

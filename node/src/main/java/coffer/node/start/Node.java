@@ -27,6 +27,9 @@ import coffer.node.part.PartRounds;
 import coffer.node.part.StoreParts;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
+import coffer.node.recover.Fence;
+import coffer.node.recover.FenceWatch;
+import coffer.node.recover.RecoveryHandler;
 import coffer.node.tls.ClusterAuthority;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -103,6 +106,8 @@ public final class Node implements AutoCloseable {
             settings.zone(),
             joining.map(ClusterSettings.Join::clusterId).or(settings::store));
     stopWith("data folder", folder);
+    var fence = new Fence(folder);
+    fence.requireAdmitted();
     var parts = checkedParts(folder);
     var taken =
         joining
@@ -126,7 +131,7 @@ public final class Node implements AutoCloseable {
     var several = settings.cluster().isPresent() || folder.place().isPresent();
     var base =
         several
-            ? clustered(folder, parts, rootKey, taken, time)
+            ? clustered(folder, parts, fence, rootKey, taken, time)
             : standalone(folder, parts, rootKey, time);
     parts.opened(Part.LOG, Part.INDEX);
     stopWith("records of the parts", PartRounds.start(parts, base.index()::appliedEntries));
@@ -264,15 +269,17 @@ public final class Node implements AutoCloseable {
   private NodeComponents clustered(
       DataFolder folder,
       StoreParts parts,
+      Fence fence,
       RootKey rootKey,
       Optional<List<Member>> taken,
       NodeClock time) {
     // Ratis needs the platform beans during the start, so load them in the background.
     CompletableFuture.runAsync(ManagementFactory::getPlatformMBeanServer, ASIDE);
     var authority = authority(folder, rootKey);
-    var peering = PeerEndpoint.start(settings, folder, authority, taken);
+    var peering = PeerEndpoint.start(settings, folder, fence, authority, taken);
     stopWith("actor system", peering.cluster());
     stopWith("calls between nodes", peering);
+    peering.requireAdmitted();
     var system = peering.cluster().system();
     var index =
         new MemberStart(parts, peering)
@@ -284,6 +291,12 @@ public final class Node implements AutoCloseable {
     parts.opened(Part.CHUNKS);
     var others = ClusterServices.start(peering, index, disk, settings, clock, time, new Ended());
     stopWith("membership", others);
+    stopWith("fence", new FenceWatch(fence, index, peering.calls(), restart));
+    peering
+        .server()
+        .register(
+            RecoveryHandler.PATH,
+            new RecoveryHandler(index, Part.LOG.in(folder.path()), fence, restart));
     var hold = new GarbageHold();
     others.keepGarbage(hold::inForce);
     peering

@@ -1,6 +1,9 @@
 package coffer.node.start;
 
+import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import coffer.node.recover.Fence;
 import coffer.node.start.Node.Started;
 import java.time.Clock;
 import java.time.Duration;
@@ -78,10 +81,22 @@ public final class NodeSupervisor implements AutoCloseable {
       start();
       return true;
     } catch (RuntimeException failed) {
+      if (isFenced()) {
+        System.err.println("coffer: " + failed.getMessage());
+        Runtime.getRuntime().halt(1);
+      }
       LOG.error("cannot restart the node, attempt {}", attempt, failed);
       if (attempt == ATTEMPTS) {
         Runtime.getRuntime().halt(1);
       }
+      return false;
+    }
+  }
+
+  private boolean isFenced() {
+    try {
+      return new Fence(DataFolder.openUnlocked(settings.data())).shutsOutSelf();
+    } catch (StartException unreadable) {
       return false;
     }
   }

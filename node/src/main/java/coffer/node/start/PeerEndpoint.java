@@ -15,6 +15,7 @@ import coffer.node.part.Part;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerServer;
+import coffer.node.recover.Fence;
 import coffer.node.status.ClusterStatusSource;
 import coffer.node.tls.ClusterAuthority;
 import coffer.node.tls.NodeName;
@@ -44,6 +45,7 @@ final class PeerEndpoint implements AutoCloseable {
   private static final String ANY_PORT = ":0";
 
   private final DataFolder folder;
+  private final Fence fence;
   private final NodeTls tls;
   private final ZoneCluster cluster;
   private final HttpPeerCalls calls;
@@ -54,6 +56,7 @@ final class PeerEndpoint implements AutoCloseable {
 
   private PeerEndpoint(
       DataFolder folder,
+      Fence fence,
       NodeTls tls,
       ZoneCluster cluster,
       HttpPeerCalls calls,
@@ -62,6 +65,7 @@ final class PeerEndpoint implements AutoCloseable {
       Place place,
       List<Member> seeds) {
     this.folder = folder;
+    this.fence = fence;
     this.tls = tls;
     this.cluster = cluster;
     this.calls = calls;
@@ -79,6 +83,7 @@ final class PeerEndpoint implements AutoCloseable {
   static PeerEndpoint start(
       NodeSettings settings,
       DataFolder folder,
+      Fence fence,
       ClusterAuthority authority,
       Optional<List<Member>> taken) {
     var kept = folder.place();
@@ -99,6 +104,8 @@ final class PeerEndpoint implements AutoCloseable {
       cluster.close();
       throw ListenFailure.of(host, port, failed);
     }
+    server.shutOut(fence::shutsOut);
+    server.register(Fence.PATH, fence);
     var url = (settings.tls() ? "https://" : "http://") + settings.host() + ":" + settings.port();
     var self =
         new Member(
@@ -118,6 +125,7 @@ final class PeerEndpoint implements AutoCloseable {
     var peering =
         new PeerEndpoint(
             folder,
+            fence,
             tls,
             cluster,
             new HttpPeerCalls(tls),
@@ -162,6 +170,16 @@ final class PeerEndpoint implements AutoCloseable {
               + (refused.error() == S3Error.ServiceUnavailable ? NO_QUORUM : refused.getMessage()));
     }
     place = new Place(place.host(), place.port(), false, founder.equals(self.nodeId()));
+  }
+
+  /**
+   * Learns who is fenced, before this node's logs run. Blocks.
+   *
+   * @throws StartException if it is fenced itself
+   */
+  void requireAdmitted() {
+    fence.learnFrom(others(), calls, self);
+    fence.requireAdmitted();
   }
 
   private List<Member> others() {
@@ -248,7 +266,7 @@ final class PeerEndpoint implements AutoCloseable {
         new PeerTransport(
             new InetSocketAddress(self.host(), self.raftPort()),
             tls.keyManager(),
-            tls.trustManager());
+            tls.trustManagerWithout(fence::shutsOut));
     return new IndexNode.Cluster(
         transport, calls, self, seeds, place.foundsRegion(), place.foundsZone());
   }

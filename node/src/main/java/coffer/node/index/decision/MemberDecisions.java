@@ -100,8 +100,9 @@ public final class MemberDecisions {
    */
   private static void dropFoundership(
       IndexView view, RowChanges changes, Member gone, List<Member> others) {
-    var founds = founder(view, gone.zone()).equals(Optional.of(gone.nodeId()));
-    if (founds && others.stream().noneMatch(each -> each.zone().equals(gone.zone()))) {
+    // Whoever it was: the founder may have been removed before the zone's other nodes.
+    if (founder(view, gone.zone()).isPresent()
+        && others.stream().noneMatch(each -> each.zone().equals(gone.zone()))) {
       changes.delete(RowKeys.founder(gone.zone()));
     }
   }

@@ -3,6 +3,7 @@ package coffer.node.log.file;
 import coffer.kms.durable.DurableFile;
 import coffer.node.log.DamagedLogException;
 import coffer.node.log.LogPosition;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.channels.FileChannel;
@@ -10,6 +11,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.Properties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -105,6 +107,32 @@ public final class LogFiles {
     if (Files.isDirectory(folder)) {
       DurableFile.forceFolder(folder);
     }
+  }
+
+  /** The last entry of a checked log, if it has one. */
+  public static Optional<LogPosition> last(Path folder) throws IOException {
+    for (var segment : SegmentFile.in(folder).reversed()) {
+      var found = LogSegment.read(segment.path(), segment.first());
+      if (found.entries() > 0) {
+        return Optional.of(found.last());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Replaces the term and the vote of a closed log. */
+  public static void writeVote(Path folder, long term, String votedFor) throws IOException {
+    var vote = new Properties();
+    vote.setProperty("term", Long.toString(term));
+    vote.setProperty("votedFor", votedFor);
+    var text = new ByteArrayOutputStream();
+    vote.store(text, null);
+    DurableFile.replace(folder.resolve("raft-meta"), text.toByteArray());
+  }
+
+  /** Replaces the voters of a closed log by those that an entry names. */
+  public static void writeVoters(Path folder, LogEntryProto entry) throws IOException {
+    DurableFile.replace(folder.resolve("raft-meta.conf"), entry.toByteArray());
   }
 
   /**

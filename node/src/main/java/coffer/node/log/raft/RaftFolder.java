@@ -83,6 +83,11 @@ public record RaftFolder(Path directory) {
     return group(id).resolve("current");
   }
 
+  /** The file of a group's watermark. */
+  public Path mark(RaftGroupId id) {
+    return directory.resolve(id.getUuid() + ".mark");
+  }
+
   private Path formedFile(RaftGroupId id) {
     return directory.resolve(id.getUuid() + ".formed");
   }
@@ -107,10 +112,10 @@ public record RaftFolder(Path directory) {
 
   /** Opens the group's watermark after checking that the log reaches it. */
   public LogWatermark checkedMark(RaftGroupId id, LogApplier applier) throws IOException {
-    var markFile = directory.resolve(id.getUuid() + ".mark");
+    var markFile = mark(id);
     SegmentWriter.deleteSpares(log(id));
     if (!formed(id)) {
-      if (applier.durable().index() > 0) {
+      if (applier.durable().index() > 0 || hasAcknowledged(markFile)) {
         throw new DamagedLogException(
             "the log in " + group(id) + " is missing, or was never formed");
       }
@@ -125,6 +130,15 @@ public record RaftFolder(Path directory) {
     } catch (IOException | RuntimeException e) {
       mark.close();
       throw e;
+    }
+  }
+
+  private static boolean hasAcknowledged(Path markFile) throws IOException {
+    if (!Files.exists(markFile)) {
+      return false;
+    }
+    try (var mark = LogWatermark.open(markFile)) {
+      return mark.position().index() > 0;
     }
   }
 

@@ -4,6 +4,7 @@ import coffer.kms.stage.Timeouts;
 import coffer.node.log.DiskFull;
 import coffer.node.log.LogMembers;
 import coffer.node.log.LogPosition;
+import coffer.node.log.LogTail;
 import coffer.node.log.ProposalException;
 import coffer.node.log.ReplicatedLog;
 import coffer.node.log.VoterTerm;
@@ -337,6 +338,11 @@ public final class RatisLog implements ReplicatedLog {
   @Override
   public long unapplied() {
     return membership().unapplied();
+  }
+
+  @Override
+  public LogTail tail(LogPosition applied) {
+    return membership().tail(applied);
   }
 
   @Override

@@ -1,13 +1,18 @@
 package coffer.node.log.raft;
 
 import coffer.node.log.LogMembers;
+import coffer.node.log.LogPosition;
+import coffer.node.log.LogTail;
 import coffer.node.log.VoterTerm;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -99,6 +104,41 @@ final class RatisMembers {
       return Math.max(0, division.getRaftLog().getLastCommittedIndex() - applied);
     } catch (IOException e) {
       return 0;
+    }
+  }
+
+  /**
+   * As {@link RatisLog#tail}.
+   *
+   * @throws UncheckedIOException while the replica is closed
+   */
+  LogTail tail(LogPosition applied) {
+    try {
+      var division = server.getDivision(group);
+      var log = division.getRaftLog();
+      var ends = new ArrayList<LogPosition>();
+      for (long index = applied.index() + 1; index < log.getNextIndex(); index++) {
+        var entry = log.getTermIndex(index);
+        if (entry == null) {
+          // Applied and purged meanwhile.
+          continue;
+        }
+        if (!ends.isEmpty() && ends.getLast().term() == entry.getTerm()) {
+          ends.removeLast();
+        }
+        ends.add(new LogPosition(entry.getTerm(), index));
+      }
+      var configuration = division.getRaftConf();
+      var voters =
+          Stream.of(
+                  configuration.getCurrentPeers(RaftPeerRole.FOLLOWER),
+                  configuration.getPreviousPeers(RaftPeerRole.FOLLOWER))
+              .filter(peers -> !peers.isEmpty())
+              .map(peers -> peers.stream().map(peer -> peer.getId().toString()).toList())
+              .toList();
+      return new LogTail(division.getInfo().getCurrentTerm(), applied, ends, voters);
+    } catch (IOException closed) {
+      throw new UncheckedIOException(closed);
     }
   }
 

@@ -113,6 +113,7 @@ public final class RatisServer implements ReplicatedLogs {
                     id, followers, voter -> entry.getValue().terms().ask(entry.getKey(), voter)),
                 mark,
                 new SnapshotInstall(entry.getKey(), entry.getValue())));
+        ForcedQuorum.applyIfRequested(folder, entry.getKey(), entry.getValue().applier().durable());
       }
       var properties = RatisSettings.properties(folder.directory(), transport);
       settings.accept(properties);

@@ -1,15 +1,20 @@
 package coffer.node.log.standalone;
 
+import coffer.kms.durable.DurableFile;
 import coffer.node.log.DamagedLogException;
 import coffer.node.log.LogApplier;
 import coffer.node.log.ReplicatedLog;
 import coffer.node.log.ReplicatedLogs;
+import coffer.node.log.file.SegmentFile;
+import coffer.node.log.file.SegmentWriter;
 import coffer.node.log.raft.RaftFolder;
 import coffer.node.log.raft.RatisServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -47,6 +52,27 @@ public final class StandaloneLogs implements ReplicatedLogs {
     } catch (RuntimeException e) {
       opened.close();
       throw e;
+    }
+  }
+
+  /**
+   * Creates what is missing of the groups' logs, for an operator who has given that up. The next
+   * start continues behind the state machines.
+   */
+  public static void formMissing(Path directory, List<String> groups) throws IOException {
+    var folder = RaftFolder.made(directory);
+    for (var group : groups) {
+      var id = RaftFolder.groupId(group);
+      var files = folder.log(id);
+      DurableFile.createFolders(files);
+      var first = StandaloneVote.form(files, folder.peer());
+      if (SegmentFile.in(files).isEmpty()) {
+        Files.deleteIfExists(folder.mark(id));
+        try (var writer = new SegmentWriter(files, first.getIndex())) {
+          writer.append(first);
+        }
+      }
+      folder.setFormed(id);
     }
   }
 

@@ -1,9 +1,7 @@
 package coffer.node.log.standalone;
 
-import coffer.kms.durable.DurableFile;
 import coffer.node.log.DamagedLogException;
 import coffer.node.log.file.LogFiles;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -39,13 +37,8 @@ final class StandaloneVote {
             .setConfigurationEntry(
                 RaftConfigurationProto.newBuilder().addPeers(peer.getRaftPeerProto()))
             .build();
-    DurableFile.replace(folder.resolve("raft-meta.conf"), first.toByteArray());
-    var vote = new Properties();
-    vote.setProperty("term", Long.toString(FIRST_TERM));
-    vote.setProperty("votedFor", self.toString());
-    var text = new ByteArrayOutputStream();
-    vote.store(text, null);
-    DurableFile.replace(folder.resolve("raft-meta"), text.toByteArray());
+    LogFiles.writeVoters(folder, first);
+    LogFiles.writeVote(folder, FIRST_TERM, self.toString());
     return first;
   }
 

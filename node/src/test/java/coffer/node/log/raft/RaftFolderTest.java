@@ -2,8 +2,11 @@ package coffer.node.log.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.log.DamagedLogException;
+import coffer.node.log.LogPosition;
+import coffer.node.log.Notebook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +37,18 @@ final class RaftFolderTest {
       Files.write(file, changed);
       assertThrows(DamagedLogException.class, folder::peer, "bit " + bit);
     }
+  }
+
+  @Test
+  void logWithAcknowledgedEntriesIsKeptWithoutItsFormedFile() throws IOException {
+    var folder = RaftFolder.made(directory);
+    var group = RaftFolder.groupId("g");
+    try (var mark = folder.checkedMark(group, new Notebook())) {
+      mark.acknowledged(new LogPosition(1, 3));
+    }
+    Files.createDirectories(folder.log(group));
+    assertThrows(DamagedLogException.class, () -> folder.checkedMark(group, new Notebook()));
+    assertTrue(Files.exists(folder.log(group)));
   }
 
   @Test
