@@ -120,6 +120,7 @@ final class ConsoleIT {
       steps.keepEverything();
       steps.keepText();
       steps.hearWhatTheBucketLacks();
+      steps.keepOrChangeTheKey();
       steps.hearWhatCannotBeCopied();
       steps.hearWhatIsHidden();
     }

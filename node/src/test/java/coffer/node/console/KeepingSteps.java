@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.clients.DirectoryBuckets;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 import software.amazon.awssdk.services.s3.model.ObjectOwnership;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 import software.amazon.awssdk.services.s3.model.StorageClass;
 
 /** Copies in the console keep all that an object has, or say first what they cannot keep. */
@@ -153,6 +155,41 @@ final class KeepingSteps {
     dialogs.awaitClosed();
     var moved = s3.headObject(head -> head.bucket(directory).key("report"));
     assertEquals("blue", moved.metadata().get("team"));
+  }
+
+  /** A directory bucket takes its one key; a bucket's default is used only if the user says so. */
+  void keepOrChangeTheKey() {
+    var directory = DirectoryBuckets.create(s3, "keeping-key");
+    var rule =
+        ServerSideEncryptionRule.builder()
+            .applyServerSideEncryptionByDefault(
+                by -> by.sseAlgorithm(ServerSideEncryption.AWS_KMS).kmsMasterKeyID(keyArn))
+            .build();
+    s3.putBucketEncryption(
+        of ->
+            of.bucket(directory)
+                .serverSideEncryptionConfiguration(with -> with.rules(List.of(rule))));
+    s3.putObject(put -> put.bucket(directory).key("own"), RequestBody.fromString("x"));
+    dialogs.open(directory, "own");
+    browser.click("Edit Metadata");
+    browser.see("The bucket key: copies from or to a directory bucket");
+    dialogs.agree(WITHOUT);
+    dialogs.awaitClosed();
+    dialogs.relocate("Move", PLAIN, "own");
+    dialogs.awaitClosed();
+    assertEquals(keyArn, s3.headObject(head -> head.bucket(PLAIN).key("own")).ssekmsKeyId());
+
+    dialogs.open(PLAIN, "own");
+    dialogs.relocate("Copy", directory, "back");
+    dialogs.awaitClosed();
+    assertEquals(keyArn, s3.headObject(head -> head.bucket(directory).key("back")).ssekmsKeyId());
+
+    dialogs.open(PLAIN, "own");
+    browser.click("Copy");
+    dialogs.dialog().getByRole(AriaRole.COMBOBOX).selectOption(BUCKET);
+    dialogs.agree("Use the default encryption of that bucket");
+    dialogs.awaitClosed();
+    assertEquals(List.of("AES256"), facts(BUCKET, "own").get("x-amz-server-side-encryption"));
   }
 
   /** Objects under a customer's key, and those too large for one request, are not copied. */
