@@ -22,9 +22,9 @@ public final class NodeVersions {
     return upgraded.contains(node) ? current : before.orElse(current);
   }
 
-  /** Whether the new version is selected for the node. */
-  public boolean isCurrent(NodeId node) {
-    return before.isEmpty() || upgraded.contains(node);
+  /** Whether the new version is selected for all nodes. */
+  public boolean allCurrent(Topology topology) {
+    return before.isEmpty() || upgraded.containsAll(topology.nodes());
   }
 
   /** Selects the new version for the node's next start; false if it was selected before. */

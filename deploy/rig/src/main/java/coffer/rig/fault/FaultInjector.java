@@ -125,7 +125,7 @@ final class FaultInjector {
   }
 
   private Ending accident(Fault fault, Accident accident) throws IOException, InterruptedException {
-    if (!cluster.nodesByZone().nodes().stream().allMatch(cluster.versions()::isCurrent)) {
+    if (!cluster.versions().allCurrent(cluster.nodesByZone())) {
       throw new NotInjectedException("some nodes have not been upgraded");
     }
     accident.happen(fault);

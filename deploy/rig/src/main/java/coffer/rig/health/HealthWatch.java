@@ -101,7 +101,7 @@ public final class HealthWatch implements AutoCloseable {
 
   /** Earlier versions are not judged, nor what others conclude from their answers. */
   private boolean upgraded() {
-    return cluster.nodesByZone().nodes().stream().allMatch(cluster.versions()::isCurrent);
+    return cluster.versions().allCurrent(cluster.nodesByZone());
   }
 
   /**
