@@ -3,6 +3,7 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -142,6 +143,22 @@ final class DamagedReplicaIT {
     damageAll(2, "raft", "log_.*");
     cluster.up();
     whole(2);
+  }
+
+  @Test
+  void missingPartsAreRefilledFromPeers() throws Exception {
+    var data = cluster.data(1, 1);
+    var before = Files.readString(data.resolve("raft/peer"));
+    cluster.kill(1, 1);
+    // The first node has formed the groups, and must not do so again.
+    for (var part : List.of("index", "chunks")) {
+      StartedCluster.delete(data.resolve(part));
+      Files.createDirectories(data.resolve(part).resolve("lost+found"));
+    }
+    cluster.up();
+    whole(1);
+    assertNotEquals(before, Files.readString(data.resolve("raft/peer")));
+    assertTrue(hasFiles(1));
   }
 
   @Test

@@ -45,6 +45,7 @@ final class RecoveryIT {
       cluster.kill(1, 1);
       cluster.kill(1, 2);
       assertSays(recover(cluster.data(1, 1), "yes"), "does not answer", "exit 1");
+      assertKeepsLogWithoutQuorum(cluster.data(1, 1));
       assertSays(recover(survivor, "no"), "What may be lost", "not confirmed", "exit 1");
       assertFalse(Files.exists(survivor.resolve("fenced")));
       assertSays(
@@ -67,6 +68,19 @@ final class RecoveryIT {
 
       rejoinEmpty(cluster, survivor);
     }
+  }
+
+  /**
+   * A node that lacks its index may hold the only log with a write, as long as no quorum says
+   * otherwise.
+   */
+  private static void assertKeepsLogWithoutQuorum(Path data) throws Exception {
+    var voter = Files.readString(data.resolve("raft/peer"));
+    StartedCluster.delete(data.resolve("index"));
+    var impatient = Map.of("COFFER_JAVA_OPTS", "-Dcoffer.peers.wait.ms=3000");
+    var said = StoredData.coffer(impatient, "serve", "--data", data.toString(), "--port", "0");
+    assertSays(said, "no quorum without this one", "nothing was deleted", "exit 1");
+    assertEquals(voter, Files.readString(data.resolve("raft/peer")));
   }
 
   private void rejoinEmpty(StartedCluster cluster, Path survivor) throws Exception {

@@ -2,7 +2,7 @@ package coffer.node.cli;
 
 import coffer.node.config.StartException;
 import coffer.node.recover.Operator;
-import coffer.node.start.Recovery;
+import coffer.node.recover.Recovery;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

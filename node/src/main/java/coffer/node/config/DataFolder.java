@@ -91,6 +91,11 @@ public final class DataFolder implements AutoCloseable {
     return FolderIdentity.isIn(path);
   }
 
+  /** The folder of the certificate authority. */
+  public static Path tls(Path path) {
+    return path.resolve("tls");
+  }
+
   /** Whether another process has locked the folder. */
   public static boolean inUse(Path path) {
     try {

@@ -33,7 +33,12 @@ public enum StoredVersion {
   LOG_MARK("raft/*.mark", Form.SLOTS, TwoSlotFile.VERSION),
   CHUNKS("chunks/format", Form.TEXT, 3),
   CHUNKS_MARK("chunks/watermark", Form.SLOTS, TwoSlotFile.VERSION),
-  JOURNAL_MARK("chunks/journal/watermark", Form.SLOTS, TwoSlotFile.VERSION);
+  JOURNAL_MARK("chunks/journal/watermark", Form.SLOTS, TwoSlotFile.VERSION),
+  KEYS_PART("part", Form.SLOTS, TwoSlotFile.VERSION),
+  LOG_PART("raft/part", Form.SLOTS, TwoSlotFile.VERSION),
+  INDEX_PART("index/part", Form.SLOTS, TwoSlotFile.VERSION),
+  CHUNKS_PART("chunks/part", Form.SLOTS, TwoSlotFile.VERSION),
+  FENCED("fenced", Form.PROPERTY, 1);
 
   /** The encoding of a version. */
   private enum Form {

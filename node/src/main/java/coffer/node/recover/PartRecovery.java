@@ -15,14 +15,14 @@ import java.util.List;
  * older copy of it: with the operator's consent, what is left becomes the store. Nothing is
  * deleted.
  */
-public final class PartRecovery {
+final class PartRecovery {
   private PartRecovery() {}
 
   /**
    * @param parts of the locked folder, with its root key
    * @throws StartException with the reason why the folder was left as it is
    */
-  public static void run(
+  static void run(
       DataFolder folder, String zone, StoreParts parts, List<Flaw> flaws, Operator operator) {
     flaws.forEach(flaw -> operator.tell(flaw.text(folder.path())));
     operator.tell("");
@@ -49,7 +49,7 @@ public final class PartRecovery {
    *
    * @param member whether the node belongs to a cluster
    */
-  public static void requireRecoverable(StoreParts parts, List<Flaw> flaws, boolean member) {
+  static void requireRecoverable(StoreParts parts, List<Flaw> flaws, boolean member) {
     String obstacle;
     if (flaws.stream().anyMatch(Flaw.Foreign.class::isInstance)) {
       obstacle = "Move what belongs to another node out of the way first";

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * promotes the others as any leader does. The survivors finish this without the command, and if it
  * is interrupted earlier it can be repeated. Blocks.
  */
-public final class QuorumRecovery {
+final class QuorumRecovery {
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Duration CALL_MAX = Duration.ofSeconds(20);
   private static final Duration FORMED_MAX = Duration.ofMinutes(5);
@@ -36,7 +36,7 @@ public final class QuorumRecovery {
   /**
    * @param members those that the folder of a survivor last knew
    */
-  public QuorumRecovery(PeerCalls calls, Collection<Member> members, Operator operator) {
+  QuorumRecovery(PeerCalls calls, Collection<Member> members, Operator operator) {
     this.calls = calls;
     this.survivors = new Survivors(calls, members);
     this.operator = operator;
@@ -47,7 +47,7 @@ public final class QuorumRecovery {
    * @param patience how long a node must be silent to count as lost
    * @throws StartException with the reason why the groups were not recovered
    */
-  public void run(String nodeId, Duration patience) {
+  void run(String nodeId, Duration patience) {
     operator.tell(
         "coffer: asking all nodes what they hold; waiting up to %d s for those that do not answer"
             .formatted(patience.toSeconds()));

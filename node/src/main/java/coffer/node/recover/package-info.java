@@ -1,6 +1,6 @@
 /**
  * The way back from a lost quorum: what survivors hold, the plan, and the fence against old
- * members. Begin with {@link coffer.node.recover.QuorumRecovery}.
+ * members. Begin with {@link coffer.node.recover.Recovery}.
  */
 @NullMarked
 package coffer.node.recover;

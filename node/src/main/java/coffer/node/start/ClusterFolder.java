@@ -38,7 +38,7 @@ public final class ClusterFolder implements LocalCluster.Commands {
 
   /** The folder of the certificate authority. */
   public static Path tls(Path data) {
-    return data.resolve("tls");
+    return DataFolder.tls(data);
   }
 
   /**

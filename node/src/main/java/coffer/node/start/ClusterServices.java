@@ -337,13 +337,9 @@ final class ClusterServices implements AutoCloseable {
 
   /**
    * Waits for a leader of the zone's group, and more briefly for current rows, since a node that
-   * knows few members stores few replicas. Both waits are limited.
+   * knows few members stores few replicas. Both waits are limited, and end when there is a reason
+   * to give up.
    */
-  void awaitLeader() {
-    awaitLeader(() -> false);
-  }
-
-  /** As {@link #awaitLeader()}; returns at once when there is a reason to give up. */
   void awaitLeader(BooleanSupplier giveUp) {
     var log = index.replicas().getLast().log();
     long start = System.nanoTime();

@@ -3,6 +3,7 @@ package coffer.node.start;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.join.ClusterAccess;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;

@@ -1,93 +1,110 @@
 package coffer.node.start;
 
-import coffer.node.config.DataFolder;
-import coffer.node.config.StartException;
+import coffer.node.backup.GarbageHold;
+import coffer.node.blob.disk.Disk;
+import coffer.node.cluster.ZoneCluster;
 import coffer.node.index.IndexNode;
-import coffer.node.log.DamagedLogException;
-import coffer.node.part.Flaw;
+import coffer.node.join.JoinReply;
+import coffer.node.join.JoinServer;
+import coffer.node.join.RootKeyShare;
 import coffer.node.part.Part;
-import coffer.node.part.StoreParts;
-import java.io.IOException;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import coffer.node.peer.Member;
+import coffer.node.peer.Members;
+import coffer.node.recover.Fence;
+import coffer.node.recover.FenceWatch;
+import coffer.node.recover.RecoveryHandler;
+import coffer.node.tls.ClusterAuthority;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
-/**
- * The start of a cluster's node whose log, index or chunks are missing, old or damaged: it refills
- * them from the other nodes. It discards nothing before these have shown that they can do without
- * it, since the same accident may have hit them all.
- */
+/** The start of a cluster's node. */
 final class MemberStart {
-  private static final Logger LOG = LoggerFactory.getLogger(MemberStart.class);
+  private MemberStart() {}
 
-  private final StoreParts parts;
-  private final PeerEndpoint peering;
-
-  MemberStart(StoreParts parts, PeerEndpoint peering) {
-    this.parts = parts;
-    this.peering = peering;
+  /**
+   * @param taken the members of the cluster that the node has just joined, if so
+   * @param stopWith registers started services, to be stopped in reverse order
+   */
+  static NodeComponents start(
+      OpenedFolder opened,
+      Fence fence,
+      Optional<List<Member>> taken,
+      BiConsumer<String, AutoCloseable> stopWith) {
+    // Ratis needs the platform beans during the start, so load them in the background.
+    CompletableFuture.runAsync(ManagementFactory::getPlatformMBeanServer, StartupFutures.ASIDE);
+    var folder = opened.folder();
+    var clock = opened.clock();
+    var restart = opened.restart();
+    var authority = opened.authority();
+    var peering = PeerEndpoint.start(opened.settings(), folder, fence, authority, taken);
+    stopWith.accept("actor system", peering.cluster());
+    stopWith.accept("calls between nodes", peering);
+    peering.requireAdmitted();
+    var system = peering.cluster().system();
+    var index =
+        new Refill(opened.parts(), peering)
+            .index(() -> opened.index(system, Optional.of(peering.indexSettings())));
+    stopWith.accept("index", index);
+    var disk = opened.chunks(chunks -> Disk.openOrReplace(chunks, clock, system));
+    stopWith.accept("chunk store", disk);
+    var others =
+        ClusterServices.start(
+            peering, index, disk, opened.settings(), clock, opened.time(), new Ended(restart));
+    stopWith.accept("membership", others);
+    stopWith.accept("fence", new FenceWatch(fence, index, peering.calls(), restart));
+    var hold = new GarbageHold();
+    others.keepGarbage(hold::inForce);
+    var server = peering.server();
+    server.register(
+        RecoveryHandler.PATH,
+        new RecoveryHandler(index, Part.LOG.in(folder.path()), fence, restart));
+    server.registerUnauthenticated(
+        JoinServer.PATH,
+        new JoinServer(
+            folder.clusterId(),
+            opened.rootKey(),
+            () -> joinReply(opened, authority, index),
+            clock));
+    peering.cluster().startBuckets(index.index(), clock);
+    return new NodeComponents(
+        system,
+        peering.cluster(),
+        index,
+        disk,
+        others.blobs(),
+        Optional.of(authority),
+        Optional.of(others),
+        hold,
+        opened.time());
   }
 
-  /** Whether other nodes may hold what the part should, and its content is nobody else's. */
-  static boolean canRefill(Flaw flaw, DataFolder folder, String zone) {
-    boolean own =
-        switch (flaw) {
-          case Flaw.Missing _, Flaw.Older _, Flaw.Damaged _ -> flaw.part() != Part.KEYS;
-          // As after a crash while a damaged store was replaced. Chunks are never discarded.
-          case Flaw.Unrecorded _ -> flaw.part() == Part.CHUNKS;
-          case Flaw.Foreign _ -> false;
-        };
-    return own
-        && folder.place().isPresent()
-        && folder.peers().stream()
-            .anyMatch(peer -> peer.zone().equals(zone) && !peer.nodeId().equals(folder.nodeId()));
+  private static JoinReply joinReply(
+      OpenedFolder opened, ClusterAuthority authority, IndexNode index) {
+    var settings = opened.settings();
+    var folder = opened.folder();
+    return new JoinReply(
+        authority.certificate(),
+        authority.exportKey(),
+        RootKeyShare.of(settings.rootKey(), folder.path()).forAnyRelease(opened.rootKey()),
+        settings.rootCredentials().isPresent()
+            ? Optional.empty()
+            : Optional.of(folder.rootCredentials().credentials()),
+        index.members().map(Members::all).orElse(List.of()));
   }
 
-  /** Opens the index, as a new replica if need be. Blocks. */
-  IndexNode index(Supplier<IndexNode> opening) {
-    var flaws = parts.flaws();
-    if (flaws.stream().anyMatch(flaw -> flaw.part() != Part.CHUNKS)) {
-      discardReplicas(parts.text(flaws));
-      return opening.get();
+  /** Restarts the node, since its actors cannot return after the other nodes declared it dead. */
+  private record Ended(Runnable restart) implements ZoneCluster.Ending {
+    @Override
+    public void downed() {
+      restart.run();
     }
-    if (!flaws.isEmpty()) {
-      LOG.error("{}; refilling it once another node of the zone answers", parts.text(flaws));
-      if (!peering.zoneAnswers()) {
-        throw refusal(parts.text(flaws), "no other node of the zone answers");
-      }
-    }
-    try {
-      return opening.get();
-    } catch (DamagedLogException damage) {
-      discardReplicas(String.valueOf(damage.getMessage()));
-      return opening.get();
-    }
-  }
 
-  /** Log and rows go together: either the rows are wrong, or the log that follows them is gone. */
-  private void discardReplicas(String why) {
-    LOG.error("{}; refilling log and index once the other nodes have a quorum", why);
-    if (!peering.othersInZone()) {
-      throw new StartException(why + "; no other node of the zone has a replica of its index");
+    @Override
+    public void secondCluster() {
+      restart.run();
     }
-    if (!peering.othersHaveQuorum()) {
-      throw refusal(why, "the other nodes have no quorum without this one");
-    }
-    try {
-      peering.forgetReplicas();
-      parts.discard(Part.LOG);
-      parts.discard(Part.INDEX);
-    } catch (IOException failed) {
-      throw new StartException(why + "; cannot empty log and index: " + failed.getMessage());
-    }
-    peering.announceNewReplicas();
-  }
-
-  private static StartException refusal(String why, String obstacle) {
-    return new StartException(
-        ("%s. It cannot be refilled, since %s; nothing was deleted. Mount its disk or put the right"
-                + " folder back, or start the other nodes. If most are lost for good, run coffer"
-                + " recover on one that is whole")
-            .formatted(why, obstacle));
   }
 }

@@ -34,7 +34,8 @@ import java.util.concurrent.locks.LockSupport;
  * to them, and its announcement to the cluster.
  */
 final class PeerEndpoint implements AutoCloseable {
-  private static final Duration ANNOUNCED_MAX = Duration.ofSeconds(60);
+  private static final Duration ANNOUNCED_MAX =
+      Duration.ofMillis(Long.getLong("coffer.peers.wait.ms", 60_000));
   private static final Duration CALL_MAX = Duration.ofSeconds(2);
 
   /** What an operator can do when the region's group does not answer. */

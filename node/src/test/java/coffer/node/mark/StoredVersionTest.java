@@ -49,7 +49,7 @@ final class StoredVersionTest {
   }
 
   private Path file(StoredVersion mark) {
-    return folder.resolve(FILES.getOrDefault(mark, ""));
+    return folder.resolve(FILES.getOrDefault(mark, mark.files()));
   }
 
   private void write(StoredVersion mark, int version) throws IOException {
@@ -59,13 +59,21 @@ final class StoredVersionTest {
 
   private static byte[] content(StoredVersion mark, int version) {
     return switch (mark) {
-      case IDENTITY, PLACE -> text("node=0\nversion=" + version + "\nzone=z\n# check=0\n");
+      case IDENTITY, PLACE, FENCED -> text("node=0\nversion=" + version + "\nzone=z\n# check=0\n");
       case PEERS -> text("node.0=a b c\n".repeat(1000) + "version=" + version + "\n# check=0\n");
       case ROOT_KEY, SEALED_ROOT_KEY, WRAPPED_ROOT_KEY, ROOT_KEY_CHECK, CERTIFIED_KEYS ->
           key(version);
       case LOG -> text("RaftLog" + version + "\u0007");
       case CHUNKS -> text(version + "\n");
-      case CLOCK, LOG_MARK, CHUNKS_MARK, JOURNAL_MARK -> slots(version, version);
+      case CLOCK,
+          LOG_MARK,
+          CHUNKS_MARK,
+          JOURNAL_MARK,
+          KEYS_PART,
+          LOG_PART,
+          INDEX_PART,
+          CHUNKS_PART ->
+          slots(version, version);
     };
   }
 

@@ -54,6 +54,15 @@ final class MemberDecisionsTest {
   }
 
   @Test
+  void emptiedZoneIsFoundedAnewWhoeverLeftLast() {
+    announce("a", "zone1-az1", 1);
+    announce("b", "zone1-az1", 4);
+    view.apply(MemberDecisions.remove(view, "a"));
+    view.apply(MemberDecisions.remove(view, "b"));
+    assertEquals("c", announce("c", "zone1-az1", 7));
+  }
+
+  @Test
   void joiningNodeBecomesActive() {
     var starting = member("a", "zone1-az1", 1).in(State.JOINING);
     view.apply(MemberDecisions.announce(view, starting));

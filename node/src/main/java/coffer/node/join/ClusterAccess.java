@@ -1,4 +1,4 @@
-package coffer.node.start;
+package coffer.node.join;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeys;
@@ -11,17 +11,17 @@ import coffer.node.tls.NodeName;
 import coffer.node.tls.NodeTls;
 
 /** The calls of a command to the nodes of a cluster, in the name of a data folder's node. */
-record ClusterAccess(RootKey rootKey, ClusterAuthority authority, HttpPeerCalls calls)
+public record ClusterAccess(RootKey rootKey, ClusterAuthority authority, HttpPeerCalls calls)
     implements AutoCloseable {
 
   /**
    * @param folder of a node on this machine, running or not
    */
-  static ClusterAccess open(NodeSettings settings, DataFolder folder) {
+  public static ClusterAccess open(NodeSettings settings, DataFolder folder) {
     var rootKey = RootKeys.open(settings.rootKey(), folder.path());
     try {
       var authority =
-          ClusterAuthority.open(ClusterFolder.tls(folder.path()), rootKey, OffsetClock.system());
+          ClusterAuthority.open(DataFolder.tls(folder.path()), rootKey, OffsetClock.system());
       var name = new NodeName(folder.clusterId(), settings.zone(), folder.nodeId());
       var hosts = folder.place().map(DataFolder.Place::host).stream().toList();
       return new ClusterAccess(

@@ -1,14 +1,11 @@
-package coffer.node.start;
+package coffer.node.recover;
 
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
+import coffer.node.join.ClusterAccess;
 import coffer.node.part.StoreParts;
-import coffer.node.recover.Fence;
-import coffer.node.recover.Operator;
-import coffer.node.recover.PartRecovery;
-import coffer.node.recover.QuorumRecovery;
 import java.time.Duration;
 import java.util.ArrayList;
 

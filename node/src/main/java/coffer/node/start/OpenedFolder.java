@@ -1,0 +1,70 @@
+package coffer.node.start;
+
+import coffer.kms.rootkey.RootKey;
+import coffer.node.blob.disk.Disk;
+import coffer.node.blob.disk.FreeSpace;
+import coffer.node.clock.NodeClock;
+import coffer.node.config.DataFolder;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import coffer.node.index.IndexClocks;
+import coffer.node.index.IndexNode;
+import coffer.node.part.Part;
+import coffer.node.part.StoreParts;
+import coffer.node.tls.ClusterAuthority;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * A locked data folder with what is open before index and chunks are, for the start of these.
+ *
+ * @param restart see {@link Node#start}
+ */
+record OpenedFolder(
+    NodeSettings settings,
+    DataFolder folder,
+    StoreParts parts,
+    RootKey rootKey,
+    Clock clock,
+    NodeClock time,
+    Runnable restart) {
+
+  ClusterAuthority authority() {
+    return ClusterAuthority.open(DataFolder.tls(folder.path()), rootKey, clock);
+  }
+
+  /**
+   * @param others empty for a standalone node
+   */
+  IndexNode index(ActorSystem<?> system, Optional<IndexNode.Cluster> others) {
+    return IndexNode.start(
+        system,
+        folder.path(),
+        settings.zone(),
+        settings.indexCache(),
+        Optional.of(new FolderBinding(rootKey, folder.path())),
+        others,
+        new IndexClocks(time.dates(), time::agreed),
+        new IndexNode.Room(freeSpace(folder.path())::forChanges, restart));
+  }
+
+  /** Opens the chunk store in one of the ways of {@link Disk}. */
+  Disk chunks(Function<Path, Disk> opening) {
+    var disk = opening.apply(Part.CHUNKS.in(folder.path()));
+    parts.opened(Part.CHUNKS);
+    return disk;
+  }
+
+  private static FreeSpace freeSpace(Path folder) {
+    try {
+      return FreeSpace.of(folder);
+    } catch (IOException failed) {
+      throw new StartException(
+          "cannot determine the size of the disk of " + folder + ": " + failed);
+    }
+  }
+}

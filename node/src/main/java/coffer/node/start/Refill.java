@@ -1,0 +1,93 @@
+package coffer.node.start;
+
+import coffer.node.config.DataFolder;
+import coffer.node.config.StartException;
+import coffer.node.index.IndexNode;
+import coffer.node.log.DamagedLogException;
+import coffer.node.part.Flaw;
+import coffer.node.part.Part;
+import coffer.node.part.StoreParts;
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The refill of a node's log, index or chunks from the other nodes, when they are missing, old or
+ * damaged. It discards nothing before these have shown that they can do without it, since the same
+ * accident may have hit them all.
+ */
+final class Refill {
+  private static final Logger LOG = LoggerFactory.getLogger(Refill.class);
+
+  private final StoreParts parts;
+  private final PeerEndpoint peering;
+
+  Refill(StoreParts parts, PeerEndpoint peering) {
+    this.parts = parts;
+    this.peering = peering;
+  }
+
+  /** Whether other nodes may hold what the part should, and its content is nobody else's. */
+  static boolean canRefill(Flaw flaw, DataFolder folder, String zone) {
+    boolean own =
+        switch (flaw) {
+          case Flaw.Missing _, Flaw.Older _, Flaw.Damaged _ -> flaw.part() != Part.KEYS;
+          // As after a crash while a damaged store was replaced. Chunks are never discarded.
+          case Flaw.Unrecorded _ -> flaw.part() == Part.CHUNKS;
+          case Flaw.Foreign _ -> false;
+        };
+    return own
+        && folder.place().isPresent()
+        && folder.peers().stream()
+            .anyMatch(peer -> peer.zone().equals(zone) && !peer.nodeId().equals(folder.nodeId()));
+  }
+
+  /** Opens the index, as a new replica if need be. Blocks. */
+  IndexNode index(Supplier<IndexNode> opening) {
+    var flaws = parts.flaws();
+    if (flaws.stream().anyMatch(flaw -> flaw.part() != Part.CHUNKS)) {
+      discardReplicas(parts.text(flaws));
+      return opening.get();
+    }
+    if (!flaws.isEmpty()) {
+      LOG.error("{}; refilling it once another node of the zone answers", parts.text(flaws));
+      if (!peering.zoneAnswers()) {
+        throw refusal(parts.text(flaws), "no other node of the zone answers");
+      }
+    }
+    try {
+      return opening.get();
+    } catch (DamagedLogException damage) {
+      discardReplicas(String.valueOf(damage.getMessage()));
+      return opening.get();
+    }
+  }
+
+  /** Log and rows go together: either the rows are wrong, or the log that follows them is gone. */
+  private void discardReplicas(String why) {
+    LOG.error("{}; refilling log and index once the other nodes have a quorum", why);
+    if (!peering.othersInZone()) {
+      throw new StartException(why + "; no other node of the zone has a replica of its index");
+    }
+    if (!peering.othersHaveQuorum()) {
+      throw refusal(why, "the other nodes have no quorum without this one");
+    }
+    try {
+      peering.forgetReplicas();
+      parts.discard(Part.LOG);
+      parts.discard(Part.INDEX);
+    } catch (IOException failed) {
+      throw new StartException(why + "; cannot empty log and index: " + failed.getMessage());
+    }
+    peering.announceNewReplicas();
+  }
+
+  private static StartException refusal(String why, String obstacle) {
+    return new StartException(
+        ("%s. It cannot be refilled, since %s; nothing was deleted. Mount its disk or put the right"
+                + " folder back, or start the other nodes. If most are lost for good, run coffer"
+                + " recover on one that is whole")
+            .formatted(why, obstacle));
+  }
+}

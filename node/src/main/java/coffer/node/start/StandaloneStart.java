@@ -1,0 +1,106 @@
+package coffer.node.start;
+
+import coffer.node.backup.GarbageHold;
+import coffer.node.blob.disk.Disk;
+import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.blob.disk.StandaloneBlobStore;
+import coffer.node.bucket.StandaloneBuckets;
+import coffer.node.index.IndexNode;
+import coffer.node.part.StoreParts;
+import coffer.node.tls.ClusterAuthority;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * The start of a standalone node, without a port for other nodes, a Pekko cluster or node
+ * certificates.
+ */
+final class StandaloneStart {
+  private final OpenedFolder opened;
+  private final BiConsumer<String, AutoCloseable> stopWith;
+  private final CompletableFuture<Optional<ClusterAuthority>> certifying;
+  private final ActorSystem<?> system;
+
+  /**
+   * @param stopWith registers started services, to be stopped in reverse order
+   */
+  StandaloneStart(OpenedFolder opened, BiConsumer<String, AutoCloseable> stopWith) {
+    this.opened = opened;
+    this.stopWith = stopWith;
+    certifying =
+        CompletableFuture.supplyAsync(
+            () -> opened.settings().tls() ? Optional.of(opened.authority()) : Optional.empty(),
+            StartupFutures.ASIDE);
+    var actors = StandaloneActorSystem.start(opened.settings().zone());
+    stopWith.accept("actor system", () -> StandaloneActorSystem.stop(actors));
+    system = actors;
+  }
+
+  NodeComponents start() {
+    if (!opened.settings().s3()) {
+      var index = index();
+      var disk = new DeferredDisk(() -> chunksOf(index));
+      stopWith.accept("chunk store", disk);
+      return components(index, disk);
+    }
+    if (opened.parts().mayLackChunks()) {
+      var index = index();
+      return components(index, stopped(chunksOf(index)));
+    }
+    var opening = CompletableFuture.supplyAsync(this::chunks, StartupFutures.ASIDE);
+    IndexNode index;
+    Disk disk;
+    try {
+      index = index();
+    } finally {
+      // Registered, and thus closed, even if the index failed to open.
+      disk = stopped(StartupFutures.on(opening));
+    }
+    return components(index, disk);
+  }
+
+  private IndexNode index() {
+    var index = opened.index(system, Optional.empty());
+    stopWith.accept("index", index);
+    return index;
+  }
+
+  /** Makes a new chunk store only if the index refers to no blob. */
+  private Disk chunksOf(IndexNode index) {
+    var parts = opened.parts();
+    if (parts.mayLackChunks()) {
+      index
+          .index()
+          .forEachBlob(
+              (group, blob) -> {
+                throw parts.refusal(List.of(StoreParts.NO_CHUNKS));
+              });
+    }
+    return chunks();
+  }
+
+  private Disk chunks() {
+    return opened.chunks(folder -> Disk.open(folder, opened.clock(), system));
+  }
+
+  private Disk stopped(Disk disk) {
+    stopWith.accept("chunk store", disk);
+    return disk;
+  }
+
+  private NodeComponents components(IndexNode index, LocalBlobs disk) {
+    return new NodeComponents(
+        system,
+        StandaloneBuckets.start(system, index.index(), opened.clock()),
+        index,
+        disk,
+        new StandaloneBlobStore(disk),
+        StartupFutures.on(certifying),
+        Optional.empty(),
+        new GarbageHold(),
+        opened.time());
+  }
+}
