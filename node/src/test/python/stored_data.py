@@ -10,6 +10,9 @@ src/test/resources/data-7904da4.tar.gz is the data folder of a node of commit 79
 data-7904da4.json its description. That node was built with RunId.TABLE_BYTES_MIN of 128 KiB and journal files of
 200 KiB, so that a few small objects bring about every kind of file. One answer of that commit was wrong and is
 corrected in the description: the account that began an upload has its canonical ID there, not an ARN.
+
+data-3bcc319.tar.gz and data-3bcc319.json are the same of an unchanged build of commit 3bcc319, whose new buckets did not
+block public access.
 """
 
 import base64

@@ -15,18 +15,28 @@ final class StoredData {
   private static final Path TESTS =
       Path.of(System.getProperty("coffer.checkout"), "node", "src", "test");
 
+  private static final String FIRST_RELEASE = "7904da4";
+
   private StoredData() {}
 
   /** Unpacks the folder {@code data}. */
   static Path unpack(Path into) throws Exception {
-    var archive = TESTS.resolve("resources").resolve("data-7904da4.tar.gz");
+    return unpack(FIRST_RELEASE, into);
+  }
+
+  static Path unpack(String release, Path into) throws Exception {
+    var archive = TESTS.resolve("resources").resolve("data-" + release + ".tar.gz");
     run(new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", into.toString()));
     return into.resolve("data");
   }
 
   /** Compares all that a server has, as clients see it. */
   static void assertHeldBy(StartedServer server) throws Exception {
-    var description = TESTS.resolve("resources").resolve("data-7904da4.json").toString();
+    assertHeldBy(FIRST_RELEASE, server);
+  }
+
+  static void assertHeldBy(String release, StartedServer server) throws Exception {
+    var description = TESTS.resolve("resources").resolve("data-" + release + ".json").toString();
     new PythonScript("stored_data.py", Map.of(), List.of("compare", description))
         .run(server, server.endpoint("127.0.0.1"), 5);
   }
