@@ -9,12 +9,14 @@ import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -58,6 +60,7 @@ final class S3Clients {
                     calls
                         .apiCallAttemptTimeout(ATTEMPT)
                         .retryStrategy(retries(patience.pause))
+                        .addExecutionInterceptor(new BucketPath())
                         .addExecutionInterceptor(new EmptyAnswers()));
     access.endpoint().ifPresent(client::endpointOverride);
     return client.build();
@@ -79,6 +82,18 @@ final class S3Clients {
   private static boolean isPassing(S3Exception refused) {
     int status = refused.statusCode();
     return status == 408 || status >= 500 && status != 501;
+  }
+
+  /** Lists at {@code /bucket/}, for stores and proxies that know only paths below a bucket's. */
+  private static final class BucketPath implements ExecutionInterceptor {
+    @Override
+    public SdkHttpRequest modifyHttpRequest(
+        Context.ModifyHttpRequest call, ExecutionAttributes unused) {
+      var request = call.httpRequest();
+      return call.request() instanceof ListObjectsV2Request && !request.encodedPath().endsWith("/")
+          ? request.toBuilder().encodedPath(request.encodedPath() + "/").build()
+          : request;
+    }
   }
 
   /**

@@ -168,6 +168,20 @@ final class S3FaultsTest {
   }
 
   @Test
+  void listingIsBelowTheBucketsPath() throws Exception {
+    fail(
+        1,
+        "GET .*list-type.*",
+        exchange ->
+            send(
+                exchange,
+                200,
+                "<ListBucketResult><Contents><Key>packs%s</Key><Size>7</Size></Contents></ListBucketResult>"
+                    .formatted(exchange.getRequestURI().getPath())));
+    assertEquals(Map.of("packs/store/bucket/", 7L), place.list("packs"));
+  }
+
+  @Test
   void slowUploadIsRepeated() throws Exception {
     fail(1, "PUT .*partNumber.*", exchange -> refuse(exchange, 400, "RequestTimeout"));
     assertStoredDespiteFault();
