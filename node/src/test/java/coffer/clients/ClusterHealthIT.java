@@ -41,8 +41,9 @@ final class ClusterHealthIT {
       cluster.kill(3, 1);
       var degraded = pages.await(status -> Long.valueOf(5).equals(status.blobs().degraded()));
       assertEquals(
-          Map.of("NODES_DOWN", 1L, "BLOBS_DEGRADED", 5L), HealthPages.conditions(degraded));
-      assertEquals(new BlobCounts(5L, 0L, 0L), degraded.blobs());
+          Map.of("ZONE_DOWN", 1L, "NODES_DOWN", 1L, "BLOBS_DEGRADED", 5L, "BLOBS_UNKNOWN", 1L),
+          HealthPages.conditions(degraded));
+      assertEquals(new BlobCounts(5L, null, null), degraded.blobs());
       assertEquals(5, degraded.underReplicated());
       assertEquals(5, degraded.nodes().getLast().missingRuns());
       HealthPages.await(pages::ready, status -> status == 200);

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.status.BlobCounts;
 import coffer.node.status.ClusterStatus;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -84,7 +86,7 @@ final class HealthIT {
       var pages = new HealthPages(server.endpoint());
       s3.createBucket(b -> b.bucket(BUCKET));
       put(s3, "one", MIB);
-      put(s3, "two", MIB);
+      put(s3, "two", 3 * MIB);
       var files = BlobDamage.files(server.data());
 
       BlobDamage.flip(files.getFirst(), 5000);
@@ -94,6 +96,12 @@ final class HealthIT {
       assertEquals(Optional.of(1L), pages.metric("coffer_copies_damaged_total"));
       BlobDamage.flip(files.getFirst(), 5000);
       pages.await(ClusterStatus::healthy);
+
+      try (var file = FileChannel.open(files.getLast(), StandardOpenOption.WRITE)) {
+        file.truncate(2 * MIB);
+      }
+      pages.await(status -> !status.healthy());
+      assertLost(s3, "two", "null");
 
       server.stop();
       for (var file : files) {

@@ -114,17 +114,20 @@ final class StreamReader {
             decryptor -> {
               var range = slice.segments(decryptor);
               int first = chunk(range.firstIndex());
+              int last = chunk(range.lastIndex());
               int suspect = suspects.of(blob.blobId()).orElse(SuspectChunks.ALL);
-              int chunk = suspect == SuspectChunks.ALL ? first : suspect;
-              if (chunk < first || chunk > chunk(range.lastIndex())) {
+              // A file that was cut short fails its checksums from the start, and reads at its end.
+              int chunk = suspect <= 0 ? last : suspect;
+              if (chunk < first || chunk > last) {
                 return CompletableFuture.completedStage(null);
               }
               var scope = Scope.of(bucket);
               var reads = reads(slice, decryptor, blobs.open(scope, blob.blobId()), scope, blob);
-              return reads
-                  .read(chunk)
-                  .thenCompose(reads::open)
-                  .thenAccept(plain -> suspects.readable(blob.blobId()));
+              var probed = reads.read(chunk).thenCompose(reads::open);
+              if (suspect <= 0 && first < last) {
+                probed = probed.thenCompose(plain -> reads.read(first)).thenCompose(reads::open);
+              }
+              return probed.thenAccept(plain -> suspects.readable(blob.blobId()));
             });
   }
 

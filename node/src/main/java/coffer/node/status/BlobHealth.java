@@ -27,7 +27,8 @@ final class BlobHealth {
       if (!CensusDuties.whole(scope, reports)) {
         var census = census(scope);
         census.ifPresent(censuses::add);
-        if (census.isEmpty() && !reports.emptyGroups().contains(scope.id())) {
+        boolean empty = !reports.silent(scope) && reports.emptyGroups().contains(scope.id());
+        if (census.isEmpty() && !empty) {
           uncounted.add(scope);
         }
       }

@@ -43,9 +43,8 @@ public final class CensusDuties {
     var group = reports.groups().stream().filter(one -> one.name().equals(name)).findFirst();
     var leader = group.map(Group::leader).orElse("");
     // Under a leader the positions keep moving, and the duty must not move with them.
-    long least =
-        Math.max(
-            1, group.map(Group::applied).orElse(0L) - (leader.isEmpty() ? 0 : Reports.LAG_MAX));
+    long most = group.map(Group::applied).orElse(0L);
+    long least = leader.isEmpty() ? most : Math.min(most, Math.max(1, most - Reports.LAG_MAX));
     return scope.among(reports.finding(found -> !found.indexRepairing())).stream()
         .map(Member::nodeId)
         .filter(

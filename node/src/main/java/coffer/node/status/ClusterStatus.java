@@ -80,7 +80,10 @@ public record ClusterStatus(
     var conditions =
         Stream.of(blobs.conditions(), GroupConditions.of(reports), NodeConditions.of(reports))
             .flatMap(part -> part)
-            .sorted(Comparator.comparing(condition -> ConditionKind.valueOf(condition.name())))
+            .sorted(
+                Comparator.comparing(Condition::severity)
+                    .reversed()
+                    .thenComparing(condition -> ConditionKind.valueOf(condition.name())))
             .toList();
     return new ClusterStatus(
         cluster,

@@ -1,6 +1,6 @@
 package coffer.node.status;
 
-import coffer.node.peer.Member;
+import coffer.node.placement.Scope;
 import coffer.node.status.NodeStatus.Group;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,13 +15,6 @@ final class GroupConditions {
     var leaderless = groups.stream().filter(group -> group.leader().isEmpty()).toList();
     var lost = leaderless.stream().filter(group -> lacksQuorum(group, reports)).toList();
     var electing = leaderless.stream().filter(group -> !lacksQuorum(group, reports)).toList();
-    var down =
-        reports.scopes().stream()
-            .filter(scope -> reports.silent(scope) && !reports.emptyGroups().contains(scope.id()))
-            .flatMap(scope -> scope.among(reports.members()).stream())
-            .map(Member::zone)
-            .distinct()
-            .toList();
     return Stream.of(
             ConditionKind.QUORUM_LOST.of(
                 lost.size(),
@@ -31,17 +24,36 @@ final class GroupConditions {
                 electing.size(),
                 "No leader in %s: requests for the buckets there wait."
                     .formatted(list(electing.stream().map(Group::name)))),
-            ConditionKind.ZONE_DOWN.of(
-                down.size(),
-                list(down.stream())
-                    + (down.size() == 1 ? " does not answer: its" : " do not answer: their")
-                    + " directory buckets cannot be used."),
+            zonesDown(reports),
             NodeConditions.about(
                 ConditionKind.REPLICAS_BEHIND,
                 reports.whose(
                     status -> status.groups().stream().anyMatch(own -> lags(own, groups))),
                 "The index is more than " + Reports.LAG_MAX + " entries behind on %s."))
         .flatMap(part -> part);
+  }
+
+  /** Only a warning if they were last seen without buckets, though they may have one by now. */
+  private static Stream<Condition> zonesDown(Reports reports) {
+    var down =
+        reports.members().stream()
+            .map(member -> new Scope.Zone(member.zone()))
+            .distinct()
+            .filter(reports::silent)
+            .toList();
+    boolean unused = down.stream().map(Scope::id).allMatch(reports.emptyGroups()::contains);
+    var summary =
+        list(down.stream().map(Scope.Zone::zone).sorted())
+            + (down.size() == 1 ? " does not answer: its" : " do not answer: their")
+            + " directory buckets cannot be used.";
+    return ConditionKind.ZONE_DOWN
+        .of(down.size(), summary)
+        .map(
+            one ->
+                unused
+                    ? new Condition(
+                        one.name(), Condition.Severity.WARNING, one.count(), summary, one.next())
+                    : one);
   }
 
   /** A replica that knows no voters has yet to hear from its group. */

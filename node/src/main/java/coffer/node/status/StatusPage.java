@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -78,11 +79,17 @@ public final class StatusPage {
           String.valueOf(failed.getMessage()).contains("received no bytes")
               ? "; if the node has TLS, its address begins with https://"
               : "";
-      throw new StartException("no status from " + url + ": " + failed + hint);
+      throw new StartException("no status from " + url + ": " + reason(failed) + hint);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new StartException("interrupted");
     }
+  }
+
+  private static String reason(Exception failed) {
+    return failed instanceof ConnectException || failed.getMessage() == null
+        ? "no node answers there; start it, or name another with --url"
+        : failed.getMessage();
   }
 
   /** Formats the status for a terminal. */

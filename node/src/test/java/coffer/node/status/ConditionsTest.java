@@ -39,14 +39,16 @@ final class ConditionsTest {
   void blobsAreUnknownUntilCountedWithoutTheDeadNode() {
     cluster.counted(0, 0, 0, Map.of());
     cluster.node("c").down = true;
-    assertEquals(List.of("NODES_DOWN 1", "BLOBS_UNKNOWN 1"), cluster.conditions());
+    assertEquals(List.of("ZONE_DOWN 1", "NODES_DOWN 1", "BLOBS_UNKNOWN 1"), cluster.conditions());
     assertEquals(BlobCounts.UNKNOWN, cluster.status().blobs());
     assertTrue(StatusPage.text(cluster.status()).contains("too few replicas: unknown\n"));
     assertTrue(StatusPage.json(cluster.status()).contains("\"lost\":null"));
     assertEquals(List.of("a"), counters());
 
     cluster.counted(18, 0, 0, Map.of("c", 18L));
-    assertEquals(List.of("NODES_DOWN 1", "BLOBS_DEGRADED 18"), cluster.conditions());
+    assertEquals(
+        List.of("ZONE_DOWN 1", "NODES_DOWN 1", "BLOBS_DEGRADED 18", "BLOBS_UNKNOWN 1"),
+        cluster.conditions());
     assertEquals(18, cluster.status().underReplicated());
     assertEquals(18, cluster.status().nodes().getLast().missingRuns());
   }
@@ -89,9 +91,12 @@ final class ConditionsTest {
 
   @Test
   void blobsOfAZoneThatIsDownAreUnknown() {
-    cluster.emptyGroups.remove("zone/zc");
     cluster.node("c").down = true;
     cluster.counted(2, 0, 0, Map.of("c", 2L));
+    assertEquals(Condition.Severity.WARNING, cluster.status().conditions().getFirst().severity());
+    assertEquals(new BlobCounts(2L, null, null), cluster.status().blobs(), "it may have got some");
+    cluster.emptyGroups.remove("zone/zc");
+    assertEquals(Condition.Severity.ERROR, cluster.status().conditions().getFirst().severity());
     assertEquals(
         List.of("ZONE_DOWN 1", "NODES_DOWN 1", "BLOBS_DEGRADED 2", "BLOBS_UNKNOWN 1"),
         cluster.conditions());
@@ -105,6 +110,8 @@ final class ConditionsTest {
     cluster.node("b").compared = false;
     assertEquals(List.of("c"), counters());
     assertTrue(cluster.conditions().contains("REPLICAS_BEHIND 1"));
+    cluster.nodes.values().forEach(node -> node.applied = 0);
+    assertEquals(List.of("b"), counters(), "nothing was ever written");
   }
 
   @Test
