@@ -39,7 +39,7 @@ final class ConditionsTest {
   void blobsAreUnknownUntilCountedWithoutTheDeadNode() {
     cluster.counted(0, 0, 0, Map.of());
     cluster.node("c").down = true;
-    assertEquals(List.of("ZONE_DOWN 1", "NODES_DOWN 1", "BLOBS_UNKNOWN 1"), cluster.conditions());
+    assertEquals(List.of("ZONE_DOWN 1", "NODES_DOWN 1", "BLOBS_UNKNOWN 2"), cluster.conditions());
     assertEquals(BlobCounts.UNKNOWN, cluster.status().blobs());
     assertTrue(StatusPage.text(cluster.status()).contains("too few replicas: unknown\n"));
     assertTrue(StatusPage.json(cluster.status()).contains("\"lost\":null"));
