@@ -27,6 +27,7 @@ import java.util.function.Function;
 /** A lab whose nodes are processes of this one. It has a directory bucket in each zone. */
 public final class LocalLab implements Lab, AutoCloseable {
   private static final Duration HEALED_MAX = Duration.ofMinutes(2);
+  private static final Duration HEALED_STEP = Duration.ofSeconds(2);
 
   private static final String[] NODE_OPTIONS = {
     // For faults of disks and keys.
@@ -184,8 +185,18 @@ public final class LocalLab implements Lab, AutoCloseable {
 
   private static void awaitHealed(LocalCluster cluster) throws IOException {
     try {
-      if (!cluster.awaitHealed(HEALED_MAX)) {
-        throw new IOException("the cluster does not serve within " + HEALED_MAX.toSeconds() + " s");
+      long deadline = System.nanoTime() + HEALED_MAX.toNanos();
+      while (!cluster.awaitHealed(HEALED_STEP)
+          && !LastingDamage.isAllThatIsWrong(cluster.endpoints())) {
+        for (var node : cluster.nodesByZone().nodes()) {
+          if (!cluster.alive(node)) {
+            throw new IOException(node + " has ended; its log is " + cluster.log(node));
+          }
+        }
+        if (System.nanoTime() > deadline) {
+          throw new IOException(
+              "the cluster does not serve within " + HEALED_MAX.toSeconds() + " s");
+        }
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();

@@ -10,6 +10,8 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A run of an application's command under a scenario. */
@@ -49,11 +51,24 @@ public final class ScenarioRun {
     try {
       follow(process);
       var report = lab.completeReport();
-      lab.heal();
-      return report.with(verdicts(report, process.exitValue()));
+      var unhealed = heal();
+      var verdicts = new ArrayList<>(verdicts(report, process.exitValue()));
+      unhealed.ifPresent(verdicts::add);
+      return report.with(verdicts);
     } finally {
       Runtime.getRuntime().removeShutdownHook(heal);
       process.destroyForcibly();
+    }
+  }
+
+  /** Returns a broken verdict if the cluster does not come back: the report is needed most then. */
+  private Optional<Verdict> heal() {
+    try {
+      lab.heal();
+      return Optional.empty();
+    } catch (IOException failed) {
+      var reason = Objects.requireNonNullElse(failed.getMessage(), "the lab does not answer");
+      return Optional.of(new Verdict("the cluster serves again", false, reason));
     }
   }
 
