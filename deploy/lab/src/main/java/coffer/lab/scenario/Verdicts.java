@@ -49,7 +49,10 @@ record Verdicts(Report report, CheckedObjects objects) {
           reason(report.writes().succeeded() == 0, "no write succeeded")
               .or(() -> noneInFaults("write", Report.Contact::writes));
       case Expectation.NoObjectLost _ ->
-          reason(objects.checked() == 0, "the application left no object that it wrote or read");
+          // An application may clean up after itself.
+          reason(
+              objects.checked() == 0 && report.writes().succeeded() == 0,
+              "the application left no object that it wrote or read");
     };
   }
 

@@ -161,6 +161,14 @@ final class VerdictsTest {
   }
 
   @Test
+  void anApplicationThatCleansUpHasLostNothing() {
+    inject(ZONE_DOWN);
+    request(15, "PutObject", 200, "");
+    request(16, "DeleteObject", 204, "");
+    assertEquals(new Verdict(NO_LOSS, true, "0 read, 0 compared by content"), on(NO_LOSS));
+  }
+
+  @Test
   void damageMeetsTheRequestsThatFollowIt() {
     inject("disk-damaged z1n1");
     request(25, "GetObject", 200, "");
