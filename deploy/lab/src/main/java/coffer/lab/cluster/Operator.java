@@ -62,7 +62,12 @@ public final class Operator {
 
   /** Runs {@code coffer recover --yes} with the folder of a running node. */
   public SystemCommand.Result recover(NodeId survivor) throws IOException {
-    var arguments = List.of("recover", "--data", cluster.data(survivor).toString(), "--yes");
+    var arguments =
+        new ArrayList<>(List.of("recover", "--data", cluster.data(survivor).toString(), "--yes"));
+    if (cluster.nodesByZone().nodes().stream().filter(cluster::alive).count() == 1) {
+      // No other survivor has to be waited for.
+      arguments.addAll(List.of("--wait", "4s"));
+    }
     return cluster.commands().attempt(survivor, cluster.product(), arguments, RECOVERY_MAX);
   }
 

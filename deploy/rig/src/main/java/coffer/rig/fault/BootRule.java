@@ -28,6 +28,10 @@ record BootRule(Duty duty, List<String> words) {
     if (part == Part.ROOT_KEY) {
       return new BootRule(Duty.REFUSE, List.of("root-key", "root key"));
     }
+    if (kind == FaultKind.PART_FOREIGN) {
+      // Refilling it would destroy the data of the other store.
+      return new BootRule(Duty.REFUSE, part.names());
+    }
     if (topology.nodesPerZone() > 1) {
       return new BootRule(Duty.SERVE, part.names());
     }
