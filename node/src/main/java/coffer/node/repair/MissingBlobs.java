@@ -84,8 +84,8 @@ final class MissingBlobs {
     }
   }
 
-  /** Number of blobs that are still being written here. */
-  int open() {
-    return open.size();
+  /** Number of blobs that are still being written here, other than by their repair. */
+  long open() {
+    return open.stream().filter(blobId -> !repairs.lacks(blobId)).count();
   }
 }

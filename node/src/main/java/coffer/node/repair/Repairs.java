@@ -147,6 +147,11 @@ final class Repairs {
     return others;
   }
 
+  /** Whether the blob counts as missing or lost. */
+  boolean lacks(String blobId) {
+    return lacking.contains(blobId);
+  }
+
   /** Number of blobs that are yet to be copied, without {@link #lost}. */
   long missing() {
     return Math.max(0, lacking.size() - nowhere.size());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.blob.replica.MemoryCluster;
+import coffer.node.placement.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,28 @@ final class RepairCountsTest {
     node.disk.full = false;
     repairs.add(BLOB, List.of(other.member));
     assertEquals(0, repairs.missing());
+  }
+
+  @Test
+  void blobThatItsRepairIsWritingCountsOnce() {
+    var rows =
+        new BlobReferences() {
+          @Override
+          public void forEachBlob(Visitor visitor) {
+            visitor.visit(new Scope.Region(), BLOB);
+          }
+
+          @Override
+          public boolean isGarbage(Scope scope, String blobId) {
+            return false;
+          }
+        };
+    var missing = new MissingBlobs(node.disk, rows, node, repairs, blob -> {});
+    other.down = true;
+    repairs.add(BLOB, List.of(other.member));
+    node.disk.open.add(BLOB);
+    missing.fetch(List.of(new Comparison.Blob(new Scope.Region(), BLOB)));
+    assertEquals(1, repairs.missing() + missing.open());
   }
 
   @Test
