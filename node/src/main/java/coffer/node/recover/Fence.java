@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,7 +29,8 @@ public final class Fence implements PeerHandler {
   /** Answers with the ids, as JSON. */
   public static final String PATH = "/fenced";
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  /** Enough for the first handshake of a JVM that starts on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final DataFolder folder;
   private volatile Set<String> ids;
@@ -51,22 +53,26 @@ public final class Fence implements PeerHandler {
     return ids.contains(nodeId);
   }
 
-  /** Whether the folder's own node is fenced. */
-  public boolean shutsOutSelf() {
-    return shutsOut(folder.nodeId());
+  /** Why the folder's own node must not run, if it is fenced. */
+  public Optional<String> refusal() {
+    return shutsOut(folder.nodeId())
+        ? Optional.of(
+            ("this node is fenced: coffer recover has formed a new quorum without it, and %s is not"
+                 + " served any more. Move that folder away, and start the node with an empty one"
+                 + " and --join")
+                .formatted(folder.path()))
+        : Optional.empty();
   }
 
   /**
    * @throws StartException if the folder's own node is fenced
    */
   public void requireAdmitted() {
-    if (shutsOutSelf()) {
-      throw new StartException(
-          ("this node is fenced: coffer recover has formed a new quorum without it, and %s is not"
-                  + " served any more. Move that folder away, and start the node with an empty one"
-                  + " and --join")
-              .formatted(folder.path()));
-    }
+    refusal()
+        .ifPresent(
+            why -> {
+              throw new StartException(why);
+            });
   }
 
   /** In force at once, and durable when it returns. */

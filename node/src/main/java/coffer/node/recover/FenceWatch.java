@@ -41,7 +41,7 @@ public final class FenceWatch implements AutoCloseable {
   }
 
   private void check() {
-    if (fence.shutsOutSelf()) {
+    if (fence.refusal().isPresent()) {
       restart.run();
       return;
     }

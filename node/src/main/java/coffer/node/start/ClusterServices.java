@@ -173,7 +173,9 @@ final class ClusterServices implements AutoCloseable {
     var events = index.events();
     events.onMembers(this::keep);
     var replicas = index.replicas();
-    var topology = new TopologyKeeper(members, replicas.getFirst().log(), replicas.getLast().log());
+    var topology =
+        new TopologyKeeper(
+            members, peering::isFenced, replicas.getFirst().log(), replicas.getLast().log());
     parts.push(topology::close);
     parts.push(quarantine::close);
     parts.push(healing::close);

@@ -18,12 +18,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A running node: starts all parts, and stops them in reverse order. */
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
+  private static final long SLOW_STOP_S = 3;
 
   private final Deque<Running> running = new ArrayDeque<>();
   private final NodeSettings settings;
@@ -157,10 +160,15 @@ public final class Node implements AutoCloseable {
   public synchronized void close() {
     while (!running.isEmpty()) {
       var part = running.pop();
+      long begun = System.nanoTime();
       try {
         part.stop.close();
       } catch (Exception failed) {
         LOG.warn("{} did not stop cleanly: {}", part.name, failed.toString());
+      }
+      long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
+      if (seconds >= SLOW_STOP_S) {
+        LOG.info("{} took {} s to stop", part.name, seconds);
       }
     }
   }

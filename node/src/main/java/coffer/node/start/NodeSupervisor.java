@@ -5,6 +5,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.recover.Fence;
 import coffer.node.start.Node.Started;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,6 +23,7 @@ public final class NodeSupervisor implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
   private final Clock clock;
+  private final Path data;
   private NodeSettings settings;
   private Optional<Node> node = Optional.empty();
   private boolean closed;
@@ -30,6 +32,7 @@ public final class NodeSupervisor implements AutoCloseable {
   public NodeSupervisor(NodeSettings settings, Clock clock) {
     this.settings = settings;
     this.clock = clock;
+    data = settings.data();
   }
 
   /** Starts the node; blocks until it serves requests. */
@@ -41,7 +44,12 @@ public final class NodeSupervisor implements AutoCloseable {
     return started;
   }
 
-  private synchronized void restart() {
+  private void restart() {
+    exitIfFenced();
+    restartOnce();
+  }
+
+  private synchronized void restartOnce() {
     if (!closed && !restarting) {
       restarting = true;
       // A non-daemon thread, which keeps the process alive.
@@ -81,10 +89,7 @@ public final class NodeSupervisor implements AutoCloseable {
       start();
       return true;
     } catch (RuntimeException failed) {
-      if (isFenced()) {
-        System.err.println("coffer: " + failed.getMessage());
-        Runtime.getRuntime().halt(1);
-      }
+      exitIfFenced();
       LOG.error("cannot restart the node, attempt {}", attempt, failed);
       if (attempt == ATTEMPTS) {
         Runtime.getRuntime().halt(1);
@@ -93,11 +98,18 @@ public final class NodeSupervisor implements AutoCloseable {
     }
   }
 
-  private boolean isFenced() {
+  /** At once: each request that a fenced node still acknowledges is lost. */
+  private void exitIfFenced() {
+    Optional<String> refusal;
     try {
-      return new Fence(DataFolder.openUnlocked(settings.data())).shutsOutSelf();
+      refusal = new Fence(DataFolder.openUnlocked(data)).refusal();
     } catch (StartException unreadable) {
-      return false;
+      // The next start reports it.
+      return;
+    }
+    if (refusal.isPresent()) {
+      System.err.println("coffer: " + refusal.get());
+      Runtime.getRuntime().halt(1);
     }
   }
 

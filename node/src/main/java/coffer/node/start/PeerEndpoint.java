@@ -183,6 +183,10 @@ final class PeerEndpoint implements AutoCloseable {
     fence.requireAdmitted();
   }
 
+  boolean isFenced(Member member) {
+    return fence.shutsOut(member.nodeId());
+  }
+
   private List<Member> others() {
     return seeds.stream().filter(member -> !member.nodeId().equals(folder.nodeId())).toList();
   }

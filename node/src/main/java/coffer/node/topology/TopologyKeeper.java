@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,7 @@ public final class TopologyKeeper implements AutoCloseable {
   private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
 
   private final Members members;
+  private final Predicate<Member> fenced;
   private final ReplicatedLog region;
   private final ReplicatedLog zone;
   private final ScheduledExecutorService thread =
@@ -36,6 +38,15 @@ public final class TopologyKeeper implements AutoCloseable {
           Thread.ofPlatform().name("coffer-topology").daemon().factory());
 
   public TopologyKeeper(Members members, ReplicatedLog region, ReplicatedLog zone) {
+    this(members, member -> false, region, zone);
+  }
+
+  /**
+   * @param fenced members that a recovery has shut out, and not removed yet
+   */
+  public TopologyKeeper(
+      Members members, Predicate<Member> fenced, ReplicatedLog region, ReplicatedLog zone) {
+    this.fenced = fenced;
     this.members = members;
     this.region = region;
     this.zone = zone;
@@ -55,9 +66,11 @@ public final class TopologyKeeper implements AutoCloseable {
     check("zone", zone, answering(members.ofZone(self.zone())), false);
   }
 
-  /** Excludes nodes that are not up yet, since a group would wait for them. */
-  private static List<Member> answering(List<Member> all) {
-    return all.stream().filter(member -> member.state() != Member.State.JOINING).toList();
+  /** Excludes nodes that are not up yet or never will be, since a group would wait for them. */
+  private List<Member> answering(List<Member> all) {
+    return all.stream()
+        .filter(member -> member.state() != Member.State.JOINING && !fenced.test(member))
+        .toList();
   }
 
   private void check(String name, ReplicatedLog log, List<Member> candidates, boolean spread) {

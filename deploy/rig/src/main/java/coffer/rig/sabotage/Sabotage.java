@@ -116,7 +116,7 @@ public enum Sabotage {
       Check.LINEARIZABILITY),
 
   /** Missing replicas are never copied. */
-  LOST_REPAIR("coffer.node.repair.Repairs", "add", new DoNothing(), "wipe", Check.REPLICAS),
+  LOST_REPAIR("coffer.node.repair.Repairs", "copy", new DoNothing(), "wipe", Check.REPLICAS),
 
   /** Only one replica of each chunk is stored. */
   ONE_COPY(
