@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -58,6 +59,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
   private static final int LOOKUPS_MAX = 32;
 
   private static final long STOP_SECONDS = 8;
+  private static final long LAST_LOOKUPS_SECONDS = 2;
   private final Buckets buckets;
   private final DeliveredObjects objects;
   private final String region;
@@ -68,6 +70,9 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("coffer-log-delivery").daemon().factory());
+
+  /** Ends the look-ups at a stop, since each takes ten seconds while the index has no quorum. */
+  private final CompletableFuture<Optional<Bucket>> stopping = new CompletableFuture<>();
 
   /** Only the thread of deliveries uses these. */
   private final List<Batch> undelivered = new ArrayList<>();
@@ -164,7 +169,11 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
 
   private Optional<Bucket> find(String name) {
     try {
-      return buckets.find(name).toCompletableFuture().join();
+      return buckets
+          .find(name)
+          .applyToEither(stopping, found -> found)
+          .toCompletableFuture()
+          .join();
     } catch (RuntimeException unavailable) {
       return Optional.empty();
     }
@@ -259,6 +268,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
   /** Delivers what is there. */
   @Override
   public void close() {
+    stopping.completeOnTimeout(Optional.empty(), LAST_LOOKUPS_SECONDS, TimeUnit.SECONDS);
     queue.close();
     thread.execute(this::deliverAll);
     thread.shutdown();

@@ -10,6 +10,7 @@ import coffer.http.acl.Grantee;
 import coffer.http.acl.ObjectOwnership;
 import coffer.http.acl.Permission;
 import coffer.http.bucket.Bucket;
+import coffer.http.bucket.Buckets;
 import coffer.http.bucket.LoggingConfiguration;
 import coffer.http.encryption.EncryptionDecider;
 import coffer.http.fakes.FakeKeys;
@@ -24,12 +25,15 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
 import coffer.policy.Principal;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.SystemMaterializer;
@@ -37,6 +41,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class LogDeliveryTest {
   private static final ActorSystem SYSTEM = ActorSystem.create("log-delivery-test");
@@ -230,6 +235,31 @@ final class LogDeliveryTest {
     delivery.close();
     var start = "logs/000000000000/us-east-1/general/2026/02/06/2026-02-06-09-08-07-";
     assertTrue(keys().getFirst().startsWith(start), keys()::toString);
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void indexWithoutQuorumDoesNotHoldUpTheStop() {
+    var asked = new AtomicInteger();
+    var silent =
+        (Buckets)
+            Proxy.newProxyInstance(
+                Buckets.class.getClassLoader(),
+                new Class<?>[] {Buckets.class},
+                (proxy, method, arguments) -> {
+                  asked.incrementAndGet();
+                  return new CompletableFuture<>();
+                });
+    var stuck =
+        new LogDelivery(
+            silent,
+            new DeliveredObjects(objects, new EncryptionDecider(new FakeKeys())),
+            "us-east-1",
+            Duration.ofHours(1),
+            InstantSource.fixed(NOW));
+    stuck.end(exchange("/general/one", 503, Optional.empty()));
+    stuck.close();
+    assertEquals(1, asked.get());
   }
 
   /** Such requests fail before their bucket is looked up. */
