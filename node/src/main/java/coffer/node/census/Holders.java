@@ -76,7 +76,8 @@ public final class Holders {
     for (var node : members) {
       ask(node, all.stream().filter(blob -> blob.targets.contains(node)).toList());
     }
-    var lacking = all.stream().filter(blob -> blob.sound.size() < blob.targets.size()).toList();
+    int wanted = Placement.copiesWanted(scope, members);
+    var lacking = all.stream().filter(blob -> blob.sound.size() < wanted).toList();
     for (var node : members) {
       ask(node, lacking.stream().filter(blob -> !blob.targets.contains(node)).toList());
     }
@@ -91,7 +92,7 @@ public final class Holders {
     }
     boolean unasked = anyUnasked();
     return all.stream()
-        .map(blob -> new Holding(blob.targets, blob.sound, blob.damaged, unasked))
+        .map(blob -> new Holding(blob.targets, wanted, blob.sound, blob.damaged, unasked))
         .toList();
   }
 

@@ -7,12 +7,13 @@ import java.util.List;
  * The copies of one blob, as the nodes have reported them. Pure.
  *
  * @param targets the nodes that should have a copy
+ * @param wanted the number of copies that it should have; more than the targets while nodes join
  * @param sound the nodes that answer and have a complete copy without known damage
  * @param damaged the nodes that answer and have a damaged copy
  * @param unasked whether a node that may have a copy does not answer
  */
 public record Holding(
-    List<Member> targets, List<Member> sound, List<Member> damaged, boolean unasked) {
+    List<Member> targets, int wanted, List<Member> sound, List<Member> damaged, boolean unasked) {
 
   /** The states of a blob, from good to bad. */
   public enum State {
@@ -37,7 +38,7 @@ public record Holding(
     if (sound.isEmpty()) {
       return unasked ? State.UNAVAILABLE : State.LOST;
     }
-    if (sound.size() < targets.size()) {
+    if (sound.size() < wanted) {
       return State.DEGRADED;
     }
     return lacking().isEmpty() ? State.WHOLE : State.MISPLACED;

@@ -60,6 +60,21 @@ public final class Placement {
         zones >= SAFE_ZONES ? ACKS : 1);
   }
 
+  /**
+   * The number of copies that the blobs of a scope should have. A joining node counts although it
+   * is no target yet: while it replaces a lost one, every blob is a copy short.
+   */
+  public static int copiesWanted(Scope scope, List<Member> members) {
+    var staying =
+        scope.among(members).stream().filter(node -> node.state() != Member.State.LEAVING).count();
+    return (int) Math.min(COPIES, Math.max(staying, placeable(scope, members).size()));
+  }
+
+  /** Whether the nodes that take copies now are enough for {@link #copiesWanted}. */
+  public static boolean enoughTargets(Scope scope, List<Member> members) {
+    return placeable(scope, members).size() >= copiesWanted(scope, members);
+  }
+
   /** The nodes that should store the blob. */
   public static List<Member> targets(Scope scope, String blobId, List<Member> members) {
     var ranked = ranked(blobId, placeable(scope, members));

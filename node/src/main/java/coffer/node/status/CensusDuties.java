@@ -3,6 +3,7 @@ package coffer.node.status;
 import coffer.node.census.Census;
 import coffer.node.census.CensusTaker;
 import coffer.node.peer.Member;
+import coffer.node.placement.Placement;
 import coffer.node.placement.Scope;
 import coffer.node.status.NodeStatus.Group;
 import java.util.Comparator;
@@ -24,13 +25,14 @@ public final class CensusDuties {
 
   /** Whether the nodes' own comparisons show that every blob of the scope has all its copies. */
   static boolean whole(Scope scope, Reports reports) {
-    return scope.among(reports.members()).stream()
-        .allMatch(
-            node ->
-                reports
-                    .of(node)
-                    .filter(own -> own.compared() && own.missingRuns() + own.unmovedRuns() == 0)
-                    .isPresent());
+    return Placement.enoughTargets(scope, reports.members())
+        && scope.among(reports.members()).stream()
+            .allMatch(
+                node ->
+                    reports
+                        .of(node)
+                        .filter(own -> own.compared() && own.missingRuns() + own.unmovedRuns() == 0)
+                        .isPresent());
   }
 
   static Census.Basis basis(Scope scope, Reports reports) {

@@ -79,6 +79,24 @@ final class HoldersTest {
   }
 
   @Test
+  void blobLacksTheCopyOfAJoiningReplacement() throws InterruptedException {
+    var two = members.subList(0, 2);
+    two.forEach(node -> copies.put(node, NodeCopies.Copy.SOUND));
+    var leaving = members.get(2).in(Member.State.LEAVING);
+    var joining = members.get(3).in(Member.State.JOINING);
+    assertEquals(State.WHOLE, stateWith(two, leaving));
+    assertEquals(State.DEGRADED, stateWith(two, joining));
+    assertEquals(State.DEGRADED, stateWith(two, leaving, joining));
+    copies.put(leaving, NodeCopies.Copy.SOUND);
+    assertEquals(State.WHOLE, stateWith(two, leaving, joining));
+  }
+
+  private State stateWith(List<Member> active, Member... others) throws InterruptedException {
+    var all = Stream.concat(active.stream(), Stream.of(others)).toList();
+    return new Holders(new Nodes(), REGION, all, List.of()).of(List.of(BLOB)).getFirst().state();
+  }
+
+  @Test
   void blobIsLostOnlyIfEveryNodeAnswers() throws InterruptedException {
     copies.put(targets.getFirst(), NodeCopies.Copy.DAMAGED);
     assertEquals(State.LOST, holding().state());

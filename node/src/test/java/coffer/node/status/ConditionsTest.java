@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.Member;
 import coffer.node.placement.Scope;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,15 @@ final class ConditionsTest {
         cluster.conditions());
     assertEquals(18, cluster.status().underReplicated());
     assertEquals(18, cluster.status().nodes().getLast().missingRuns());
+  }
+
+  @Test
+  void blobsAreCountedWhileTheThirdNodeIsJoining() {
+    cluster.node("c").state = Member.State.JOINING;
+    assertEquals(BlobCounts.UNKNOWN, cluster.status().blobs());
+    assertEquals(List.of("a"), counters());
+    cluster.counted(18, 0, 0, Map.of());
+    assertEquals(List.of("BLOBS_DEGRADED 18", "NODES_JOINING 1"), cluster.conditions());
   }
 
   @Test

@@ -26,6 +26,7 @@ final class ReportingNodes {
 
   /** What a node reports. */
   static final class Node {
+    Member.State state = Member.State.ACTIVE;
     boolean down;
     boolean earlierRelease;
     boolean compared = true;
@@ -51,9 +52,7 @@ final class ReportingNodes {
 
   Reports reports() {
     var members =
-        IDS.stream()
-            .map(id -> new Member(id, "z" + id, "h", 1, id, Member.State.ACTIVE, id))
-            .toList();
+        IDS.stream().map(id -> new Member(id, "z" + id, "h", 1, id, node(id).state, id)).toList();
     var byNode = new HashMap<String, NodeStatus>();
     nodes.forEach(
         (id, node) -> {
