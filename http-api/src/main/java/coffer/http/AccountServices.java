@@ -47,7 +47,11 @@ final class AccountServices {
             authentication,
             parts.iam(),
             new StsOperations(
-                parts.iam(), parts.tickets().temporary(), parts.clock(), parts.region()),
+                parts.iam(),
+                parts.tickets().temporary(),
+                parts.clock(),
+                parts.region(),
+                parts.identities()),
             audit);
   }
 

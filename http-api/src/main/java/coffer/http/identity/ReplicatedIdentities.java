@@ -134,8 +134,10 @@ public final class ReplicatedIdentities implements Identities {
   }
 
   private Optional<Principal> issuer(TemporaryTicket ticket) {
+    var key = ticket.issuingKey();
     return principal(ticket.issuerArn())
-        .filter(user -> user.principalId().equals(ticket.issuerId()));
+        .filter(user -> user.principalId().equals(ticket.issuerId()))
+        .filter(user -> key == null || key.isIn(configured));
   }
 
   private static Optional<TemporarySession> facts(TemporaryTicket ticket) {

@@ -1,7 +1,9 @@
 package coffer.http.identity;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The encrypted content of the session token of temporary credentials: all that a node needs to
@@ -15,6 +17,7 @@ import java.util.Map;
  * @param policies the session policies as JSON
  * @param policyArns the managed policies that are session policies
  * @param tags the session tags
+ * @param issuingKey present if a root user asked, except in tickets of earlier releases
  */
 public record TemporaryTicket(
     Kind kind,
@@ -26,8 +29,8 @@ public record TemporaryTicket(
     long expiresMillis,
     List<String> policies,
     List<String> policyArns,
-    Map<String, String> tags) {
-
+    Map<String, String> tags,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable IssuingKey issuingKey) {
   /** The operations that issue temporary credentials. */
   public enum Kind {
     /** GetSessionToken: the permissions of the user itself. */
@@ -42,5 +45,31 @@ public record TemporaryTicket(
     policies = List.copyOf(policies);
     policyArns = List.copyOf(policyArns);
     tags = Map.copyOf(tags);
+  }
+
+  /** A ticket that outlives the access key that asked for it. */
+  public TemporaryTicket(
+      Kind kind,
+      String accessKeyId,
+      String issuerArn,
+      String issuerId,
+      String name,
+      long issuedMillis,
+      long expiresMillis,
+      List<String> policies,
+      List<String> policyArns,
+      Map<String, String> tags) {
+    this(
+        kind,
+        accessKeyId,
+        issuerArn,
+        issuerId,
+        name,
+        issuedMillis,
+        expiresMillis,
+        policies,
+        policyArns,
+        tags,
+        null);
   }
 }

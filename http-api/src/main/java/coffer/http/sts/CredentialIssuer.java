@@ -1,6 +1,7 @@
 package coffer.http.sts;
 
 import coffer.http.authentication.TemporaryCredentials;
+import coffer.http.identity.IssuingKey;
 import coffer.http.identity.TemporaryTicket;
 import coffer.http.identity.TemporaryTicket.Kind;
 import coffer.iam.IamException;
@@ -16,6 +17,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The issuer of temporary credentials with the session policies and tags of a request. */
 final class CredentialIssuer {
@@ -58,7 +60,7 @@ final class CredentialIssuer {
                   + " by role chaining, or the MaxSessionDuration set for this role."
               : "The requested DurationSeconds exceeds the MaxSessionDuration set for this role.");
     }
-    var issued = issued(Kind.ROLE, role.arn(), role.id(), name, seconds, parameters);
+    var issued = issued(Kind.ROLE, role.arn(), role.id(), name, seconds, parameters, null);
     var user =
         new Fields()
             .with("AssumedRoleId", role.id() + ":" + name)
@@ -75,7 +77,8 @@ final class CredentialIssuer {
       String issuerId,
       String name,
       int seconds,
-      IamParameters parameters) {
+      IamParameters parameters,
+      @Nullable IssuingKey issuingKey) {
     long now = clock.millis();
     var policies = kind == Kind.SESSION ? List.<String>of() : sessionPolicy(parameters);
     var arns = kind == Kind.SESSION ? List.<String>of() : policyArns(parameters);
@@ -90,7 +93,8 @@ final class CredentialIssuer {
             now / 1000 * 1000 + seconds * 1000L,
             policies,
             arns,
-            kind == Kind.SESSION ? Map.of() : Tags.given(parameters));
+            kind == Kind.SESSION ? Map.of() : Tags.given(parameters),
+            issuingKey);
     var made =
         credentials
             .issue(ticket)

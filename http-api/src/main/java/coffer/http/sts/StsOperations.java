@@ -1,7 +1,11 @@
 package coffer.http.sts;
 
 import coffer.http.authentication.TemporaryCredentials;
+import coffer.http.identity.ConfiguredIdentities;
+import coffer.http.identity.Identities;
+import coffer.http.identity.IssuingKey;
 import coffer.http.identity.TemporaryTicket.Kind;
+import coffer.http.sigv4.SignedRequest;
 import coffer.http.wire.S3Request;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations of STS, except GetCallerIdentity. They issue temporary credentials, which no node
@@ -37,9 +42,21 @@ public final class StsOperations {
   private final WebIdentityExchange exchange;
   private final Clock clock;
   private final String region;
+  private final Identities identities;
 
+  /** Operations whose credentials outlive the access key of a root user who asked for them. */
   public StsOperations(
       IamService iam, TemporaryCredentials credentials, Clock clock, String region) {
+    this(iam, credentials, clock, region, new ConfiguredIdentities(List.of()));
+  }
+
+  public StsOperations(
+      IamService iam,
+      TemporaryCredentials credentials,
+      Clock clock,
+      String region,
+      Identities identities) {
+    this.identities = identities;
     this.iam = iam;
     this.issuer = new CredentialIssuer(iam, credentials, clock);
     this.exchange = new WebIdentityExchange(iam, issuer, clock, region);
@@ -110,6 +127,15 @@ public final class StsOperations {
     }
   }
 
+  /** No policy can revoke the sessions of a root user, so they end with its access key. */
+  private @Nullable IssuingKey issuingKey(Principal caller, S3Request request) {
+    return SignedRequest.parse(request)
+        .filter(signed -> caller.type() == Principal.Type.ROOT)
+        .flatMap(signed -> identities.accessKey(signed.accessKeyId()))
+        .map(IssuingKey::of)
+        .orElse(null);
+  }
+
   private static int userSeconds(Principal caller, IamParameters parameters) {
     int max = caller.type() == Principal.Type.ROOT ? ROOT_SECONDS_MAX : USER_SECONDS_MAX;
     int seconds =
@@ -124,7 +150,14 @@ public final class StsOperations {
   private Fields sessionToken(Principal caller, S3Request request, IamParameters parameters) {
     requireLongTerm(caller, "GetSessionToken");
     int seconds = userSeconds(caller, parameters);
-    return issuer.issued(Kind.SESSION, caller.arn(), caller.principalId(), "", seconds, parameters);
+    return issuer.issued(
+        Kind.SESSION,
+        caller.arn(),
+        caller.principalId(),
+        "",
+        seconds,
+        parameters,
+        issuingKey(caller, request));
   }
 
   private Fields federationToken(Principal caller, S3Request request, IamParameters parameters) {
@@ -141,7 +174,14 @@ public final class StsOperations {
     int seconds = userSeconds(caller, parameters);
     var user = new Fields().with("FederatedUserId", caller.account() + ":" + name).with("Arn", arn);
     return issuer
-        .issued(Kind.FEDERATION, caller.arn(), caller.principalId(), name, seconds, parameters)
+        .issued(
+            Kind.FEDERATION,
+            caller.arn(),
+            caller.principalId(),
+            name,
+            seconds,
+            parameters,
+            issuingKey(caller, request))
         .with("FederatedUser", user);
   }
 
