@@ -165,6 +165,34 @@ final class TlsIT {
   }
 
   @Test
+  void backupTrustsTheAuthorityOfTheBundle() throws Exception {
+    try (var s3 = s3(server.endpoint())) {
+      s3.createBucket(bucket -> bucket.bucket("place"));
+    }
+    var refused = backup("");
+    assertTrue(refused.contains("AWS_CA_BUNDLE") && refused.endsWith("exit 1"), refused);
+    var malformed = backup(server.data().resolve("identity").toString());
+    assertTrue(malformed.contains("not a PEM file") && malformed.endsWith("exit 1"), malformed);
+    var made = backup(authority.toString());
+    assertTrue(made.endsWith("exit 0"), made);
+  }
+
+  private String backup(String bundle) throws Exception {
+    var environment =
+        Map.of(
+            "AWS_ENDPOINT_URL",
+            server.endpoint().toString(),
+            "AWS_ACCESS_KEY_ID",
+            StartedServer.ACCESS_KEY,
+            "AWS_SECRET_ACCESS_KEY",
+            StartedServer.SECRET,
+            "AWS_CA_BUNDLE",
+            bundle);
+    return StoredData.coffer(
+        environment, "backup", "--to", "s3://place", "--data", server.data().toString());
+  }
+
+  @Test
   void authorityCertificateIsPublicAndKeyIsPrivate() throws IOException {
     assertEquals("rw-------", permissions("ca.pem"));
     assertEquals("rw-------", permissions("ca.key"));

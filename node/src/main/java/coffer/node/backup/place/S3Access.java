@@ -1,6 +1,7 @@
 package coffer.node.backup.place;
 
 import coffer.node.config.StartException;
+import coffer.node.config.UserPath;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,11 @@ import software.amazon.awssdk.profiles.ProfileFileSupplier;
  * @param custom whether the store is another than AWS
  */
 record S3Access(
-    AwsCredentialsProvider credentials, String region, Optional<URI> endpoint, boolean custom) {
+    AwsCredentialsProvider credentials,
+    String region,
+    Optional<URI> endpoint,
+    boolean custom,
+    Optional<CaBundle> authorities) {
   private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
 
   /**
@@ -96,8 +101,14 @@ record S3Access(
     var inProfile =
         profile.flatMap(
             found -> found.property("endpoint_url").or(() -> found.property("services")));
+    boolean plain = endpoint.filter(uri -> uri.getScheme().equals("http")).isPresent();
+    var authorities =
+        text(environment, "AWS_CA_BUNDLE")
+            .or(() -> profile.flatMap(found -> found.property("ca_bundle")))
+            .filter(file -> !plain)
+            .map(file -> new CaBundle(UserPath.of(file)));
     return new S3Access(
-        credentials, region, endpoint, endpoint.isPresent() || inProfile.isPresent());
+        credentials, region, endpoint, endpoint.isPresent() || inProfile.isPresent(), authorities);
   }
 
   private static AwsCredentialsProvider keysIn(Map<String, String> environment) {

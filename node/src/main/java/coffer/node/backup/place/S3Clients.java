@@ -41,6 +41,14 @@ final class S3Clients {
   }
 
   static S3Client of(S3Access access, Patience patience) {
+    var http =
+        Apache5HttpClient.builder()
+            .connectionTimeout(Duration.ofSeconds(10))
+            .socketTimeout(patience.silence);
+    access
+        .authorities()
+        .map(CaBundle::trustManagers)
+        .ifPresent(trust -> http.tlsTrustManagersProvider(() -> trust));
     var client =
         S3Client.builder()
             .credentialsProvider(access.credentials())
@@ -51,15 +59,12 @@ final class S3Clients {
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-            .httpClientBuilder(
-                Apache5HttpClient.builder()
-                    .connectionTimeout(Duration.ofSeconds(10))
-                    .socketTimeout(patience.silence))
+            .httpClientBuilder(http)
             .overrideConfiguration(
                 calls ->
                     calls
                         .apiCallAttemptTimeout(ATTEMPT)
-                        .retryStrategy(retries(patience.pause))
+                        .retryStrategy(new UnlessUntrusted(retries(patience.pause)))
                         .addExecutionInterceptor(new BucketPath())
                         .addExecutionInterceptor(new EmptyAnswers()));
     access.endpoint().ifPresent(client::endpointOverride);

@@ -199,6 +199,10 @@ public final class S3Place implements BackupPlace {
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
+    if (UnlessUntrusted.isUntrusted(failed)) {
+      return "its certificate is refused: %s. AWS_CA_BUNDLE may name a PEM file with its authority"
+          .formatted(cause.getMessage());
+    }
     return (cause instanceof UnknownHostException ? "unknown host " : "the store fails: ")
         + cause.getMessage();
   }
