@@ -54,10 +54,18 @@ public final class Operator {
     return cluster.process(node).awaitReadyOrExit(LocalCluster.READY_MAX);
   }
 
-  /** Waits until a node ends by itself; empty if it still runs after that time. */
-  public Optional<Exit> awaitExit(NodeId node, Duration atMost)
+  /**
+   * Waits until a node that was launched ends by itself.
+   *
+   * @param serving how long it may serve before; the time of its start does not count
+   * @return empty if it still serves
+   * @throws IOException if it neither serves nor ends
+   */
+  public Optional<Exit> awaitExit(NodeId node, Duration serving)
       throws IOException, InterruptedException {
-    return cluster.process(node).awaitExit(atMost);
+    var process = cluster.process(node);
+    var exit = process.awaitReadyOrExit(LocalCluster.READY_MAX);
+    return exit.isPresent() ? exit : process.awaitExit(serving);
   }
 
   /** Runs {@code coffer recover --yes} with the folder of a running node. */
