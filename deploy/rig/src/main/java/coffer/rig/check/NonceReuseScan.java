@@ -23,6 +23,7 @@ public final class NonceReuseScan {
   private static final int BLOCK_BYTES = 1024;
   private static final int BLOCKS = 3;
   private static final int OFFENCES_MAX = 20;
+  private static final long BEYOND_ASCII = 0x8080808080808080L;
 
   private NonceReuseScan() {}
 
@@ -81,9 +82,10 @@ public final class NonceReuseScan {
 
   /**
    * Whether the bytes repeat at the distance. Regular patterns, such as empty space, are not
-   * ciphertext.
+   * ciphertext, nor is text, such as the similar lines of an audit log.
    */
   private static boolean repeats(java.nio.ByteBuffer bytes, int at, int distance) {
+    long bits = 0;
     for (int block = 0; block <= BLOCKS; block++) {
       int mark = at + block * BLOCK_BYTES;
       if (bytes.getLong(mark) != bytes.getLong(mark + distance)
@@ -92,7 +94,8 @@ public final class NonceReuseScan {
           || bytes.getLong(mark) == bytes.getLong(mark + Long.BYTES)) {
         return false;
       }
+      bits |= bytes.getLong(mark) | bytes.getLong(mark + Long.BYTES);
     }
-    return true;
+    return (bits & BEYOND_ASCII) != 0;
   }
 }

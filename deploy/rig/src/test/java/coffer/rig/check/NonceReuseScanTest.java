@@ -53,6 +53,15 @@ final class NonceReuseScanTest {
   }
 
   @Test
+  void repeatedTextIsNotReported() throws IOException {
+    var text = repeated(777, 777 + SEGMENT, 64);
+    for (int at = 0; at < text.length; at++) {
+      text[at] = (byte) ('a' + Math.floorMod(text[at], 26));
+    }
+    assertEquals(Finding.Status.OK, scan(text));
+  }
+
+  @Test
   void missingFoldersAreInconclusive() {
     assertEquals(Finding.Status.NOT_CHECKED, NonceReuseScan.scan(List.of()).status());
   }
