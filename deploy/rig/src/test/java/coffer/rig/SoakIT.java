@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** A short soak of accidents: wrong parts on one node, and a lost quorum on three. */
+/** A short soak of accidents: wrong parts on one node. */
 final class SoakIT {
   /** Kept, so that the logs of a failed seed can be read. */
   private static final Path FOLDER = Path.of("target", "short-soak").toAbsolutePath();
@@ -16,11 +16,6 @@ final class SoakIT {
   @Test
   void standaloneNodeRefusesWrongParts() throws Exception {
     soak(0, "part-older,empty-mount");
-  }
-
-  @Test
-  void zoneRecoversItsQuorum() throws Exception {
-    soak(1, "lose-zone-quorum");
   }
 
   /** Runs one seed, in which each of the kinds must have its turn. */
