@@ -41,6 +41,13 @@ final class EndpointTrust extends X509ExtendedTrustManager {
     }
   }
 
+  /** Trusts these authorities and Java's default ones; every certificate must name the host. */
+  static X509ExtendedTrustManager besideDefault(List<X509Certificate> authorities) {
+    return ofAuthorities(
+        Stream.concat(authorities.stream(), Stream.of(ofStore(null).getAcceptedIssuers()))
+            .toList());
+  }
+
   /**
    * @param store null for Java's default
    */

@@ -3,10 +3,11 @@ package coffer.node.tls;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** The TLS contexts of clients that request a node's status, or a key service. */
+/** The TLS contexts of clients that request a node's status, a key service, or a backup store. */
 public final class TlsContexts {
   private TlsContexts() {}
 
@@ -21,11 +22,25 @@ public final class TlsContexts {
    * @throws CertificateException if it has none, or a malformed one
    */
   public static SSLContext trustingOnly(byte[] pem) throws CertificateException {
+    return trusting(EndpointTrust.ofAuthorities(authoritiesIn(pem)));
+  }
+
+  /**
+   * Trust in the authorities of a PEM file besides Java's default ones, for a client that makes its
+   * own context.
+   *
+   * @throws CertificateException if it has none, or a malformed one
+   */
+  public static TrustManager trustBesideDefault(byte[] pem) throws CertificateException {
+    return EndpointTrust.besideDefault(authoritiesIn(pem));
+  }
+
+  private static List<X509Certificate> authoritiesIn(byte[] pem) throws CertificateException {
     var authorities = Pem.readCertificates(pem);
     if (authorities.isEmpty()) {
       throw new CertificateException("it has no certificate");
     }
-    return trusting(EndpointTrust.ofAuthorities(authorities));
+    return authorities;
   }
 
   private static SSLContext trusting(TrustManager trust) {
