@@ -15,17 +15,16 @@ final class SoakIT {
 
   @Test
   void standaloneNodeRefusesWrongParts() throws Exception {
-    soak(0, "part-older,empty-mount");
-  }
-
-  /** Runs one seed, in which each of the kinds must have its turn. */
-  private static void soak(long seed, String kinds) throws Exception {
-    var out = FOLDER.resolve("from-" + seed);
-    FolderTree.delete(out);
+    FolderTree.delete(FOLDER);
     int code =
         Main.commandLine()
-            .execute("soak", "--seed=" + seed, "--seeds=1", "--faults=" + kinds, "--out=" + out);
-    var report = Files.readString(out.resolve("soak.txt"));
+            .execute(
+                "soak",
+                "--seed=0",
+                "--seeds=1",
+                "--faults=part-older,empty-mount",
+                "--out=" + FOLDER);
+    var report = Files.readString(FOLDER.resolve("soak.txt"));
     assertEquals(Main.HOLDS, code, report);
     assertFalse(report.contains("no turn"), report);
   }
