@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.DataFolder;
+import coffer.node.config.StartException;
 import coffer.node.status.StatusPage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ final class RecoveryIT {
       cluster.kill(1, 2);
       assertSays(recover(cluster.data(1, 1), "yes"), "does not answer", "exit 1");
       assertKeepsLogWithoutQuorum(cluster.data(1, 1));
+      awaitRestart(cluster, 3);
       assertSays(recover(survivor, "no"), "What may be lost", "not confirmed", "exit 1");
       assertFalse(Files.exists(survivor.resolve("fenced")));
       assertSays(
@@ -81,6 +83,26 @@ final class RecoveryIT {
     var said = StoredData.coffer(impatient, "serve", "--data", data.toString(), "--port", "0");
     assertSays(said, "no quorum without this one", "nothing was deleted", "exit 1");
     assertEquals(voter, Files.readString(data.resolve("raft/peer")));
+  }
+
+  /**
+   * A node that has lost its zone's majority restarts, and may be silent for longer than the short
+   * wait of these recoveries.
+   */
+  private static void awaitRestart(StartedCluster cluster, int node) throws Exception {
+    var log = cluster.data(1, node).resolveSibling("node" + node + ".log");
+    while (!Files.readString(log).contains("restarting the node") || !answers(cluster, node)) {
+      Thread.sleep(200);
+    }
+  }
+
+  private static boolean answers(StartedCluster cluster, int node) {
+    try {
+      cluster.status(1, node);
+      return true;
+    } catch (StartException silent) {
+      return false;
+    }
   }
 
   private void rejoinEmpty(StartedCluster cluster, Path survivor) throws Exception {

@@ -32,14 +32,18 @@ final class QuorumRecovery {
   private final PeerCalls calls;
   private final Survivors survivors;
   private final Operator operator;
+  private final Duration startMax;
 
   /**
    * @param members those that the folder of a survivor last knew
+   * @param startMax how long to wait for a node that is starting
    */
-  QuorumRecovery(PeerCalls calls, Collection<Member> members, Operator operator) {
+  QuorumRecovery(
+      PeerCalls calls, Collection<Member> members, Operator operator, Duration startMax) {
     this.calls = calls;
     this.survivors = new Survivors(calls, members);
     this.operator = operator;
+    this.startMax = startMax;
   }
 
   /**
@@ -51,7 +55,7 @@ final class QuorumRecovery {
     operator.tell(
         "coffer: asking all nodes what they hold; waiting up to %d s for those that do not answer"
             .formatted(patience.toSeconds()));
-    var plan = planOf(until(patience, round -> round.plan().silent().isEmpty()), nodeId);
+    var plan = plan(nodeId, patience, found -> found.silent().isEmpty());
     PlanText.holdings(plan).forEach(operator::tell);
     if (plan.lost().isEmpty()) {
       requireNoSilentZone(plan);
@@ -64,7 +68,7 @@ final class QuorumRecovery {
     }
     PlanText.consequences(plan).forEach(operator::tell);
     operator.requireConsent();
-    var confirmed = planOf(until(patience, round -> round.plan().equivalent(plan)), nodeId);
+    var confirmed = plan(nodeId, patience, plan::equivalent);
     if (!confirmed.equivalent(plan)) {
       throw new StartException(
           "nodes have started or stopped meanwhile; nothing was changed. Run coffer recover again");
@@ -84,11 +88,20 @@ final class QuorumRecovery {
     }
   }
 
-  private static RecoveryPlan planOf(Survivors.Round round, String nodeId) {
+  /** The first plan that is as wished, or the last one, once no node is starting. */
+  private RecoveryPlan plan(String nodeId, Duration patience, Predicate<RecoveryPlan> wished) {
+    var round = until(patience, each -> wished.test(each.plan()));
+    if (!round.unready().isEmpty()) {
+      operator.tell(
+          "coffer: waiting up to %d s for %s to start"
+              .formatted(startMax.toSeconds(), PlanText.name(round.unready().getFirst())));
+      round = until(startMax, each -> each.unready().isEmpty());
+    }
     if (!round.unready().isEmpty()) {
       throw new StartException(
-          ("node %s runs, but does not say what it holds: it is starting, or runs an earlier"
-                  + " release. Upgrade it or try again; nothing was changed")
+          ("node %s was reached, but does not say what it holds: it is still starting, has"
+                  + " stopped, or runs an earlier release. See its log and try again; nothing was"
+                  + " changed")
               .formatted(PlanText.name(round.unready().getFirst())));
     }
     if (round.plan().survivors().stream().noneMatch(each -> each.self().nodeId().equals(nodeId))) {

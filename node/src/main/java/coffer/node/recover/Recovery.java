@@ -14,6 +14,8 @@ import java.util.ArrayList;
  * of its cluster's quorum.
  */
 public final class Recovery {
+  private static final Duration START_MAX = Duration.ofMinutes(2);
+
   private Recovery() {}
 
   /**
@@ -31,7 +33,8 @@ public final class Recovery {
       return;
     }
     try (var access = ClusterAccess.open(settings, folder)) {
-      new QuorumRecovery(access.calls(), folder.peers(), operator).run(folder.nodeId(), patience);
+      new QuorumRecovery(access.calls(), folder.peers(), operator, START_MAX)
+          .run(folder.nodeId(), patience);
     }
   }
 

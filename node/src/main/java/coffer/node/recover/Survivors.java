@@ -8,12 +8,13 @@ import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerServer;
 import coffer.node.status.StatusPage;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,10 +26,15 @@ final class Survivors {
   private final PeerCalls calls;
   private final Map<String, Member> known = new TreeMap<>();
 
+  /** The ids of the nodes that have answered or refused in any round. */
+  private final Set<String> reached = new HashSet<>();
+
   /**
    * The result of asking all members once.
    *
-   * @param unready members that run but cannot say what they hold, and so are not lost
+   * @param unready members that were reached in this or an earlier round, but do not say now what
+   *     they hold. They are not lost: a node that has lost the majority of its zone restarts, and
+   *     is silent for a moment
    */
   record Round(RecoveryPlan plan, List<Member> unready) {}
 
@@ -43,7 +49,6 @@ final class Survivors {
   /** Asks the known members, and those that they know. */
   Round ask() {
     var survivors = new LinkedHashMap<String, Survivor>();
-    var unready = new ArrayList<Member>();
     var asked = new LinkedHashMap<String, Member>();
     while (!asked.keySet().containsAll(known.keySet())) {
       var answers = new LinkedHashMap<Member, CompletableFuture<byte[]>>();
@@ -58,11 +63,12 @@ final class Survivors {
             try {
               var survivor = StatusPage.parse(answer.join(), Survivor.class);
               survivors.put(survivor.self().nodeId(), survivor);
+              reached.add(survivor.self().nodeId());
               survivor.members().forEach(other -> known.putIfAbsent(other.nodeId(), other));
               known.put(survivor.self().nodeId(), survivor.self());
             } catch (CompletionException failed) {
               if (runs(StageFailure.cause(failed))) {
-                unready.add(member);
+                reached.add(member.nodeId());
               }
             }
           });
@@ -76,8 +82,12 @@ final class Survivors {
                 Comparator.comparing((Survivor each) -> each.self().zone())
                     .thenComparing(each -> each.self().nodeId()))
             .toList();
-    unready.removeIf(member -> Fence.covers(fenced, member));
-    return new Round(RecoveryPlan.of(sound, known.values()), unready);
+    var plan = RecoveryPlan.of(sound, known.values());
+    var unready =
+        plan.silent().stream()
+            .filter(member -> reached.contains(member.nodeId()) && !Fence.covers(fenced, member))
+            .toList();
+    return new Round(plan, unready);
   }
 
   private static boolean runs(Throwable failure) {
