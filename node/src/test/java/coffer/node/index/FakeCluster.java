@@ -9,14 +9,13 @@ import coffer.node.log.LogPeer;
 import coffer.node.log.LogPosition;
 import coffer.node.log.ReplicatedLog;
 import coffer.node.log.VoterTerm;
+import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
-import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.Call;
 import coffer.node.tls.NodeName;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -98,7 +97,7 @@ public final class FakeCluster implements AutoCloseable {
   }
 
   /** A node. */
-  public final class Replica implements ReplicatedLog, PeerCalls {
+  public final class Replica implements ReplicatedLog, FakePeerCalls {
     public final IndexRows rows;
     final IndexGroup group;
     public final IndexHandler handler;
@@ -274,16 +273,6 @@ public final class FakeCluster implements AutoCloseable {
           case Answer.Streamed streamed -> throw new UnsupportedOperationException();
         };
       }
-    }
-
-    @Override
-    public InputStream open(Member to, String path, Duration timeout) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean reachable(Member member) {
-      return true;
     }
   }
 }

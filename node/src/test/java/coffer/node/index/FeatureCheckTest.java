@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.tls.NodeName;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ final class FeatureCheckTest {
 
   /** Nodes that answer as theirs would. */
   private static final PeerCalls CALLS =
-      new PeerCalls() {
+      new FakePeerCalls() {
         @Override
         public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration time) {
           if (to.equals(DOWN)) {
@@ -47,16 +47,6 @@ final class FeatureCheckTest {
 
         private static CompletionStage<byte[]> failed(PeerException.Kind kind, int status) {
           return CompletableFuture.failedFuture(new PeerException(kind, status, "failed"));
-        }
-
-        @Override
-        public InputStream open(Member to, String path, Duration timeout) {
-          throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean reachable(Member member) {
-          return true;
         }
       };
 

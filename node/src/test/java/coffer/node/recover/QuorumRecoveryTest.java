@@ -7,12 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.config.StartException;
 import coffer.node.log.LogPosition;
 import coffer.node.log.LogTail;
+import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
-import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerException.Kind;
 import coffer.node.status.StatusPage;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,7 +106,7 @@ final class QuorumRecoveryTest {
     return String.valueOf(refused.getMessage());
   }
 
-  private final class Nodes implements PeerCalls {
+  private final class Nodes implements FakePeerCalls {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
       if (!path.endsWith(RecoveryHandler.HOLDINGS)) {
@@ -126,16 +125,6 @@ final class QuorumRecoveryTest {
       var replicas = List.of(new Survivor.Replica(RecoveryPlan.REGION, false, log));
       return StatusPage.json(new Survivor(self, NODES, replicas, Set.of()))
           .getBytes(StandardCharsets.UTF_8);
-    }
-
-    @Override
-    public InputStream open(Member to, String path, Duration timeout) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean reachable(Member member) {
-      return true;
     }
   }
 }

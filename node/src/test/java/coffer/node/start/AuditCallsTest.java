@@ -10,13 +10,12 @@ import coffer.http.audit.AuditQuery.Attribute;
 import coffer.http.audit.AuditQuery.AttributeKey;
 import coffer.http.audit.AuditTrail;
 import coffer.http.logfile.Rotation;
+import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
-import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.tls.NodeName;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,7 +68,7 @@ final class AuditCallsTest {
   }
 
   /** Calls that reach the handlers of other nodes without a network. */
-  private record Direct(Map<String, PeerHandler> handlers) implements PeerCalls {
+  private record Direct(Map<String, PeerHandler> handlers) implements FakePeerCalls {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
       var handler = handlers.get(to.nodeId());
@@ -78,16 +77,6 @@ final class AuditCallsTest {
       }
       var call = new PeerHandler.Call(new NodeName("c", "zone1-az1", "n0"), "", body);
       return handler.handle(call).thenApply(answer -> ((Answer.Whole) answer).body());
-    }
-
-    @Override
-    public InputStream open(Member to, String path, Duration timeout) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean reachable(Member member) {
-      return true;
     }
   }
 

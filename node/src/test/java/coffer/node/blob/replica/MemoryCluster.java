@@ -2,13 +2,12 @@ package coffer.node.blob.replica;
 
 import coffer.node.blob.MemoryLocalBlobs;
 import coffer.node.blob.disk.DamageReports;
+import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
-import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.tls.NodeName;
-import java.io.InputStream;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +93,7 @@ public final class MemoryCluster {
         : CompletableFuture.completedFuture(true);
   }
 
-  private final class Calls implements PeerCalls {
+  private final class Calls implements FakePeerCalls {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
       paths.add(path);
@@ -135,16 +134,6 @@ public final class MemoryCluster {
                       answer.completeExceptionally(new IllegalStateException());
                 }
               });
-    }
-
-    @Override
-    public InputStream open(Member to, String path, Duration timeout) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean reachable(Member member) {
-      return true;
     }
   }
 }

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
-import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.placement.Placement.Plan;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ final class ReplicatedBlobTest {
       new Stragglers(
           () -> now, (end, nanos, otherwise) -> alarms.add(new Alarm(end, now + nanos, otherwise)));
 
-  private final class Calls implements PeerCalls {
+  private final class Calls implements FakePeerCalls {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
       if (!to.equals(NODES.getLast())) {
@@ -52,16 +51,6 @@ final class ReplicatedBlobTest {
       lateCalls.add(path.split("/")[2]);
       unanswered.add(new CompletableFuture<>());
       return unanswered.getLast();
-    }
-
-    @Override
-    public InputStream open(Member to, String path, Duration timeout) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean reachable(Member member) {
-      return true;
     }
   }
 
