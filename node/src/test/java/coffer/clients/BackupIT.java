@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,20 +59,10 @@ final class BackupIT {
     server.s3().createBucket(bucket -> bucket.bucket("place"));
     var content = RequestBody.fromBytes(Bytes.of(1, 100 << 20));
     server.s3().putObject(put -> put.bucket("plain").key("long"), content);
-    var environment =
-        Map.of(
-            "AWS_ENDPOINT_URL",
-            server.endpoint().toString(),
-            "AWS_ACCESS_KEY_ID",
-            StartedServer.ACCESS_KEY,
-            "AWS_SECRET_ACCESS_KEY",
-            StartedServer.SECRET,
-            "AWS_EC2_METADATA_DISABLED",
-            "true",
-            "COFFER_JAVA_OPTS",
-            "-Xmx256m",
-            "AWS_REGION",
-            StartedServer.REGION);
+    var environment = new HashMap<>(PythonScript.clientOf(server.endpoint()));
+    environment.put("AWS_EC2_METADATA_DISABLED", "true");
+    environment.put("COFFER_JAVA_OPTS", "-Xmx256m");
+    environment.put("AWS_REGION", StartedServer.REGION);
     var place = "s3://place/of backups";
     var data = server.data().toString();
     assertDone(StoredData.coffer(environment, "backup", "--to", place, "--data", data));

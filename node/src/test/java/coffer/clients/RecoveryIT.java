@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.status.StatusPage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,10 +91,17 @@ final class RecoveryIT {
    * A node that has lost its zone's majority restarts, and may be silent for longer than the short
    * wait of these recoveries.
    */
-  private static void awaitRestart(StartedCluster cluster, int node) throws Exception {
+  private static void awaitRestart(StartedCluster cluster, int node) {
     var log = cluster.data(1, node).resolveSibling("node" + node + ".log");
-    while (!Files.readString(log).contains("restarting the node") || !answers(cluster, node)) {
-      Thread.sleep(200);
+    HealthPages.await(
+        () -> textOf(log), text -> text.contains("restarting the node") && answers(cluster, node));
+  }
+
+  private static String textOf(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
     }
   }
 

@@ -17,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.TrustManager;
@@ -178,16 +179,8 @@ final class TlsIT {
   }
 
   private String backup(String bundle) throws Exception {
-    var environment =
-        Map.of(
-            "AWS_ENDPOINT_URL",
-            server.endpoint().toString(),
-            "AWS_ACCESS_KEY_ID",
-            StartedServer.ACCESS_KEY,
-            "AWS_SECRET_ACCESS_KEY",
-            StartedServer.SECRET,
-            "AWS_CA_BUNDLE",
-            bundle);
+    var environment = new HashMap<>(PythonScript.clientOf(server.endpoint()));
+    environment.put("AWS_CA_BUNDLE", bundle);
     return StoredData.coffer(
         environment, "backup", "--to", "s3://place", "--data", server.data().toString());
   }
