@@ -3,6 +3,9 @@ package coffer.node.blob.disk;
 import coffer.node.blob.BlobId;
 import coffer.node.blob.BlobWriter;
 import coffer.node.blob.ReadTarget;
+import coffer.node.partition.Catalogue;
+import coffer.node.partition.HeldBlob;
+import coffer.node.partition.MemoryCatalogue;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -68,6 +71,14 @@ public interface LocalBlobs {
 
   /** All blobs with a chunk here, with the result of {@link #held}. */
   CompletionStage<Map<String, Integer>> blobs();
+
+  /** The blobs here. The default, for stores that keep no catalogue, lists them all and blocks. */
+  default Catalogue catalogue() {
+    return new MemoryCatalogue(
+        blobs().toCompletableFuture().join().entrySet().stream()
+            .map(blob -> new HeldBlob(blob.getKey(), blob.getValue(), 0))
+            .toList());
+  }
 
   /** Whether the blob is being written here. */
   boolean isOpen(String blobId);
