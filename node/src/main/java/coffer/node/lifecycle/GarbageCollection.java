@@ -63,7 +63,7 @@ final class GarbageCollection {
    *
    * @return their number
    */
-  int collect() {
+  synchronized int collect() {
     leading.keySet().removeIf(group -> !index.leads(group));
     return index.groups().stream().filter(index::leads).mapToInt(this::collect).sum();
   }

@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -23,7 +25,10 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The periodic tasks of a node, run one at a time on a thread of their own. */
+/**
+ * The periodic tasks of a node. Each has a thread to itself while it runs, so that none can hold up
+ * another, and none while it waits for its time. Two runs of one task never overlap.
+ */
 public final class Housekeeping implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
@@ -33,9 +38,12 @@ public final class Housekeeping implements AutoCloseable {
   /** Short, since a fast disk takes gigabytes in between. */
   private static final Duration SCARCE_INTERVAL = Duration.ofSeconds(5);
 
-  private final ScheduledExecutorService thread =
+  private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("coffer-housekeeping").daemon().factory());
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().name("coffer-housekeeping-", 1).daemon().factory());
 
   /** Schedules nothing, for a node without objects; {@link #every} adds tasks. */
   public Housekeeping() {}
@@ -126,7 +134,8 @@ public final class Housekeeping implements AutoCloseable {
 
   /** Runs a task shortly after the start, and retries it until it succeeds. */
   public void once(String name, Runnable work) {
-    thread.schedule(
+    after(
+        SOON,
         () -> {
           try {
             work.run();
@@ -134,24 +143,34 @@ public final class Housekeeping implements AutoCloseable {
             LOG.debug("{} failed and will be retried: {}", name, failed.toString());
             once(name, work);
           }
-        },
-        SOON.toMillis(),
-        TimeUnit.MILLISECONDS);
+        });
   }
 
   /** Repeats a task with a fixed pause, which also precedes the first run. */
   public void every(Duration interval, String name, Runnable work) {
-    long millis = interval.toMillis();
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask(name, work), millis, millis, TimeUnit.MILLISECONDS);
+    after(
+        interval,
+        () -> {
+          new RepeatedTask(name, work).run();
+          every(interval, name, work);
+        });
   }
 
-  /** Stops the tasks; waits briefly for the current one. */
+  private void after(Duration pause, Runnable task) {
+    try {
+      timer.schedule(() -> threads.execute(task), pause.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException closed) {
+      LOG.debug("housekeeping has stopped");
+    }
+  }
+
+  /** Stops the tasks; interrupts those that run, and waits briefly for them. */
   @Override
   public void close() {
-    thread.shutdownNow();
+    timer.shutdownNow();
+    threads.shutdownNow();
     try {
-      if (!thread.awaitTermination(2, TimeUnit.SECONDS)) {
+      if (!threads.awaitTermination(2, TimeUnit.SECONDS)) {
         LOG.warn("housekeeping did not stop in time");
       }
     } catch (InterruptedException interrupted) {

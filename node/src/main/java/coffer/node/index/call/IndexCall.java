@@ -189,7 +189,14 @@ public sealed interface IndexCall {
 
   record ListUploads(Uploads.ListQuery query) implements Read {}
 
-  record OldestGarbage(int limit) implements Read {}
+  /**
+   * @param from the earliest date of interest; ignored by earlier versions
+   */
+  record OldestGarbage(int limit, Optional<Instant> from) implements Read {
+    public OldestGarbage(int limit) {
+      this(limit, Optional.empty());
+    }
+  }
 
   /**
    * Confirms leadership and returns the read index.

@@ -119,7 +119,7 @@ public final class CallDecisions {
           new IndexReply.Parts(UploadDecisions.parts(view, bucket, upload, afterNumber, limit));
       case IndexCall.ListUploads(var query) ->
           new IndexReply.UploadListing(Listings.uploads(view, query));
-      case IndexCall.OldestGarbage(var limit) ->
+      case IndexCall.OldestGarbage(var limit, var from) ->
           new IndexReply.GarbageRuns(GarbageDecisions.oldest(view, limit));
       case IndexCall.Barrier barrier -> new IndexReply.Applied(PositionCodec.of(view).index());
     };

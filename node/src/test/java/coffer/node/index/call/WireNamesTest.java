@@ -72,7 +72,7 @@ final class WireNamesTest {
       ObjectEncryption(algorithm, kmsKeyArn, bucketKey, userContext, customerKeySeal)
       ObjectInfo(key, size, etag, lastModified, headers, encryption, checksum, versionId, parts)
       ObjectListing(listing)
-      OldestGarbage(limit)
+      OldestGarbage(limit, from)
       OneBucket(bucket)
       OneUpload(upload)
       Part(number, size, etag, lastModified, checksum)
