@@ -1,10 +1,11 @@
 package coffer.node.repair;
 
+import coffer.node.pace.Throttle;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** A rate limit in bytes per second, shared by all callers, which it delays. */
-public final class RateLimit {
+public final class RateLimit implements Throttle {
   private final long bytesPerSecond;
   private final LongSupplier nanoTime;
   private final Sleeper sleeper;
@@ -26,6 +27,7 @@ public final class RateLimit {
   }
 
   /** Waits until the earlier bytes fit the rate. */
+  @Override
   public void take(long bytes) throws InterruptedException {
     long wait;
     synchronized (this) {
