@@ -2,6 +2,7 @@ package coffer.node.partition;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The blobs that this node holds, by partition. It includes each blob from the moment that its
@@ -37,4 +38,18 @@ public interface Catalogue {
   List<HeldBlob> inDiskOrder(Optional<String> after, int limit);
 
   Optional<HeldBlob> find(String blobId);
+
+  /**
+   * Corrects the entries of files that have vanished or appeared behind the store's back. Lists
+   * only folders that have changed since their last audit. The store also does this by itself from
+   * time to time, and before its first answer after a start. Waits for a catalogue that is being
+   * built.
+   */
+  default void audit() {}
+
+  /**
+   * Adds a listener for the id of each blob whose entry an audit or a read has corrected. It is
+   * called on any thread, and must not block.
+   */
+  default void onCorrection(Consumer<String> listener) {}
 }
