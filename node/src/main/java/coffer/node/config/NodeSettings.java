@@ -5,7 +5,7 @@ import coffer.http.identity.ConfiguredIdentities.Account;
 import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.http.logfile.Rotation;
 import coffer.kms.rootkey.RootKeySource;
-import coffer.node.index.database.RowCache;
+import coffer.node.machine.Machine;
 import coffer.node.quarantine.Quarantine;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +62,8 @@ public record NodeSettings(
     ObjectOwnership newBucketOwnership,
     Optional<ClusterSettings> cluster,
     Optional<String> store,
-    ClientSettings clients) {
+    ClientSettings clients,
+    UpkeepSettings upkeep) {
 
   /**
    * The intervals of lifecycle processing and garbage collection.
@@ -159,7 +160,8 @@ public record NodeSettings(
         newBucketOwnership,
         cluster,
         store,
-        ClientSettings.DEFAULT);
+        ClientSettings.DEFAULT,
+        UpkeepSettings.DEFAULT);
   }
 
   /** Settings that name no store but the one to join. */
@@ -247,13 +249,14 @@ public record NodeSettings(
             file.accessLog(data),
             file.metricsBuckets(),
             file.fileSystems(),
-            file.bytes("index-cache").orElse(RowCache.CAPACITY),
+            file.bytes("index-cache").orElse(Machine.here().rowCacheBytes()),
             file.flag("strict-sessions"),
             file.optionalFlag("new-buckets-unblocked"),
             file.newBucketOwnership(),
             ClusterSettings.of(options, store, environment),
             store,
-            clients);
+            clients,
+            UpkeepSettings.of(file));
     settings.check(file);
     return settings;
   }
@@ -284,7 +287,8 @@ public record NodeSettings(
         newBucketOwnership,
         cluster,
         store,
-        clients);
+        clients,
+        upkeep);
   }
 
   /** Combines the domains of the command line and the file, without duplicates. */

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * root-key-file = /etc/coffer/root-key
  * root-key-seal { transit { url = "https://vault:8200", key = coffer, token-file = /etc/coffer/token } }
  * s3 = true
- * index-cache = 512 MiB
+ * index-cache = 512 MiB, kept-log-size = 16 GiB
+ * repair { floor = 8 MiB, cap = 1 GiB }, scrub { floor = 8 MiB, cap = 512 MiB, period = 30d }
  * strict-sessions = false, new-buckets-unblocked = false
  * new-bucket-ownership = BucketOwnerEnforced
  * audit { file-size = 256 MiB, file-age = 0, kept-files = 0 }
@@ -72,6 +73,9 @@ final class SettingsFile {
           SEAL,
           "s3",
           "index-cache",
+          UpkeepSettings.REPAIR,
+          UpkeepSettings.SCRUB,
+          UpkeepSettings.KEPT_LOG,
           "strict-sessions",
           "new-buckets-unblocked",
           OWNERSHIP,
@@ -142,6 +146,7 @@ final class SettingsFile {
         || ACCESS_LOG.containsKey(word)
         || METRICS.containsKey(word)
         || FILE_SYSTEM.contains(word)
+        || UpkeepSettings.NAMES.contains(word)
         || SealSettings.NAMES.contains(word)
         || AccountSettings.NAMES.contains(word);
   }

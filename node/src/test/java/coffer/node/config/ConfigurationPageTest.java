@@ -68,6 +68,7 @@ final class ConfigurationPageTest {
     assertEquals(defaults.strictSessions(), shown.strictSessions());
     assertEquals(defaults.lifecycle(), shown.lifecycle());
     assertEquals(defaults.audit(), shown.audit());
+    assertEquals(defaults.upkeep(), shown.upkeep());
     assertEquals(defaults.metricsBuckets(), shown.metricsBuckets());
     assertEquals(defaults.accessLog(), shown.accessLog());
     assertEquals(Duration.ofMinutes(10), shown.lifecycle().garbageGrace());

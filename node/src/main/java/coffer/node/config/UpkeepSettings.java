@@ -1,0 +1,55 @@
+package coffer.node.config;
+
+import coffer.node.pace.PaceLimits;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a node may spend on keeping replicas whole.
+ *
+ * @param pace the limits of repair and scrub
+ * @param keptLogBytes limit of the Raft log that a group keeps for replicas that catch up
+ */
+public record UpkeepSettings(PaceLimits pace, long keptLogBytes) {
+  static final UpkeepSettings DEFAULT = new UpkeepSettings(PaceLimits.USUAL, 16L << 30);
+
+  static final String REPAIR = "repair";
+  static final String SCRUB = "scrub";
+  static final String KEPT_LOG = "kept-log-size";
+
+  /** The settings in the group {@code scrub}; {@code repair} has no period. */
+  static final Set<String> NAMES = Set.of("floor", "cap", "period");
+
+  /**
+   * @throws StartException for an invalid value
+   */
+  static UpkeepSettings of(SettingsFile file) {
+    var repair = file.find(REPAIR).map(group -> Section.in(group, Set.of("floor", "cap")));
+    var scrub = file.find(SCRUB).map(group -> Section.in(group, NAMES));
+    var none = Optional.<Long>empty();
+    // One group after the other, so that an error can name its line.
+    var ofRepair =
+        new PaceLimits.Change(
+            rate(repair, "floor"), rate(repair, "cap"), none, none, Optional.empty());
+    var period = scrub.flatMap(group -> group.find("period")).map(Setting::duration);
+    var ofScrub =
+        new PaceLimits.Change(none, none, rate(scrub, "floor"), rate(scrub, "cap"), period);
+    var pace = changed(DEFAULT.pace, ofRepair, file.find(REPAIR));
+    return new UpkeepSettings(
+        changed(pace, ofScrub, file.find(SCRUB)),
+        file.bytes(KEPT_LOG).orElse(DEFAULT.keptLogBytes));
+  }
+
+  private static Optional<Long> rate(Optional<Section> group, String name) {
+    return group.flatMap(section -> section.find(name)).map(Setting::bytes);
+  }
+
+  private static PaceLimits changed(
+      PaceLimits limits, PaceLimits.Change change, Optional<Setting> group) {
+    try {
+      return limits.with(change);
+    } catch (IllegalArgumentException invalid) {
+      throw new StartException(group.orElseThrow().place() + ": " + invalid.getMessage());
+    }
+  }
+}
