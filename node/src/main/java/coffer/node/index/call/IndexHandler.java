@@ -49,9 +49,9 @@ public final class IndexHandler implements PeerHandler {
       return CompletableFuture.completedStage(
           new Answer.Refused(400, String.valueOf(e.getMessage())));
     }
-    if (sent.call() instanceof IndexCall.Announce(var member)
-        && !(member.nodeId().equals(call.caller().node())
-            && member.zone().equals(call.caller().zone()))) {
+    if (sent.call() instanceof IndexCall.Announce announce
+        && !(announce.member().nodeId().equals(call.caller().node())
+            && announce.member().zone().equals(call.caller().zone()))) {
       return CompletableFuture.completedStage(
           new Answer.Refused(403, "a node may only announce itself"));
     }
