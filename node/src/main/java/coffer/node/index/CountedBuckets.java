@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The objects and bytes of the buckets in this node's groups, and the background thread that counts
- * once what an earlier release wrote.
+ * The objects and bytes of the buckets in this node's groups, and the background thread that
+ * derives counts and lists of blobs from rows that have none.
  */
 final class CountedBuckets implements BucketUsages, AutoCloseable {
   private final Map<String, IndexRows> rows;
@@ -55,24 +55,28 @@ final class CountedBuckets implements BucketUsages, AutoCloseable {
   }
 
   /**
-   * Starts the thread if there is anything to count.
+   * Starts the thread, now and whenever there is something to derive again.
    *
    * @param room whether the disk has room
    */
   void start(BooleanSupplier room) {
-    if (!complete()) {
-      migration =
-          Optional.of(
-              new RowMigration(
-                  "count the objects of buckets",
-                  rows.values(),
-                  IndexRows::countNext,
-                  () -> {},
-                  room));
+    var deriving =
+        new RowMigration(
+            "count the objects of buckets and list their blobs",
+            rows.values(),
+            of -> of.countNext() || of.blobs().buildNext(),
+            () -> {},
+            room);
+    migration = Optional.of(deriving);
+    for (var of : rows.values()) {
+      of.blobs().onDiscard(deriving::repeat);
+      of.onReload(deriving::repeat);
     }
+    // A list may have been discarded before anybody listened.
+    deriving.repeat();
   }
 
-  /** Stops the thread; it begins again at the next start. Blocks. */
+  /** Stops the thread; it goes on at the next start. Blocks. */
   @Override
   public void close() {
     migration.ifPresent(RowMigration::close);

@@ -17,6 +17,7 @@ import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -162,7 +163,7 @@ public interface ObjectIndex {
    * @return the object, without its parts
    */
   CompletionStage<ObjectInfo> completeUpload(
-      Uploads.Complete complete, String opaqueEtag, java.time.Instant now);
+      Uploads.Complete complete, String opaqueEtag, Instant now);
 
   CompletionStage<Void> abortUpload(Bucket bucket, String key, String uploadId);
 
@@ -185,6 +186,11 @@ public interface ObjectIndex {
    * garbage.
    */
   CompletionStage<List<Garbage>> garbage(String group, int limit);
+
+  /** As {@link #garbage(String, int)}; may leave out the garbage dated before {@code from}. */
+  default CompletionStage<List<Garbage>> garbage(String group, Instant from, int limit) {
+    return garbage(group, limit);
+  }
 
   /** Removes garbage rows of deleted blobs. */
   CompletionStage<Void> collected(String group, List<String> blobIds);

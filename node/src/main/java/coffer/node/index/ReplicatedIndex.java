@@ -349,8 +349,16 @@ final class ReplicatedIndex implements ObjectIndex {
 
   @Override
   public CompletionStage<List<Garbage>> garbage(String group, int limit) {
+    return garbage(group, Instant.EPOCH, limit);
+  }
+
+  @Override
+  public CompletionStage<List<Garbage>> garbage(String group, Instant from, int limit) {
     return calls
-        .call(group, new IndexCall.OldestGarbage(limit), IndexReply.GarbageRuns.class)
+        .call(
+            group,
+            new IndexCall.OldestGarbage(limit, Optional.of(from)),
+            IndexReply.GarbageRuns.class)
         .thenApply(IndexReply.GarbageRuns::runs);
   }
 

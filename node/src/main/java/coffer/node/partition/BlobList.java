@@ -2,6 +2,7 @@ package coffer.node.partition;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The index as repair sees it: the blobs that exist, garbage included, by partition. It covers
@@ -34,4 +35,10 @@ public interface BlobList {
   List<ListedBlob> page(int partition, Optional<String> after, int limit);
 
   Optional<ListedBlob> find(String blobId);
+
+  /**
+   * Those of the blobs that the rows themselves name, whatever the list says: the last look before
+   * copies are deleted for good. Reads every extent, so ask for many blobs at once.
+   */
+  Set<String> namedByRows(Set<String> blobIds);
 }

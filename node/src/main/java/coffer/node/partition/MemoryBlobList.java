@@ -3,7 +3,9 @@ package coffer.node.partition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A list of blobs that are in memory already, for an index that keeps none of its own. */
 public final class MemoryBlobList implements BlobList {
@@ -47,5 +49,13 @@ public final class MemoryBlobList implements BlobList {
   @Override
   public Optional<ListedBlob> find(String blobId) {
     return blobs.find(blobId);
+  }
+
+  @Override
+  public Set<String> namedByRows(Set<String> blobIds) {
+    return current.get().stream()
+        .map(ListedBlob::blobId)
+        .filter(blobIds::contains)
+        .collect(Collectors.toSet());
   }
 }

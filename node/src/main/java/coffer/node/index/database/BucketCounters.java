@@ -84,6 +84,7 @@ public final class BucketCounters {
    * release leaves them as they are.
    */
   void load(RocksDB rocks, LogPosition applied) {
+    replace();
     try (var reading = new ReadOptions().setFillCache(false);
         var cursor = rocks.newIterator(reading)) {
       long newest = -1;

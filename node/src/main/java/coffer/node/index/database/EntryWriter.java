@@ -18,12 +18,19 @@ final class EntryWriter {
   private final RowGuard guard;
   private final BucketRows buckets;
   private final BucketCounters counters;
+  private final BlobListWriter list;
 
-  EntryWriter(WriteOptions write, RowGuard guard, BucketRows buckets, BucketCounters counters) {
+  EntryWriter(
+      WriteOptions write,
+      RowGuard guard,
+      BucketRows buckets,
+      BucketCounters counters,
+      BlobListWriter list) {
     this.write = write;
     this.guard = guard;
     this.buckets = buckets;
     this.counters = counters;
+    this.list = list;
   }
 
   void write(RocksDB rocks, LogPosition at, RowChanges changes) throws RocksDBException {
@@ -37,6 +44,7 @@ final class EntryWriter {
       }
       batch.put(RowKeys.meta(), guard.toDisk(RowKeys.meta(), PositionCodec.encode(at)));
       var counts = counters.change(rocks, batch, changes, at);
+      var listed = list.change(rocks, batch, changes, at);
       boolean ofBucket = changes.touches(RowKeys.BUCKET);
       if (ofBucket) {
         buckets.changing();
@@ -46,6 +54,7 @@ final class EntryWriter {
         buckets.changed(rocks.getLatestSequenceNumber());
       }
       counters.written(counts, changes);
+      listed.run();
     }
   }
 }

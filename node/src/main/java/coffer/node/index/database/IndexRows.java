@@ -44,12 +44,11 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private final SharedDatabase database;
   private final RowGuard guard;
   private final RowHealth health = new RowHealth();
-
-  /** Held by writers, so that binding old rows does not overwrite newer ones. */
-  private final Object writing = new Object();
-
+  private final RowWrites writes;
   private final BucketRows buckets = new BucketRows();
   private final BucketCounters counters;
+  private final BlobListWriter list;
+  private final GroupBlobs blobs;
   private final EntryWriter entries;
   private final RowReads reads;
 
@@ -86,7 +85,8 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     this.directory = directory;
     this.guard = guard;
     counters = new BucketCounters(guard, write);
-    entries = new EntryWriter(write, guard, buckets, counters);
+    list = new BlobListWriter(guard, write, health);
+    entries = new EntryWriter(write, guard, buckets, counters, list);
     ownCache = ownsCache ? Optional.of(cache) : Optional.empty();
     try {
       DurableFile.createFolders(directory);
@@ -102,6 +102,8 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       throw new UncheckedIOException("cannot open the index in " + directory, e);
     }
     applied = durable;
+    writes = new RowWrites(database, health);
+    blobs = new GroupBlobs(database, writes, list, guard, health, this::persist);
     reads = new RowReads(database, cache.turn, buckets, health, guard);
   }
 
@@ -115,6 +117,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       var position =
           PositionCodec.decode(guard.value(RowKeys.meta(), use.rocks().get(RowKeys.meta())));
       counters.load(use.rocks(), position);
+      list.load(use.rocks(), position);
       return position;
     } catch (RocksDBException | CorruptRowException unread) {
       database.close();
@@ -132,9 +135,14 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     return counters;
   }
 
+  /** The blobs by partition. */
+  public GroupBlobs blobs() {
+    return blobs;
+  }
+
   /** As {@link #bindNext}: counts the next objects that an older release wrote. */
   public boolean countNext() {
-    return maintain(
+    return writes.maintain(
         "cannot count the objects of buckets", rocks -> counters.countNext(rocks, applied));
   }
 
@@ -203,14 +211,15 @@ public final class IndexRows implements LogApplier, AutoCloseable {
 
   /** False when the rows are damaged and about to be replaced. */
   private boolean write(LogPosition at, RowChanges changes) {
-    try (var use = database.use()) {
-      synchronized (writing) {
-        if (at.index() > applied.index()) {
-          entries.write(use.rocks(), at, changes);
-          applied = at;
-        }
-        return true;
-      }
+    try {
+      return writes.alone(
+          rocks -> {
+            if (at.index() > applied.index()) {
+              entries.write(rocks, at, changes);
+              applied = at;
+            }
+            return true;
+          });
     } catch (RocksDBException e) {
       if (health.found(e)) {
         return false;
@@ -229,7 +238,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     if (!guard.binds()) {
       return false;
     }
-    if (maintain(
+    if (writes.maintain(
         "cannot authenticate the rows of an older release",
         rocks -> UnboundRows.bindNext(rocks, write, guard))) {
       return true;
@@ -237,22 +246,6 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     persist();
     guard.refuseUnbound();
     return false;
-  }
-
-  /** A step of a background task, which excludes other writes. */
-  private interface Step {
-    boolean run(RocksDB rocks) throws RocksDBException;
-  }
-
-  private boolean maintain(String failure, Step step) {
-    try (var use = database.use()) {
-      synchronized (writing) {
-        return step.run(use.rocks());
-      }
-    } catch (RocksDBException e) {
-      health.found(e);
-      throw failed(failure, e);
-    }
   }
 
   /** Synchronized, so that an earlier flush does not reset the position of a later one. */
@@ -329,7 +322,9 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       if (keepsApplied) {
         database.recreate();
       }
+      list.discard(use.rocks());
       RowInstallation.fill(use.rocks(), write, guard, counters, rows, position);
+      list.load(use.rocks(), position);
       buckets.changed(use.rocks().getLatestSequenceNumber());
       durable = position;
       applied = position;

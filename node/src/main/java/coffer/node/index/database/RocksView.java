@@ -3,9 +3,11 @@ package coffer.node.index.database;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowCursor;
 import java.util.Optional;
+import java.util.function.Function;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Slice;
 
 /**
  * A view of a RocksDB snapshot, which the read options name.
@@ -13,6 +15,22 @@ import org.rocksdb.RocksDBException;
  * @param values taken from the guard before the snapshot
  */
 record RocksView(RocksDB rocks, ReadOptions reading, RowGuard.Reading values) implements IndexView {
+  /**
+   * Reads a snapshot past the cache. Its cursors stop before {@code end}, and so never step over
+   * the deleted rows behind it.
+   */
+  static <R> R upTo(byte[] end, RocksDB rocks, RowGuard guard, Function<IndexView, R> reader) {
+    var values = guard.reading();
+    var snapshot = rocks.getSnapshot();
+    try (var bound = new Slice(end);
+        var reading = new ReadOptions()) {
+      reading.setSnapshot(snapshot).setFillCache(false).setIterateUpperBound(bound);
+      return reader.apply(new RocksView(rocks, reading, values));
+    } finally {
+      rocks.releaseSnapshot(snapshot);
+    }
+  }
+
   @Override
   public Optional<byte[]> get(byte[] key) {
     try {

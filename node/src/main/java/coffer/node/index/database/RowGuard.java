@@ -61,6 +61,11 @@ public final class RowGuard {
     return binding != null && !refusing;
   }
 
+  /** Whether there is a stored value, in the form that {@link #toDisk} gives. */
+  boolean wrote(byte @Nullable [] stored) {
+    return stored != null && (binding == null || RowBinding.isBound(stored));
+  }
+
   /** Encodes a value for the disk. */
   byte[] toDisk(byte[] key, byte[] value) {
     var known = binding;

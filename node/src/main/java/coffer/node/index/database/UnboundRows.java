@@ -1,6 +1,7 @@
 package coffer.node.index.database;
 
 import coffer.node.index.row.ForgedRowException;
+import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowReader;
@@ -88,12 +89,18 @@ final class UnboundRows {
   /** The position and the counts precede all other rows, and are rewritten with each change. */
   private static void bindFirst(RocksIterator cursor, WriteBatch batch, RowGuard guard)
       throws RocksDBException {
-    for (cursor.seekToFirst(); cursor.isValid(); cursor.next()) {
+    for (cursor.seekToFirst(); cursor.isValid(); ) {
       var key = cursor.key();
       if (key[0] != RowKeys.META) {
         return;
       }
-      bind(cursor, key, batch, guard);
+      if (RowKeys.startsWith(key, ListEntry.prefix())) {
+        // The list is too long for one batch, and has been written with its codes.
+        cursor.seek(RowKeys.prefixEnd(ListEntry.prefix()));
+      } else {
+        bind(cursor, key, batch, guard);
+        cursor.next();
+      }
     }
   }
 

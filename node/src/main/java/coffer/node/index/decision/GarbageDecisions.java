@@ -51,10 +51,15 @@ public final class GarbageDecisions {
   }
 
   static List<Garbage> oldest(IndexView view, int limit) {
+    return oldest(view, Instant.EPOCH, limit);
+  }
+
+  static List<Garbage> oldest(IndexView view, Instant from, int limit) {
     var found = new ArrayList<Garbage>();
     var prefix = RowKeys.kind(RowKeys.GARBAGE);
     try (var cursor = view.cursor()) {
-      for (cursor.seek(prefix); found.size() < limit && cursor.on(prefix); cursor.next()) {
+      cursor.seek(RowKeys.join(prefix, RowKeys.u64(from.toEpochMilli())));
+      for (; found.size() < limit && cursor.on(prefix); cursor.next()) {
         var key = cursor.key();
         cursor.verify();
         found.add(
@@ -143,10 +148,15 @@ public final class GarbageDecisions {
 
   /** Deletes up to {@code limit} expired rows. */
   public static Decision<Void> expired(IndexView view, Instant now, int limit) {
+    return expired(view, Instant.EPOCH, now, limit);
+  }
+
+  /** As above, for rows that expire at {@code from} or later. */
+  public static Decision<Void> expired(IndexView view, Instant from, Instant now, int limit) {
     var changes = new RowChanges();
     var prefix = RowKeys.kind(RowKeys.EXPIRY);
     try (var cursor = view.cursor()) {
-      cursor.seek(prefix);
+      cursor.seek(RowKeys.join(prefix, RowKeys.u64(from.toEpochMilli())));
       for (var left = limit; left > 0 && cursor.on(prefix); left--) {
         var key = cursor.key();
         if (ByteBuffer.wrap(key).getLong(1) > now.toEpochMilli()) {

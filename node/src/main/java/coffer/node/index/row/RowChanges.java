@@ -44,6 +44,16 @@ public final class RowChanges {
     return Collections.unmodifiableSortedMap(rows);
   }
 
+  /** The changes of the rows of one kind. */
+  public SortedMap<byte[], Optional<byte[]>> ofKind(byte kind) {
+    return rows().subMap(RowKeys.kind(kind), RowKeys.kind((byte) (kind + 1)));
+  }
+
+  /** Whether it puts or deletes the row. */
+  public boolean has(byte[] key) {
+    return rows.containsKey(key);
+  }
+
   /** Whether it changes a row of the kind. */
   public boolean touches(byte kind) {
     var from = rows.tailMap(RowKeys.kind(kind));

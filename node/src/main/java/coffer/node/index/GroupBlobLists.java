@@ -1,0 +1,110 @@
+package coffer.node.index;
+
+import coffer.node.index.database.GroupBlobs;
+import coffer.node.index.database.IndexRows;
+import coffer.node.index.row.ListEntry;
+import coffer.node.index.row.StoredShare;
+import coffer.node.partition.BlobList;
+import coffer.node.partition.Digest;
+import coffer.node.partition.ListedBlob;
+import coffer.node.partition.Partitions;
+import coffer.node.partition.Share;
+import coffer.node.placement.Scope;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+
+/** The blobs of the groups that this node has a replica of, as one list. */
+public final class GroupBlobLists implements BlobList {
+  private final IndexNode index;
+  private final List<Group> groups;
+
+  private record Group(Scope scope, GroupBlobs blobs) {
+    ListedBlob listed(String blobId, ListEntry entry) {
+      return new ListedBlob(scope, blobId, entry.storedBytes(), !entry.live());
+    }
+  }
+
+  private GroupBlobLists(IndexNode index) {
+    this.index = index;
+    groups =
+        index.replicas().stream()
+            .map(one -> new Group(Scope.parse(one.group()), ((IndexRows) one.rows()).blobs()))
+            .toList();
+  }
+
+  /** A view without a state of its own. */
+  public static BlobList of(IndexNode index) {
+    return new GroupBlobLists(index);
+  }
+
+  @Override
+  public boolean complete() {
+    return groups.stream().allMatch(group -> group.blobs.complete());
+  }
+
+  @Override
+  public void catchUp() {
+    try {
+      index.caughtUp().toCompletableFuture().get();
+    } catch (ExecutionException failed) {
+      throw new IllegalStateException("the index cannot catch up with its leaders", failed);
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while the index catches up", stopping);
+    }
+  }
+
+  @Override
+  public List<Digest> digests() {
+    return sum(group -> group.blobs.digests());
+  }
+
+  @Override
+  public List<Digest> digests(Share share) {
+    return sum(group -> group.blobs.digests(StoredShare.of(share, group.scope)));
+  }
+
+  private List<Digest> sum(Function<Group, List<Digest>> digests) {
+    var sum = new ArrayList<>(Collections.nCopies(Partitions.COUNT, Digest.EMPTY));
+    for (var group : groups) {
+      var more = digests.apply(group);
+      for (int partition = 0; partition < Partitions.COUNT; partition++) {
+        sum.set(partition, sum.get(partition).plus(more.get(partition)));
+      }
+    }
+    return sum;
+  }
+
+  @Override
+  public List<ListedBlob> page(int partition, Optional<String> after, int limit) {
+    return groups.stream()
+        .flatMap(
+            group ->
+                group.blobs.page(partition, after, limit).stream()
+                    .map(blob -> group.listed(blob.blobId(), blob.entry())))
+        .sorted(Comparator.comparing(ListedBlob::blobId))
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public Optional<ListedBlob> find(String blobId) {
+    return groups.stream()
+        .flatMap(group -> group.blobs.find(blobId).map(of -> group.listed(blobId, of)).stream())
+        .findFirst();
+  }
+
+  @Override
+  public Set<String> namedByRows(Set<String> blobIds) {
+    var named = new HashSet<String>();
+    groups.forEach(group -> named.addAll(group.blobs.namedByRows(blobIds)));
+    return named;
+  }
+}

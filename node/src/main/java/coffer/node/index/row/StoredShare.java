@@ -1,0 +1,92 @@
+package coffer.node.index.row;
+
+import coffer.node.partition.Share;
+import coffer.node.peer.Member;
+import coffer.node.placement.Placement;
+import coffer.node.placement.Scope;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A node's share of one group's blobs, reduced to what decides their placement. It is stored, so
+ * that the digests of the share follow the log from the first entry after a start.
+ *
+ * <p>Its row: {@code 00 04 00}; the node's id, then the zones of the nodes that take copies, by
+ * their ids.
+ */
+public final class StoredShare {
+  private static final int VERSION = 1;
+  private static final Scope ALL = new Scope.Region();
+
+  private final String nodeId;
+  private final Map<String, String> zones;
+  private final List<Member> placeable;
+  private final long fingerprint;
+
+  private StoredShare(String nodeId, Map<String, String> zones) {
+    this.nodeId = nodeId;
+    this.zones = zones;
+    placeable =
+        zones.entrySet().stream()
+            .map(
+                one -> new Member(one.getKey(), one.getValue(), "", 0, "", Member.State.ACTIVE, ""))
+            .toList();
+    try {
+      var hash = MessageDigest.getInstance("SHA-256").digest(encode());
+      fingerprint = ByteBuffer.wrap(hash).getLong() | 1;
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  /** The part of a share that lies in a scope. */
+  public static StoredShare of(Share share, Scope scope) {
+    // Every plan ranks all nodes that take copies.
+    var plan =
+        Placement.plan(scope, "", scope.contains(share.node()) ? share.members() : List.of());
+    return new StoredShare(
+        share.node().nodeId(),
+        Stream.concat(plan.targets().stream(), plan.spares().stream())
+            .collect(Collectors.toMap(Member::nodeId, Member::zone)));
+  }
+
+  public static byte[] key() {
+    return RowKeys.join(Derivation.ofList(), new byte[1]);
+  }
+
+  /** Equal for equal shares, and never 0. */
+  public long fingerprint() {
+    return fingerprint;
+  }
+
+  public boolean isNothing() {
+    return !zones.containsKey(nodeId);
+  }
+
+  public boolean isEverything() {
+    return !isNothing() && zones.size() <= Placement.COPIES;
+  }
+
+  public boolean has(String blobId) {
+    return Placement.targets(ALL, blobId, placeable).stream()
+        .anyMatch(target -> target.nodeId().equals(nodeId));
+  }
+
+  /** Encodes the row's value; see the class comment for the format. */
+  public byte[] encode() {
+    return new RowWriter(VERSION, 256).string(nodeId).strings(zones).toBytes();
+  }
+
+  /** Fails with {@link CorruptRowException}. */
+  public static StoredShare decode(byte[] row) {
+    var reader = new RowReader(row, VERSION);
+    var share = new StoredShare(reader.string(), reader.strings());
+    reader.end();
+    return share;
+  }
+}
