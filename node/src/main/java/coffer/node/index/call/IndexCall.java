@@ -11,6 +11,7 @@ import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
+import coffer.node.level.Sighting;
 import coffer.node.log.VoterTerm;
 import coffer.node.peer.Member;
 import java.time.Instant;
@@ -141,8 +142,20 @@ public sealed interface IndexCall {
   /** As {@link coffer.kms.ring.KeyRing.Write}; an empty value deletes. */
   record RingWrite(String id, long expectedVersion, Optional<byte[]> value) {}
 
-  /** Adds or updates the member row of the calling node, in the region's group. */
-  record Announce(Member member) implements Write {}
+  /**
+   * Adds or updates the member row of the calling node, in the region's group.
+   *
+   * @param level the node's feature level; absent from, and ignored by, earlier versions
+   */
+  record Announce(Member member, Optional<Integer> level) implements Write {
+    /** As earlier versions send it. */
+    public Announce(Member member) {
+      this(member, Optional.empty());
+    }
+  }
+
+  /** Stores the members' feature levels. Only the region's leader calls it, on itself. */
+  record NoteLevels(List<Sighting> sightings) implements Write {}
 
   /** Marks the node as leaving: nothing new is placed on it. */
   record Leave(String nodeId) implements Write {}

@@ -87,8 +87,9 @@ public final class CallDecisions {
       case IndexCall.Collected(var blobIds) -> done(GarbageDecisions.collected(view, blobIds));
       case IndexCall.WriteKeyRing(var writes) ->
           KeyRingDecisions.write(view, ringWrites(writes)).map(IndexReply.Flag::new);
-      case IndexCall.Announce(var member) ->
-          MemberDecisions.announce(view, member).map(IndexReply.Announced::new);
+      case IndexCall.Announce(var member, var level) ->
+          LevelDecisions.announce(view, member, level).map(IndexReply.Announced::new);
+      case IndexCall.NoteLevels(var sightings) -> done(LevelDecisions.note(view, sightings));
       case IndexCall.Leave(var nodeId) ->
           MemberDecisions.leave(view, nodeId).map(IndexReply.Flag::new);
       case IndexCall.Remove(var nodeId) ->
@@ -120,7 +121,8 @@ public final class CallDecisions {
       case IndexCall.ListUploads(var query) ->
           new IndexReply.UploadListing(Listings.uploads(view, query));
       case IndexCall.OldestGarbage(var limit, var from) ->
-          new IndexReply.GarbageRuns(GarbageDecisions.oldest(view, limit));
+          new IndexReply.GarbageRuns(
+              GarbageDecisions.oldest(view, from.orElse(Instant.EPOCH), limit));
       case IndexCall.Barrier barrier -> new IndexReply.Applied(PositionCodec.of(view).index());
     };
   }

@@ -24,6 +24,7 @@ import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
+import coffer.node.level.Sighting;
 import coffer.node.log.VoterTerm;
 import coffer.node.peer.Member;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -106,7 +107,8 @@ final class IndexCodecTest {
             List.of(
                 new IndexCall.RingWrite("key/1", 0, Optional.of(new byte[] {1})),
                 new IndexCall.RingWrite("key/2", 3, Optional.empty()))),
-        new IndexCall.Announce(MEMBER),
+        new IndexCall.Announce(MEMBER, Optional.of(3)),
+        new IndexCall.NoteLevels(List.of(new Sighting("n1", 2, 3))),
         new IndexCall.Leave("n1"),
         new IndexCall.Remove("n1"),
         new IndexCall.Restore(new byte[] {1, 2}),

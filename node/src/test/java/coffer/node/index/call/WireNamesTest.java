@@ -26,7 +26,7 @@ final class WireNamesTest {
   private static final String NAMES =
       """
       AbortUpload(bucket, key, uploadId)
-      Announce(member)
+      Announce(member, level)
       Announced(founder)
       Append(bucket, draft, offset, condition)
       Applied(index)
@@ -69,6 +69,7 @@ final class WireNamesTest {
       LockChange(legalHold, retention, bypassGovernance)
       Member(nodeId, zone, host, port, raftPeer, state, url)
       NewKeys(before, encryption, sealedKey, wrappedKeys)
+      NoteLevels(sightings)
       ObjectEncryption(algorithm, kmsKeyArn, bucketKey, userContext, customerKeySeal)
       ObjectInfo(key, size, etag, lastModified, headers, encryption, checksum, versionId, parts)
       ObjectListing(listing)
@@ -91,6 +92,7 @@ final class WireNamesTest {
       RingWrite(id, expectedVersion, value)
       SealedKey(purpose, keyArn, context, blob)
       SetAcl(bucket, key, versionId, acl)
+      Sighting(nodeId, known, answered)
       Stored(versionId)
       Tag(bucket, key, versionId, tags)
       Upload(key, uploadId, initiated, headers, encryption, etagRule, checksumAlgorithm, checksumType, initiator)
