@@ -2,6 +2,7 @@ package coffer.node.index;
 
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexClient;
+import coffer.node.index.call.IndexHandler;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SnapshotHandler;
@@ -14,6 +15,7 @@ import coffer.node.peer.DispatchedPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -27,7 +29,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The index's client side towards other nodes: calls, terms and snapshots. */
+/** The index's side towards other nodes: calls, terms and snapshots. */
 final class ClusterCalls {
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SCRUB_PAUSE =
@@ -87,6 +89,16 @@ final class ClusterCalls {
                 System::nanoTime));
     client = made;
     return made;
+  }
+
+  /** The handlers of other nodes' calls, by path prefix. */
+  Map<String, PeerHandler> handlers(
+      Map<String, IndexGroup> own, Map<String, ReplicatedLog> logs, Map<String, IndexRows> rows) {
+    return Map.of(
+        IndexClient.PATH, new IndexHandler(own, this::byRaftPeer),
+        FeatureCheck.PATH, new FeatureCheck(),
+        TermHandler.PATH, new TermHandler(logs),
+        SnapshotHandler.PATH, new SnapshotHandler(rows));
   }
 
   /** Another node, by the Raft peer id of its replicas. */

@@ -4,15 +4,12 @@ import coffer.http.bucket.BucketUsages;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
-import coffer.node.index.call.IndexClient;
-import coffer.node.index.call.IndexHandler;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.call.StandaloneCalls;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.database.RowScrubber;
-import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.group.IndexGroup;
 import coffer.node.log.DamagedLogException;
 import coffer.node.log.LogApplier;
@@ -301,19 +298,12 @@ public final class IndexNode implements AutoCloseable {
 
   /** Handlers of requests from other nodes, by path prefix; empty for a standalone node. */
   public Map<String, PeerHandler> handlers() {
-    return cluster
-        .map(
-            others ->
-                Map.of(
-                    IndexClient.PATH,
-                    new IndexHandler(groups, others::byRaftPeer),
-                    FeatureCheck.PATH,
-                    new FeatureCheck(),
-                    TermHandler.PATH,
-                    new TermHandler(logs()),
-                    SnapshotHandler.PATH,
-                    new SnapshotHandler(rows)))
-        .orElseGet(Map::of);
+    return cluster.map(others -> others.handlers(groups, logs(), rows)).orElseGet(Map::of);
+  }
+
+  /** The scrubs of the groups' rows; none on a standalone node. */
+  public List<RowScrubber> scrubbers() {
+    return List.copyOf(care);
   }
 
   private Map<String, ReplicatedLog> logs() {
