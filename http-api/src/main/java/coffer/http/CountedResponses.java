@@ -59,6 +59,7 @@ record CountedResponses(Metrics metrics, Clock clock) {
             response -> {
               var duration = Duration.between(start, clock.instant());
               metrics.countRequest(operation, response.status(), duration);
+              metrics.timeRequest(operation, request.contentLength().orElse(0), duration);
               request
                   .bucket()
                   .ifPresent(

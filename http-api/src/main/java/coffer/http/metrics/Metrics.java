@@ -76,6 +76,7 @@ public final class Metrics implements KmsCallListener {
   private final Map<String, OperationSeries> operations = new ConcurrentHashMap<>();
   private final Map<BucketKind, ByStatus> kinds = new EnumMap<>(BucketKind.class);
   private final RecentSessions sessions = new RecentSessions(System::nanoTime);
+  private volatile LatencyListener latencies = new LatencyListener() {};
 
   public Metrics() {
     for (var kind : BucketKind.values()) {
@@ -143,6 +144,20 @@ public final class Metrics implements KmsCallListener {
       series = operations.computeIfAbsent(operation, OperationSeries::new);
     }
     series.add(status, duration);
+  }
+
+  /** Sets the listener for {@link #timeRequest}. */
+  public void timeWith(LatencyListener listener) {
+    latencies = listener;
+  }
+
+  /** Tells the listener of a completed request, in addition to {@link #countRequest}. */
+  public void timeRequest(String operation, long bodyBytes, Duration duration) {
+    switch (operation) {
+      case "GetObject", "HeadObject" -> latencies.read(duration.toNanos());
+      case "PutObject", "UploadPart" -> latencies.upload(bodyBytes, duration.toNanos());
+      default -> latencies.other(duration.toNanos());
+    }
   }
 
   /** Counts a completed request that names a bucket, in addition to {@link #countRequest}. */

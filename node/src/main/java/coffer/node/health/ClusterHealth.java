@@ -12,6 +12,7 @@ import coffer.node.clock.NodeClock;
 import coffer.node.config.NodeSettings;
 import coffer.node.dispatch.RepeatedTask;
 import coffer.node.index.IndexNode;
+import coffer.node.pace.Pacing;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
 import coffer.node.placement.Scope;
@@ -66,7 +67,34 @@ public final class ClusterHealth implements NodeHealth {
       ClusterStatusSource source,
       Healing healing,
       Quarantine quarantine,
-      NodeClock time) {}
+      NodeClock time,
+      Pacing pacing) {
+    /** With a pace that no client slows. */
+    public Parts(
+        String cluster,
+        NodeSettings settings,
+        IndexNode index,
+        LocalBlobs disk,
+        PeerCalls calls,
+        ChunkCalls chunks,
+        ClusterStatusSource source,
+        Healing healing,
+        Quarantine quarantine,
+        NodeClock time) {
+      this(
+          cluster,
+          settings,
+          index,
+          disk,
+          calls,
+          chunks,
+          source,
+          healing,
+          quarantine,
+          time,
+          new Pacing(settings.upkeep().pace()));
+    }
+  }
 
   public ClusterHealth(Parts parts) {
     this.parts = parts;

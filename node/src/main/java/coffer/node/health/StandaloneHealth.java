@@ -8,12 +8,15 @@ import coffer.node.census.OwnCopies;
 import coffer.node.check.StoreCheck;
 import coffer.node.clock.NodeClock;
 import coffer.node.config.NodeSettings;
+import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
+import coffer.node.pace.Pacing;
+import coffer.node.partition.Catalogue;
+import coffer.node.partition.MemoryCatalogue;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine;
-import coffer.node.repair.HealingSettings;
 import coffer.node.repair.LocalCopies;
 import coffer.node.repair.Scrub;
 import coffer.node.status.ClusterStatus;
@@ -32,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The health of a standalone node, in the terms of a cluster of one. It counts its blobs at the
- * start, every hour and when a read fails, and scrubs them every day.
+ * start, every hour and when a read fails, and scrubs them at most every day.
  */
 public final class StandaloneHealth implements NodeHealth {
   private static final String ID = "self";
@@ -74,6 +77,7 @@ public final class StandaloneHealth implements NodeHealth {
       IndexNode index,
       LocalBlobs disk,
       Quarantine quarantine,
+      Pacing pacing,
       NodeClock time) {
     this.store = store;
     this.settings = settings;
@@ -84,8 +88,8 @@ public final class StandaloneHealth implements NodeHealth {
     var own = new OwnCopies(disk, copies);
     local = new LocalHealth(settings, index, own, own, members, quarantine, RECOUNT);
     check = new StoreCheck(local.groups(), own, members, Optional.empty());
-    long rate = HealingSettings.usual(settings.lifecycle().garbageGrace()).scrubBytesPerSecond();
-    scrub = new Scrub(disk, this::forEachBlob, rate, copies, time.dates());
+    var data = Optional.of(settings.data());
+    scrub = new Scrub(disk, () -> catalogue(disk), copies, pacing, data, time.dates());
     start();
   }
 
@@ -115,17 +119,11 @@ public final class StandaloneHealth implements NodeHealth {
     local.takers().forEach(CensusTaker::doubt);
   }
 
-  private void forEachBlob(Scrub.Visitor visitor) throws InterruptedException {
-    for (var rows : local.groups()) {
-      var pages = rows.blobs();
-      for (var page = pages.next(); page.isPresent(); page = pages.next()) {
-        for (var blob : page.get()) {
-          visitor.visit(blob.blobId());
-        }
-        // Pages of small objects have no blobs, whose reads are paced.
-        Thread.sleep(10);
-      }
-    }
+  /** A node without S3 opens its chunk store only if a restore has brought objects. */
+  private Catalogue catalogue(LocalBlobs disk) {
+    return settings.s3() || local.groups().stream().anyMatch(GroupRows::hasBuckets)
+        ? disk.catalogue()
+        : new MemoryCatalogue(List.of());
   }
 
   @Override

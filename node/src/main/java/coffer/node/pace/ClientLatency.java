@@ -1,24 +1,23 @@
 package coffer.node.pace;
 
+import coffer.http.metrics.LatencyListener;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** The latencies of this node's clients. Recording one costs a single atomic addition. */
-public final class ClientLatency {
+final class ClientLatency implements LatencyListener {
   private final AtomicLongArray counts = new AtomicLongArray(Latencies.CELLS);
 
-  ClientLatency() {}
-
-  /** Records the time until the answer to a read of an object began. */
+  @Override
   public void read(long nanos) {
     record(Latencies.READ, nanos);
   }
 
-  /** Records an upload of so many bytes. */
+  @Override
   public void upload(long bytes, long nanos) {
     record(Latencies.upload(bytes), nanos);
   }
 
-  /** Records any other request. */
+  @Override
   public void other(long nanos) {
     record(Latencies.OTHER, nanos);
   }

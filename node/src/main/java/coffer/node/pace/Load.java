@@ -1,6 +1,7 @@
 package coffer.node.pace;
 
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * What clients and background work have done: on a node since its start, or on all nodes within a
@@ -36,10 +37,14 @@ record Load(Latencies requests, long trafficBytes, long hastySteps) {
         .array();
   }
 
-  static Load decode(byte[] encoded) {
+  /** Empty if it is too short. */
+  static Optional<Load> decode(byte[] encoded) {
+    if (encoded.length < 2 * Long.BYTES) {
+      return Optional.empty();
+    }
     var bytes = ByteBuffer.wrap(encoded);
     long trafficBytes = bytes.getLong();
     long hastySteps = bytes.getLong();
-    return new Load(Latencies.decode(bytes), trafficBytes, hastySteps);
+    return Optional.of(new Load(Latencies.decode(bytes), trafficBytes, hastySteps));
   }
 }

@@ -9,8 +9,9 @@ import java.util.Optional;
  * @param scrubPeriod the time in which the scrub aims to read everything once
  */
 public record PaceLimits(Rates repair, Rates scrub, Duration scrubPeriod) {
-  private static final long RATE_MIN = 64L << 10;
-  private static final long RATE_MAX = 1L << 40;
+  /** What a floor or a cap may be. */
+  public static final Rates RATES = new Rates(64L << 10, 1L << 40);
+
   private static final Duration PERIOD_MIN = Duration.ofMinutes(1);
   private static final Duration PERIOD_MAX = Duration.ofDays(3650);
 
@@ -62,7 +63,7 @@ public record PaceLimits(Rates repair, Rates scrub, Duration scrubPeriod) {
   }
 
   private static Rates changed(Rates rates, Optional<Long> floor, Optional<Long> cap) {
-    long lowest = floor.orElse(Math.clamp(cap.orElse(rates.cap()), RATE_MIN, rates.floor()));
+    long lowest = floor.orElse(Math.clamp(cap.orElse(rates.cap()), RATES.floor(), rates.floor()));
     return new Rates(lowest, cap.orElse(Math.max(lowest, rates.cap())));
   }
 
@@ -76,7 +77,7 @@ public record PaceLimits(Rates repair, Rates scrub, Duration scrubPeriod) {
   }
 
   private static void check(String name, long rate) {
-    if (rate < RATE_MIN || rate > RATE_MAX) {
+    if (rate != RATES.nearest(rate)) {
       throw new IllegalArgumentException(name + " must be from 64 KiB to 1 TiB a second");
     }
   }

@@ -1,5 +1,6 @@
 package coffer.node.pace;
 
+import coffer.http.metrics.LatencyListener;
 import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -35,6 +36,9 @@ public final class Pacing {
 
   private static final long PROBE_MS = 3_000;
 
+  /** The fixed rate of releases that do not report on their clients. */
+  private static final long BLIND_BYTES_PER_SECOND = 64L << 20;
+
   private final ClientLatency clients = new ClientLatency();
   private final Time time;
   private final Map<Work, Lane> lanes = new EnumMap<>(Work.class);
@@ -45,6 +49,7 @@ public final class Pacing {
   private Baseline baseline = new Baseline();
   private Map<String, Load> totals = Map.of();
   private boolean idle;
+  private boolean blind;
   private boolean measuring;
   private long dueAt;
   private long hastySteps;
@@ -52,7 +57,10 @@ public final class Pacing {
   /** The other nodes. */
   @FunctionalInterface
   public interface Peers {
-    /** The {@link #report} of each that answers soon, by its id. Does not block. */
+    /**
+     * The {@link #report} of each that answers soon, by its id; no bytes for one that runs an
+     * earlier release. Does not block.
+     */
     CompletionStage<Map<String, byte[]>> reports();
   }
 
@@ -102,7 +110,7 @@ public final class Pacing {
   }
 
   /** Where requests are recorded. */
-  public ClientLatency clients() {
+  public LatencyListener clients() {
     return clients;
   }
 
@@ -187,7 +195,9 @@ public final class Pacing {
         needed += need;
       }
     }
-    return new Rates(range.nearest(needed), range.cap());
+    long floor = range.nearest(needed);
+    long cap = blind ? Math.clamp(BLIND_BYTES_PER_SECOND, floor, range.cap()) : range.cap();
+    return new Rates(floor, cap);
   }
 
   private synchronized Load own() {
@@ -199,16 +209,9 @@ public final class Pacing {
       var unused =
           CompletableFuture.completedStage(peers)
               .thenCompose(Peers::reports)
-              .thenApply(Pacing::decoded)
               .exceptionally(failed -> Map.of())
               .thenAccept(this::measured);
     }
-  }
-
-  private static Map<String, Load> decoded(Map<String, byte[]> reports) {
-    var loads = new HashMap<String, Load>();
-    reports.forEach((node, report) -> loads.put(node, Load.decode(report)));
-    return loads;
   }
 
   private synchronized boolean beginMeasuring() {
@@ -226,10 +229,12 @@ public final class Pacing {
     return true;
   }
 
-  private synchronized void measured(Map<String, Load> others) {
+  private synchronized void measured(Map<String, byte[]> reports) {
     long now = time.nanos().getAsLong();
     var before = totals;
-    var after = new HashMap<>(others);
+    var after = new HashMap<String, Load>();
+    reports.forEach((node, report) -> Load.decode(report).ifPresent(load -> after.put(node, load)));
+    blind = after.size() < reports.size();
     after.put("", own());
     totals = after;
     measuring = false;

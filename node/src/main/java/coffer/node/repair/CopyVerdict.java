@@ -2,6 +2,7 @@ package coffer.node.repair;
 
 import coffer.node.blob.ChunkStoreException;
 import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.pace.Throttle;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
@@ -22,7 +23,7 @@ sealed interface CopyVerdict {
    *
    * @throws CompletionException when the store is busy or closed
    */
-  static CopyVerdict of(LocalBlobs local, String blobId, int from, int to, RateLimit limit)
+  static CopyVerdict of(LocalBlobs local, String blobId, int from, int to, Throttle limit)
       throws InterruptedException {
     for (int chunk = from; chunk < to; chunk++) {
       try {
@@ -41,8 +42,8 @@ sealed interface CopyVerdict {
     return new Sound();
   }
 
-  /** Reads all chunks; see {@link #of(LocalBlobs, String, int, int, RateLimit)}. */
-  static CopyVerdict of(LocalBlobs local, String blobId, RateLimit limit)
+  /** Reads all chunks; see {@link #of(LocalBlobs, String, int, int, Throttle)}. */
+  static CopyVerdict of(LocalBlobs local, String blobId, Throttle limit)
       throws InterruptedException {
     // A file with a damaged footer has no chunks, and tells so when the first one is read.
     return of(local, blobId, 0, Math.max(1, held(local, blobId)), limit);

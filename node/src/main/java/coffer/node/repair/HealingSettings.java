@@ -5,10 +5,10 @@ import java.time.Duration;
 /**
  * The limits and intervals of the repair.
  *
- * @param bytesPerSecond limit for copying from other nodes
- * @param parallel number of blobs copied at once
- * @param scrubBytesPerSecond limit for reading local blobs
- * @param scrubPause between two scrubs
+ * @param bytesPerSecond limit for copying from other nodes, where no throttle is given
+ * @param parallel number of threads that copy
+ * @param scrubBytesPerSecond limit for reading local blobs, where no throttle is given
+ * @param scrubPause the least between two scrubs
  * @param settle how long a new blob may take to arrive by itself
  * @param interval between two comparisons
  * @param quiet how long the members must be unchanged before surplus blobs are deleted
@@ -28,7 +28,7 @@ public record HealingSettings(
   public static HealingSettings usual(Duration grace) {
     return new HealingSettings(
         64L << 20,
-        2,
+        4,
         Long.getLong("coffer.scrub.mib", 8) << 20,
         Duration.ofMillis(Long.getLong("coffer.scrub.pause.ms", 600_000)),
         Duration.ofSeconds(5),

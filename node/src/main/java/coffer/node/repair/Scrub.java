@@ -1,133 +1,129 @@
 package coffer.node.repair;
 
 import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.pace.PaceLimits;
+import coffer.node.pace.Pacing;
+import coffer.node.pace.Rates;
+import coffer.node.pace.Throttle;
+import coffer.node.partition.Catalogue;
+import coffer.node.scrub.ScrubProgress;
+import coffer.node.scrub.Scrubbed;
+import coffer.node.scrub.Scrubber;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /** The periodic scrub of local blobs, which verifies the checksums on disk. */
 public final class Scrub implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Scrub.class);
   private static final Duration FIRST = Duration.ofMinutes(1);
 
-  private final LocalBlobs local;
-  private final RateLimit limit;
-  private final Blobs blobs;
-  private final BiConsumer<String, CopyVerdict> verdicts;
+  private final Scrubbed blobs;
+  private final Pacing pacing;
+  private final Optional<Path> data;
   private final InstantSource clock;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-scrub").daemon().factory());
-  private volatile Optional<Instant> last = Optional.empty();
-
-  /** The blobs to read. */
-  @FunctionalInterface
-  public interface Blobs {
-    /** Visits each once. Blocks. */
-    void forEach(Visitor visitor) throws InterruptedException;
-  }
-
-  /** The reader of a blob. */
-  @FunctionalInterface
-  public interface Visitor {
-    void visit(String blobId) throws InterruptedException;
-  }
-
-  /** A scrub whose findings go to {@code copies}. */
-  public Scrub(
-      LocalBlobs local, Blobs blobs, long bytesPerSecond, LocalCopies copies, InstantSource clock) {
-    this(
-        local,
-        blobs,
-        new RateLimit(bytesPerSecond, System::nanoTime, RateLimit.Sleeper.THREAD),
-        copies::record,
-        clock);
-  }
+  private volatile Optional<Scrubber> running = Optional.empty();
 
   /**
-   * @param damaged receives complete blobs with a missing or changed chunk
+   * A scrub whose findings go to {@code copies}.
+   *
+   * @param catalogue of {@code local}; asked only when the scrub has begun
+   * @param data the data folder, for the position; empty to begin anew at each start
    */
+  public Scrub(
+      LocalBlobs local,
+      Supplier<Catalogue> catalogue,
+      LocalCopies copies,
+      Pacing pacing,
+      Optional<Path> data,
+      InstantSource clock) {
+    this(new ScrubbedBlobs(local, catalogue, copies::record), pacing, data, clock);
+  }
+
+  /** A scrub at a fixed rate that begins anew at each start. */
+  Scrub(
+      LocalBlobs local,
+      Supplier<Catalogue> catalogue,
+      long bytesPerSecond,
+      LocalCopies copies,
+      InstantSource clock) {
+    this(local, catalogue, copies, fixed(bytesPerSecond), Optional.empty(), clock);
+  }
+
   Scrub(LocalBlobs local, RateLimit limit, Consumer<String> damaged, InstantSource clock) {
     this(
-        local,
-        allOf(local),
-        limit,
-        (blobId, verdict) -> {
-          if (verdict instanceof CopyVerdict.Damaged) {
-            damaged.accept(blobId);
-          }
-        },
+        new ScrubbedBlobs(
+            local,
+            local::catalogue,
+            (blobId, verdict) -> {
+              if (verdict instanceof CopyVerdict.Damaged) {
+                damaged.accept(blobId);
+              }
+            }),
+        new Pacing(PaceLimits.USUAL),
+        Optional.empty(),
         clock);
   }
 
-  private Scrub(
-      LocalBlobs local,
-      Blobs blobs,
-      RateLimit limit,
-      BiConsumer<String, CopyVerdict> verdicts,
-      InstantSource clock) {
-    this.local = local;
+  private Scrub(Scrubbed blobs, Pacing pacing, Optional<Path> data, InstantSource clock) {
     this.blobs = blobs;
-    this.limit = limit;
-    this.verdicts = verdicts;
+    this.pacing = pacing;
+    this.data = data;
     this.clock = clock;
   }
 
-  /** All complete blobs of a disk. */
-  static Blobs allOf(LocalBlobs local) {
-    return visitor -> {
-      for (var blob : local.blobs().toCompletableFuture().join().entrySet()) {
-        if (blob.getValue() > 0) {
-          visitor.visit(blob.getKey());
-        }
-      }
-    };
+  private static Pacing fixed(long bytesPerSecond) {
+    var usual = PaceLimits.USUAL;
+    long rate = PaceLimits.RATES.nearest(bytesPerSecond);
+    return new Pacing(new PaceLimits(usual.repair(), new Rates(rate, rate), usual.scrubPeriod()));
   }
 
-  /** Starts soon, with a pause between two passes. */
+  static Supplier<Catalogue> allOf(LocalBlobs local) {
+    return local::catalogue;
+  }
+
+  /**
+   * Starts soon, where it stopped.
+   *
+   * @param pause the least rest between two passes
+   */
   public void start(Duration pause) {
-    var first = Math.min(FIRST.toMillis(), pause.toMillis());
-    thread.scheduleWithFixedDelay(
-        this::guardedPass, first, pause.toMillis(), TimeUnit.MILLISECONDS);
+    var setup = new Scrubber.Setup("blobs", data, FIRST, pause);
+    running = Optional.of(Scrubber.start(setup, blobs, pacing, clock));
   }
 
   /** The start of the last completed pass. */
   public Optional<Instant> last() {
-    return last;
+    return progress().last();
   }
 
-  private void guardedPass() {
-    try {
-      var begun = clock.instant();
-      pass();
-      last = Optional.of(begun);
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
-    } catch (RuntimeException failed) {
-      LOG.warn("the scrub failed and will be retried: {}", failed.toString());
+  public ScrubProgress progress() {
+    return running.map(Scrubber::progress).orElse(ScrubProgress.NONE);
+  }
+
+  /**
+   * Reads each blob once, at full speed and beside the schedule. Blocks.
+   *
+   * @return the number of blobs
+   */
+  public long pass() throws InterruptedException {
+    long count = 0;
+    var page = blobs.next(Optional.empty());
+    while (!page.isEmpty()) {
+      for (var blob : page) {
+        blob.verify(Throttle.NONE);
+      }
+      count += page.size();
+      page = blobs.next(Optional.of(page.getLast().name()));
     }
-  }
-
-  /** Reads each blob once. Blocks. */
-  void pass() throws InterruptedException {
-    blobs.forEach(
-        blobId -> {
-          if (!local.isOpen(blobId)) {
-            verdicts.accept(blobId, CopyVerdict.of(local, blobId, limit));
-          }
-        });
+    return count;
   }
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    running.ifPresent(Scrubber::close);
   }
 }

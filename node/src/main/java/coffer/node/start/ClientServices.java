@@ -5,6 +5,7 @@ import coffer.http.KeyServiceGateway;
 import coffer.http.accesspoint.AccessPoints;
 import coffer.http.accesspoint.FileSystems;
 import coffer.http.identity.ConfiguredIdentities.Credentials;
+import coffer.http.server.HttpServer;
 import coffer.kms.actor.KmsActor;
 import coffer.kms.actor.KmsActorClient;
 import coffer.kms.actor.OpenedKeys;
@@ -25,6 +26,7 @@ import coffer.node.lifecycle.LockedObjectKeys;
 import coffer.node.object.StoredObjects;
 import coffer.node.object.StoredStreams;
 import coffer.node.object.StoredUploads;
+import coffer.node.pace.Pacing;
 import coffer.node.peer.Member;
 import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine;
@@ -51,6 +53,7 @@ final class ClientServices {
   private final NodeSettings settings;
   private final Clock clock;
   private final NodeComponents base;
+  private final Pacing pacing;
   private final BooleanSupplier ready;
   private final BiConsumer<String, AutoCloseable> stopWith;
   private final LockedObjectKeys lockedObjectKeys = new LockedObjectKeys();
@@ -62,11 +65,13 @@ final class ClientServices {
       NodeSettings settings,
       Clock clock,
       NodeComponents base,
+      Pacing pacing,
       BooleanSupplier ready,
       BiConsumer<String, AutoCloseable> stopWith) {
     this.settings = settings;
     this.clock = clock;
     this.base = base;
+    this.pacing = pacing;
     this.ready = ready;
     this.stopWith = stopWith;
   }
@@ -92,6 +97,9 @@ final class ClientServices {
             rootKey,
             rootCredentials,
             lockedObjectKeys);
+    keys.dependencies().metrics().timeWith(pacing.clients());
+    var traffic = HttpServer.traffic(base.system());
+    pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     base.commands()
         .answerWith(new Answers(health::status, health.check(), keys::rotateRootCredentials));
     if (!settings.s3() && base.others().isEmpty()) {
@@ -173,7 +181,13 @@ final class ClientServices {
     }
     var health =
         new StandaloneHealth(
-            folder.clusterId(), settings, base.index(), base.disk(), quarantine, base.time());
+            folder.clusterId(),
+            settings,
+            base.index(),
+            base.disk(),
+            quarantine,
+            pacing,
+            base.time());
     stopWith.accept("health", health);
     return health;
   }

@@ -9,6 +9,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.UserPolicyReview;
+import coffer.node.pace.Pacing;
 import coffer.node.part.Part;
 import coffer.node.part.PartRounds;
 import coffer.node.part.StoreParts;
@@ -106,7 +107,9 @@ public final class Node implements AutoCloseable {
       stopWith("watch of the root key's seal", new SealWatch(seal));
     }
     var several = settings.cluster().isPresent() || folder.place().isPresent();
-    var opened = new OpenedFolder(settings, folder, parts, rootKey, clock, time, this::restart);
+    var pacing = new Pacing(settings.upkeep().pace());
+    var opened =
+        new OpenedFolder(settings, folder, parts, rootKey, clock, time, pacing, this::restart);
     opened.rotation().moveFiles();
     var base =
         several
@@ -115,7 +118,7 @@ public final class Node implements AutoCloseable {
     parts.opened(Part.LOG, Part.INDEX);
     stopWith("records of the parts", PartRounds.start(parts, base.index()::appliedEntries));
     var port =
-        new ClientServices(settings, clock, base, () -> ready, this::stopWith)
+        new ClientServices(settings, clock, base, pacing, () -> ready, this::stopWith)
             .serve(
                 folder,
                 rootKey,

@@ -9,6 +9,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.index.IndexClocks;
 import coffer.node.index.IndexNode;
+import coffer.node.pace.Pacing;
 import coffer.node.part.Part;
 import coffer.node.part.StoreParts;
 import coffer.node.rotation.FolderBinding;
@@ -35,6 +36,7 @@ record OpenedFolder(
     RootKey rootKey,
     Clock clock,
     NodeClock time,
+    Pacing pacing,
     Runnable restart) {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenedFolder.class);

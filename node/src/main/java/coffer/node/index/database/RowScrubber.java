@@ -42,6 +42,16 @@ public final class RowScrubber implements AutoCloseable {
 
     /** Opens another replica's rows, in the format of {@link RowSnapshot}; the caller closes it. */
     InputStream open(Member source) throws IOException;
+
+    /**
+     * Replaces the damaged rows by the files of another replica. Blocks.
+     *
+     * @return false if no replica sends files
+     */
+    default boolean replaceByFiles(Optional<String> leader)
+        throws IOException, InterruptedException {
+      return false;
+    }
   }
 
   private final String group;
@@ -151,6 +161,9 @@ public final class RowScrubber implements AutoCloseable {
   private void repair() throws IOException, InterruptedException {
     // Damaged rows do not serve, so another node should lead; the repair does not depend on it.
     LeadershipTransfer.of(group, log, self);
+    if (sources.replaceByFiles(log.leader())) {
+      return;
+    }
     var failure = new IOException("cannot reach another replica");
     for (var source : sources.of(log.leader())) {
       try (var snapshot = sources.open(source)) {
