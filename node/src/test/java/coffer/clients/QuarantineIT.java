@@ -52,7 +52,7 @@ final class QuarantineIT {
       assertArrayEquals(
           new byte[LENGTH], s3.getObjectAsBytes(b -> b.bucket("kept").key("k")).asByteArray());
       server.stop();
-      withDisk(server, disk -> assertEquals(1, disk.blobs().toCompletableFuture().join().size()));
+      withDisk(server, disk -> assertEquals(1, disk.catalogue().totals().blobs()));
     }
   }
 

@@ -94,7 +94,7 @@ final class StartIT {
     var name = mark.getFileName().toString();
     if (name.equals("identity")) {
       return new String(written, StandardCharsets.UTF_8)
-          .replace("version=1", "version=2")
+          .replaceFirst("version=[0-9]", "version=3")
           .getBytes(StandardCharsets.UTF_8);
     }
     if (name.equals("format")) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.OptionalLong;
 
@@ -14,6 +15,10 @@ import java.util.OptionalLong;
  */
 public final class BlobId {
   public static final int BYTES = 16;
+
+  /** The order of their bytes, and of their hex digits. */
+  public static final Comparator<BlobId> ORDER =
+      Comparator.comparing(BlobId::bytes, Arrays::compareUnsigned);
 
   /** The storage layout of a blob's chunks. */
   public enum Lane {

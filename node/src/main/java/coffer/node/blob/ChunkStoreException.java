@@ -54,8 +54,13 @@ public final class ChunkStoreException extends RuntimeException {
     if (status.getSubCode() == Status.SubCode.NoSpace) {
       return new ChunkStoreException(Kind.FULL, cause);
     }
-    return new ChunkStoreException(
-        status.getCode() == Status.Code.Corruption ? Kind.DAMAGED : Kind.FAILED, cause);
+    return new ChunkStoreException(isDamage(cause) ? Kind.DAMAGED : Kind.FAILED, cause);
+  }
+
+  /** Whether RocksDB has met bytes that the disk has changed. */
+  public static boolean isDamage(RocksDBException failed) {
+    var status = failed.getStatus();
+    return status != null && status.getCode() == Status.Code.Corruption;
   }
 
   public Kind kind() {

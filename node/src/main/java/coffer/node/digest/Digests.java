@@ -32,9 +32,9 @@ public final class Digests {
         rows.blobs().forEach(blob -> out.println("refers " + group + " " + blob));
       }
     }
-    BlobContents.of(data.resolve("chunks"))
-        .forEach(
-            (id, blob) -> out.println("run " + id + " " + blob.chunks() + " " + blob.digest()));
+    BlobContents.visit(
+        data.resolve("chunks"),
+        (id, blob) -> out.println("run " + id + " " + blob.chunks() + " " + blob.digest()));
     out.flush();
   }
 }

@@ -38,8 +38,13 @@ public final class Journal implements AutoCloseable {
    *
    * @param fileBytes size at which the next file is started
    * @param bodyBytesMax longest body
+   * @param fileRecords number of records at which the next file is started
    */
-  public record Limits(int fileBytes, int bodyBytesMax) {}
+  public record Limits(int fileBytes, int bodyBytesMax, int fileRecords) {
+    public Limits(int fileBytes, int bodyBytesMax) {
+      this(fileBytes, bodyBytesMax, Integer.MAX_VALUE);
+    }
+  }
 
   private final Path folder;
   private final Limits limits;
@@ -56,6 +61,7 @@ public final class Journal implements AutoCloseable {
   private List<JournalFile> unflushed = new ArrayList<>();
 
   private JournalFile current;
+  private int currentRecords;
   private boolean failed;
 
   private Journal(
@@ -167,11 +173,14 @@ public final class Journal implements AutoCloseable {
         throw new IOException("the journal has failed to sync");
       }
       var bytes = JournalFile.PREFIX_BYTES + head.length + length;
-      if (current.end() + bytes + JournalFile.PREFIX_BYTES > limits.fileBytes()) {
+      if (current.end() + bytes + JournalFile.PREFIX_BYTES > limits.fileBytes()
+          || currentRecords == limits.fileRecords()) {
         next();
         full = true;
       }
-      placed.accept(current.append(buffer, head, body, length));
+      var place = current.append(buffer, head, body, length);
+      currentRecords++;
+      placed.accept(place);
     }
     if (full) {
       onFull.run();
@@ -190,6 +199,7 @@ public final class Journal implements AutoCloseable {
     files.put(next.number(), next);
     unflushed.add(next);
     current = next;
+    currentRecords = 0;
   }
 
   /** Returns when the record, and all before it, are durable. */

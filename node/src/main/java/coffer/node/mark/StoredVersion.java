@@ -20,7 +20,7 @@ import java.util.OptionalInt;
  * which covers the whole folder.
  */
 public enum StoredVersion {
-  IDENTITY("identity", Form.PROPERTY, 1),
+  IDENTITY("identity", Form.PROPERTY, 2),
   PLACE("cluster", Form.PROPERTY, 1),
   PEERS("peers", Form.PROPERTY, 1),
   CLOCK("clock", Form.SLOTS, TwoSlotFile.VERSION),
@@ -31,7 +31,7 @@ public enum StoredVersion {
   CERTIFIED_KEYS("tls/*.key", Form.FIRST_BYTE, 1),
   LOG("raft/*/current/log_*", Form.LOG_HEADER, 1),
   LOG_MARK("raft/*.mark", Form.SLOTS, TwoSlotFile.VERSION),
-  CHUNKS("chunks/format", Form.TEXT, 3),
+  CHUNKS("chunks/format", Form.TEXT, 4),
   CHUNKS_MARK("chunks/watermark", Form.SLOTS, TwoSlotFile.VERSION),
   JOURNAL_MARK("chunks/journal/watermark", Form.SLOTS, TwoSlotFile.VERSION),
   KEYS_PART("part", Form.SLOTS, TwoSlotFile.VERSION),

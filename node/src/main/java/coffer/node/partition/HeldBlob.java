@@ -13,6 +13,6 @@ public record HeldBlob(String blobId, int chunks, long storedBytes) {
   /** What it adds to the digest of its partition; an incomplete copy matches no listed blob. */
   public Digest digest() {
     var digest = Digest.of(blobId);
-    return whole() ? digest : new Digest(1, ~digest.high(), digest.low());
+    return whole() ? digest : new Digest(1, /* high= */ digest.low(), /* low= */ digest.high());
   }
 }

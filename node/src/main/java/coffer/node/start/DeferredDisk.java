@@ -4,6 +4,7 @@ import coffer.node.blob.BlobWriter;
 import coffer.node.blob.ReadTarget;
 import coffer.node.blob.disk.Disk;
 import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.partition.Catalogue;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -87,8 +88,19 @@ final class DeferredDisk implements LocalBlobs, AutoCloseable {
   }
 
   @Override
+  @Deprecated
   public CompletionStage<Map<String, Integer>> blobs() {
     return disk().blobs();
+  }
+
+  @Override
+  public Catalogue catalogue() {
+    return disk().catalogue();
+  }
+
+  @Override
+  public boolean mayBeNew(String blobId) {
+    return disk().mayBeNew(blobId);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.util.HexFormat;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * A summary of a blob's replica on a stopped node, for comparison with others.
@@ -21,14 +22,30 @@ public record BlobContents(int chunks, String digest) {
   /**
    * Reads everything in a store that no process has open, by blob id.
    *
-   * @throws ChunkStoreException when it cannot be opened
+   * @deprecated needs memory for each blob; use {@link #visit}
    */
+  @Deprecated
   public static SortedMap<String, BlobContents> of(Path folder) {
     var found = new TreeMap<String, BlobContents>();
-    try (var store = ChunkStore.open(folder, Clock.systemUTC())) {
-      store.blobs().forEach((blob, chunks) -> found.put(blob.hex(), of(store, blob, chunks)));
-    }
+    visit(folder, found::put);
     return found;
+  }
+
+  /**
+   * Reads everything in a store that no process has open, in the same order on each node.
+   *
+   * @param visitor of each blob's id and contents
+   * @throws ChunkStoreException when it cannot be opened
+   */
+  public static void visit(Path folder, BiConsumer<String, BlobContents> visitor) {
+    try (var store = ChunkStore.openToRead(folder, Clock.systemUTC())) {
+      store
+          .catalogue()
+          .visit(
+              blob ->
+                  visitor.accept(
+                      blob.blobId(), of(store, BlobId.parse(blob.blobId()), blob.chunks())));
+    }
   }
 
   private static BlobContents of(ChunkStore store, BlobId blob, int chunks) {

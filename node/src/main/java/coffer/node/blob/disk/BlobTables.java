@@ -1,8 +1,11 @@
 package coffer.node.blob.disk;
 
 import coffer.node.blob.BlobId;
+import coffer.node.blob.ChunkStoreException;
+import coffer.node.blob.catalogue.Entry;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** The blobs with tables of their own; {@link LargeBlob} writes them. */
@@ -27,15 +30,43 @@ final class BlobTables {
     return mark == null ? 0 : ChunkLayout.wholeChunksOf(mark);
   }
 
-  /** Adds every blob with a chunk here, with the result of {@link #held}. */
-  static void addAll(ChunkDatabase db, Map<BlobId, Integer> found) throws RocksDBException {
-    for (var file : db.rocks.getLiveFilesMetaData()) {
-      if (file.level() >= 0 && ChunkStore.isFamily(file.columnFamilyName(), "tables")) {
-        var blob = ChunkLayout.blobOf(file.smallestKey());
-        if (!found.containsKey(blob)) {
-          found.put(blob, held(db, blob));
-        }
+  /**
+   * What the tables have of a blob; null if nothing.
+   *
+   * @param known its entry so far, which may save reading a chunk for its length
+   */
+  static @Nullable Entry entry(ChunkDatabase db, BlobId blob, @Nullable Entry known)
+      throws RocksDBException {
+    int chunks = 0;
+    try {
+      chunks = held(db, blob);
+      if (chunks > 0 && known != null && known.chunks() == chunks) {
+        return known;
       }
+      int last = Math.max(0, chunks - 1);
+      int lastBytes =
+          db.rocks.get(db.tables, db.verified, ChunkLayout.chunkKey(blob, last), new byte[0]);
+      if (chunks == 0) {
+        return lastBytes == RocksDB.NOT_FOUND ? null : new Entry(blob, 0, 0);
+      }
+      return new Entry(
+          blob, chunks, (long) last * ChunkLayout.CHUNK_BYTES + Math.max(0, lastBytes));
+    } catch (RocksDBException failed) {
+      if (!ChunkStoreException.isDamage(failed)) {
+        throw failed;
+      }
+      return new Entry(blob, chunks, (long) chunks * ChunkLayout.CHUNK_BYTES);
     }
+  }
+
+  /**
+   * The blobs with a table. RocksDB lists tables only all at once, and a scan would read a chunk of
+   * each; but their number stops growing once all nodes know files.
+   */
+  static List<BlobId> all(ChunkDatabase db) {
+    return db.filesOf(db.tables)
+        .map(file -> ChunkLayout.blobOf(file.smallestKey()))
+        .distinct()
+        .toList();
   }
 }

@@ -1,19 +1,25 @@
 package coffer.node.blob.disk;
 
 import coffer.kms.durable.DurableFile;
+import coffer.node.blob.ChunkStoreException;
+import coffer.node.blob.catalogue.CatalogueRows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.EnvOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.LRUCache;
@@ -21,7 +27,7 @@ import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
+import org.rocksdb.SstFileMetaData;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -31,14 +37,19 @@ import org.rocksdb.WriteOptions;
  * needs. Must not be used after {@link #close}, which {@link ChunkStore} ensures.
  *
  * <p>Column families: {@code default} holds the rows of packed blobs, {@code gathered} their
- * chunks, {@code tables} large blobs. {@code blobs} is always empty, but part of the format.
+ * chunks, {@code tables} large blobs. {@code blobs}, which earlier releases left empty, holds the
+ * catalogue.
  */
 final class ChunkDatabase implements AutoCloseable {
   private static final long MIB = 1L << 20;
 
+  /** What a start replays at most: some 100,000 rows. */
+  private static final long LOG_BYTES_MAX = 4 * MIB;
+
+  private static final String CATALOGUE = "blobs";
+
   final RocksDB rocks;
   final ColumnFamilyHandle rows;
-  private final ColumnFamilyHandle unused;
   final ColumnFamilyHandle tables;
   final ColumnFamilyHandle gathered;
 
@@ -62,10 +73,14 @@ final class ChunkDatabase implements AutoCloseable {
    */
   private final LRUCache passing = new LRUCache(0);
 
+  private final BloomFilter filter = new BloomFilter(10);
+  private final ColumnFamilyDescriptor catalogueSettings;
+  private ColumnFamilyHandle catalogueFamily;
+  private CatalogueRows catalogue;
   private final DBOptions options;
   private final List<ColumnFamilyOptions> familyOptions = new ArrayList<>();
 
-  private ChunkDatabase(Path store) throws RocksDBException {
+  private ChunkDatabase(Path store, boolean discardsCatalogue) throws RocksDBException {
     largeTables = TableFiles.large(store.resolve("pending"));
     options =
         new DBOptions()
@@ -77,7 +92,8 @@ final class ChunkDatabase implements AutoCloseable {
             .setRecycleLogFileNum(4)
             .setBytesPerSync(MIB)
             .setWalBytesPerSync(MIB)
-            .setMaxTotalWalSize(256 * MIB)
+            .setMaxTotalWalSize(LOG_BYTES_MAX)
+            .setSkipStatsUpdateOnDbOpen(true)
             .setMaxBackgroundJobs(2)
             .setMaxOpenFiles(1024)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -85,10 +101,12 @@ final class ChunkDatabase implements AutoCloseable {
             .setMaxLogFileSize(4 * MIB);
     var families =
         List.of(
-            family("default", options(cache)),
-            family("blobs", options(cache)),
+            family("default", options(cachedInParts())),
+            // No compaction must meet the damage again before the catalogue is discarded.
+            family(CATALOGUE, catalogueOptions().setDisableAutoCompactions(discardsCatalogue)),
             family("tables", ingestedOptions()),
             family("gathered", ingestedOptions()));
+    catalogueSettings = family(CATALOGUE, catalogueOptions());
     tableOptions = new Options(options, familyOptions.get(2));
     var handles = new ArrayList<ColumnFamilyHandle>();
     try {
@@ -98,32 +116,67 @@ final class ChunkDatabase implements AutoCloseable {
       throw failed;
     }
     rows = handles.get(0);
-    unused = handles.get(1);
+    catalogueFamily = handles.get(1);
     tables = handles.get(2);
     gathered = handles.get(3);
+    try {
+      catalogue = new CatalogueRows(rocks, catalogueFamily, unsynced);
+      if (discardsCatalogue || catalogue.isDamaged()) {
+        discardCatalogue();
+      }
+    } catch (RocksDBException | RuntimeException failed) {
+      close();
+      throw failed;
+    }
   }
 
   /**
    * @param store the folder that contains {@code db} and {@code pending}
+   * @param discardsCatalogue whether that is known to be damaged
    */
-  static ChunkDatabase open(Path store) throws IOException, RocksDBException {
+  static ChunkDatabase open(Path store, boolean discardsCatalogue)
+      throws IOException, RocksDBException {
     RocksDB.loadLibrary();
     syncLogs(store.resolve("db"));
-    return new ChunkDatabase(store);
+    return new ChunkDatabase(store, discardsCatalogue);
   }
 
-  /** Whether writes are refused because a compaction found damage. */
-  boolean stoppedByDamage() throws RocksDBException {
-    if (rocks.getLongProperty("rocksdb.background-errors") == 0) {
-      return false;
+  CatalogueRows catalogue() {
+    return catalogue;
+  }
+
+  /** Replaces the catalogue by an empty one. Nothing else may use the database meanwhile. */
+  void discardCatalogue() throws RocksDBException {
+    rocks.dropColumnFamily(catalogueFamily);
+    var dropped = catalogueFamily;
+    catalogueFamily = rocks.createColumnFamily(catalogueSettings);
+    dropped.close();
+    catalogue = new CatalogueRows(rocks, catalogueFamily, unsynced);
+  }
+
+  /** Whether a message of RocksDB names a file of the catalogue. */
+  boolean isAboutCatalogue(String message) {
+    return filesOf(catalogueFamily).anyMatch(file -> message.contains(file.fileName()));
+  }
+
+  /** The table files of a column family. Needs memory for each. */
+  Stream<SstFileMetaData> filesOf(ColumnFamilyHandle family) {
+    return rocks.getColumnFamilyMetaData(family).levels().stream()
+        .flatMap(level -> level.files().stream());
+  }
+
+  /** RocksDB's message, if writes are refused because a compaction found damage. */
+  Optional<String> stoppingDamage() throws RocksDBException {
+    if (rocks.getLongProperty("rocksdb.background-errors") == 0
+        && rocks.getLongProperty(catalogueFamily, "rocksdb.background-errors") == 0) {
+      return Optional.empty();
     }
     try (var nothing = new WriteBatch()) {
       nothing.putLogData(new byte[1]);
       rocks.write(unsynced, nothing);
-      return false;
+      return Optional.empty();
     } catch (RocksDBException refused) {
-      var status = refused.getStatus();
-      return status != null && status.getCode() == Status.Code.Corruption;
+      return Optional.of(refused).filter(ChunkStoreException::isDamage).map(String::valueOf);
     }
   }
 
@@ -146,16 +199,36 @@ final class ChunkDatabase implements AutoCloseable {
     return new ColumnFamilyDescriptor(name.getBytes(StandardCharsets.UTF_8), settings);
   }
 
-  private static ColumnFamilyOptions options(LRUCache blocks) {
+  private static ColumnFamilyOptions options(BlockBasedTableConfig tables) {
     return new ColumnFamilyOptions()
         .setCompressionType(CompressionType.NO_COMPRESSION)
         .setWriteBufferSize(8 * MIB)
-        .setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(blocks));
+        .setTableFormatConfig(tables);
   }
 
-  /** Files never overlap, so there is nothing to compact. */
+  /** Indexes and filters take no memory beside the cache, and are read a block at a time. */
+  private BlockBasedTableConfig cachedInParts() {
+    return new BlockBasedTableConfig()
+        .setBlockCache(cache)
+        .setCacheIndexAndFilterBlocks(true)
+        .setIndexType(IndexType.kTwoLevelIndexSearch);
+  }
+
+  /** Each flush spans all partitions, and is merged with the whole first level: keep that small. */
+  private ColumnFamilyOptions catalogueOptions() {
+    return options(cachedInParts().setFilterPolicy(filter).setPartitionFilters(true))
+        .setMaxBytesForLevelBase(16 * MIB)
+        .setTargetFileSizeBase(16 * MIB);
+  }
+
+  /**
+   * Files never overlap, so there is nothing to compact. The index of each open file is in memory,
+   * with the common beginnings of its keys left out.
+   */
   private ColumnFamilyOptions ingestedOptions() {
-    return options(passing).setDisableAutoCompactions(true);
+    return options(
+            new BlockBasedTableConfig().setBlockCache(passing).setIndexBlockRestartInterval(16))
+        .setDisableAutoCompactions(true);
   }
 
   /**
@@ -179,6 +252,7 @@ final class ChunkDatabase implements AutoCloseable {
     sharedTables.close();
     familyOptions.forEach(ColumnFamilyOptions::close);
     options.close();
+    filter.close();
     cache.close();
     passing.close();
   }
@@ -187,7 +261,7 @@ final class ChunkDatabase implements AutoCloseable {
   public void close() {
     gathered.close();
     tables.close();
-    unused.close();
+    catalogueFamily.close();
     rows.close();
     rocks.close();
     closeSettings();

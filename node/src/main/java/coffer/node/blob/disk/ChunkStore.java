@@ -11,19 +11,12 @@ import coffer.node.blob.file.WriteTrial;
 import coffer.node.journal.DamagedJournalException;
 import coffer.node.mark.Watermark;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
@@ -57,14 +50,11 @@ final class ChunkStore implements AutoCloseable {
   private final FreeSpace freeSpace;
   private final Watermark watermark;
   private final ReentrantReadWriteLock lease = new ReentrantReadWriteLock();
-  private final StoreFormat format;
   private final BlobFiles files;
   private final PackedBlobs packed;
-  private final TableCompaction compaction;
-  private final ExecutorService mover =
-      Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().name("coffer-chunk-mover").daemon().factory());
-  private final AtomicBoolean moving = new AtomicBoolean();
+  private final ShelvedBlobs shelved;
+  private final StoredCatalogue catalogue;
+  private final JournalMover mover;
   private ChunkDatabase database;
   private long reopenedAtMillis;
   private boolean closed;
@@ -72,8 +62,7 @@ final class ChunkStore implements AutoCloseable {
   /** Through the page cache until the disk is known. */
   private volatile WriteMode writeMode = WriteMode.CACHED;
 
-  private ChunkStore(
-      Path folder, Clock clock, Watermark watermark, ChunkDatabase database, StoreFormat format)
+  private ChunkStore(Path folder, Clock clock, Watermark watermark, ChunkDatabase database)
       throws IOException, RocksDBException {
     this.folder = folder;
     this.pending = folder.resolve("pending");
@@ -81,12 +70,14 @@ final class ChunkStore implements AutoCloseable {
     this.freeSpace = FreeSpace.of(folder);
     this.watermark = watermark;
     this.database = database;
-    this.format = format;
     this.files = BlobFiles.open(folder.resolve(BLOBS));
     this.packed = PackedBlobs.open(folder.resolve("journal"), database, this::moveSoon, watermark);
-    this.compaction = new TableCompaction(packed);
+    this.shelved = new ShelvedBlobs(files);
+    this.catalogue = new StoredCatalogue(this, packed, database.catalogue(), clock);
+    this.mover = new JournalMover(this, packed, pending);
     Thread.ofPlatform().name("coffer-write-trial").daemon().start(this::learnWriteMode);
     moveSoon();
+    catalogue.maintain();
   }
 
   /**
@@ -95,13 +86,22 @@ final class ChunkStore implements AutoCloseable {
    * @throws ChunkStoreException with {@link Kind#DAMAGED} when acknowledged writes are missing
    */
   static ChunkStore open(Path folder, Clock clock) {
+    return open(folder, clock, true);
+  }
+
+  /** As {@link #open}, but the release that wrote the store can still open it afterwards. */
+  static ChunkStore openToRead(Path folder, Clock clock) {
+    return open(folder, clock, false);
+  }
+
+  private static ChunkStore open(Path folder, Clock clock, boolean raisesFormat) {
     try {
       StoreFormat.requireKnown(folder);
       DurableFile.createFolders(folder.resolve("db"));
       DurableFile.createFolders(folder.resolve("pending"));
       empty(folder.resolve("pending"));
       var watermark = Watermark.open(folder.resolve("watermark"));
-      var database = ChunkDatabase.open(folder);
+      var database = ChunkDatabase.open(folder, false);
       var recovered = database.rocks.getLatestSequenceNumber();
       if (recovered < watermark.sequence()) {
         var lost = watermark.sequence() - recovered;
@@ -117,8 +117,8 @@ final class ChunkStore implements AutoCloseable {
                 + " folder from a copy");
       }
       try {
-        var format = StoreFormat.open(folder, database);
-        return new ChunkStore(folder, clock, watermark, database, format);
+        StoreFormat.open(folder, database, raisesFormat);
+        return new ChunkStore(folder, clock, watermark, database);
       } catch (IOException | RocksDBException | RuntimeException failed) {
         database.close();
         watermark.close();
@@ -174,15 +174,28 @@ final class ChunkStore implements AutoCloseable {
 
   byte[] read(BlobId blob, int chunk, ChunkReading how) {
     return use(
-        db ->
-            found(
+        db -> {
+          try {
+            var bytes =
                 switch (blob.lane()) {
                   case PACKED -> packed.read(db, blob, chunk, how);
                   case LARGE -> how.of(db, db.tables, ChunkLayout.chunkKey(blob, chunk));
                   case FILE -> how.of(files, blob, chunk, writeMode);
-                },
-                blob,
-                chunk));
+                };
+            return found(bytes, blob, chunk);
+          } catch (ChunkStoreException missingOrDamaged) {
+            seen(db, blob, 0);
+            throw missingOrDamaged;
+          }
+        });
+  }
+
+  /** The entries of packed blobs change with their rows, and need no correction. */
+  private int seen(ChunkDatabase db, BlobId blob, int chunks) {
+    if (blob.lane() != BlobId.Lane.PACKED) {
+      shelved.seen(db, blob, chunks);
+    }
+    return chunks;
   }
 
   private static byte[] found(byte @Nullable [] bytes, BlobId blob, int chunk) {
@@ -199,8 +212,8 @@ final class ChunkStore implements AutoCloseable {
           for (var blob : blobs) {
             switch (blob.lane()) {
               case PACKED -> packed.delete(db, blob);
-              case LARGE -> BlobTables.delete(db, blob);
-              case FILE -> files.delete(blob);
+              case LARGE -> shelved.change(db, blob, () -> BlobTables.delete(db, blob));
+              case FILE -> shelved.change(db, blob, () -> files.delete(blob));
             }
           }
           return blobs;
@@ -213,34 +226,17 @@ final class ChunkStore implements AutoCloseable {
         db ->
             switch (blob.lane()) {
               case PACKED -> packed.held(db, blob);
-              case LARGE -> BlobTables.held(db, blob);
-              case FILE -> files.held(blob);
+              case LARGE -> seen(db, blob, BlobTables.held(db, blob));
+              case FILE -> seen(db, blob, files.held(blob));
             });
   }
 
-  /**
-   * Every blob with a chunk here, with the result of {@link #held}, except that damage to a blob's
-   * own file is not detected. Reads no chunk.
-   */
-  Map<BlobId, Integer> blobs() {
-    return use(
-        db -> {
-          var found = new HashMap<BlobId, Integer>();
-          try (var rows = db.rocks.newIterator(db.rows)) {
-            for (rows.seekToFirst(); rows.isValid(); rows.next()) {
-              found.put(BlobId.of(rows.key()), PackedRow.of(rows.value()).wholeChunks());
-            }
-            rows.status();
-          }
-          packed.addJournaled(found);
-          BlobTables.addAll(db, found);
-          files.addAll(found);
-          return found;
-        });
+  StoredCatalogue catalogue() {
+    return catalogue;
   }
 
-  static boolean isFamily(byte[] family, String name) {
-    return new String(family, StandardCharsets.UTF_8).equals(name);
+  ShelvedBlobs shelved() {
+    return shelved;
   }
 
   /** Throws {@link Kind#FULL} when {@code bytes} more would use the reserve. */
@@ -259,9 +255,27 @@ final class ChunkStore implements AutoCloseable {
   /** Periodic maintenance, to be called every few seconds by one thread at a time. */
   void maintain() {
     moveSoon();
-    if (use(ChunkDatabase::stoppedByDamage)
-        && clock.millis() - reopenedAtMillis >= REOPENED_EVERY_MS) {
-      reopen();
+    var damage = use(ChunkDatabase::stoppingDamage);
+    if (damage.isPresent() && clock.millis() - reopenedAtMillis >= REOPENED_EVERY_MS) {
+      reopen(use(db -> db.catalogue().isDamaged() || db.isAboutCatalogue(damage.get())));
+    } else if (damage.isEmpty() && use(db -> db.catalogue().isDamaged())) {
+      discardCatalogue();
+    }
+    catalogue.maintain();
+  }
+
+  private void discardCatalogue() {
+    lease.writeLock().lock();
+    try {
+      LOG.error("the catalogue in {} is damaged; building it again", folder);
+      catalogue.reopened(
+          use(
+              db -> {
+                db.discardCatalogue();
+                return db.catalogue();
+              }));
+    } finally {
+      lease.writeLock().unlock();
     }
   }
 
@@ -269,7 +283,7 @@ final class ChunkStore implements AutoCloseable {
    * Reopens the database, since RocksDB refuses all writes, and with them repairs, once a
    * compaction has found damage. Reads still detect the damaged bytes.
    */
-  private void reopen() {
+  private void reopen(boolean discardsCatalogue) {
     lease.writeLock().lock();
     try {
       if (!closed) {
@@ -277,7 +291,8 @@ final class ChunkStore implements AutoCloseable {
         reopenedAtMillis = clock.millis();
         database.close();
         closed = true;
-        database = ChunkDatabase.open(folder);
+        database = ChunkDatabase.open(folder, discardsCatalogue);
+        catalogue.reopened(database.catalogue());
         closed = false;
       }
     } catch (IOException | RocksDBException failed) {
@@ -312,7 +327,6 @@ final class ChunkStore implements AutoCloseable {
 
   /** Starts the file of a blob. */
   NewBlobFile createFile(BlobId blob) throws IOException {
-    format.addFiles();
     return files.create(blob, writeMode);
   }
 
@@ -321,28 +335,7 @@ final class ChunkStore implements AutoCloseable {
   }
 
   private void moveSoon() {
-    if (moving.compareAndSet(false, true)) {
-      try {
-        mover.execute(this::move);
-      } catch (RejectedExecutionException closing) {
-        LOG.debug("the mover is shut down", closing);
-      }
-    }
-  }
-
-  /** Failures are retried at the next {@link #maintain}. */
-  private void move() {
-    moving.set(false);
-    try {
-      while (use(db -> packed.moveOne(db, pending))) {
-        LOG.debug("moved a journal file to a table");
-      }
-      use(db -> compaction.compact(db, pending));
-    } catch (ChunkStoreException failed) {
-      if (failed.kind() != Kind.CLOSED) {
-        LOG.warn("cannot move chunks from the journal to tables: {}", failed.getMessage());
-      }
-    }
+    mover.wake();
   }
 
   /** An operation on the open database. */
@@ -374,7 +367,7 @@ final class ChunkStore implements AutoCloseable {
     try {
       if (!closed) {
         closed = true;
-        mover.shutdown();
+        mover.close();
         packed.close();
         database.close();
         watermark.close();

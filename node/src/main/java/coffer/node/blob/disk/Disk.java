@@ -7,12 +7,14 @@ import coffer.node.blob.ChunkStoreException;
 import coffer.node.blob.ChunkStoreException.Kind;
 import coffer.node.blob.ReadTarget;
 import coffer.node.blob.file.WriteMode;
+import coffer.node.partition.Catalogue;
 import coffer.node.rocksdb.DatabaseState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -23,8 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -54,6 +56,11 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   private final AtomicInteger reading = new AtomicInteger();
 
   private final Set<BlobId> open = ConcurrentHashMap.newKeySet();
+
+  /** The times in the ids that were written since the store was opened. */
+  private final LongAccumulator earliest = new LongAccumulator(Math::min, Long.MAX_VALUE);
+
+  private final LongAccumulator latest = new LongAccumulator(Math::max, Long.MIN_VALUE);
   private final Cancellable maintenance;
 
   private Disk(ChunkStore store, ActorSystem<?> system) {
@@ -141,6 +148,8 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   }
 
   private BlobWriter writer(OpenBlob blob) {
+    earliest.accumulate(blob.id().millis());
+    latest.accumulate(blob.id().millis());
     return new DiskWriter(blob, actors, open);
   }
 
@@ -215,14 +224,26 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   }
 
   @Override
+  @Deprecated
   public CompletionStage<Map<String, Integer>> blobs() {
     return actors.ask(
         actors.reader(),
-        () ->
-            store.blobs().entrySet().stream()
-                .collect(
-                    Collectors.toUnmodifiableMap(
-                        entry -> entry.getKey().hex(), Map.Entry::getValue)));
+        () -> {
+          var found = new HashMap<String, Integer>();
+          store.catalogue().visit(blob -> found.put(blob.blobId(), blob.chunks()));
+          return Map.copyOf(found);
+        });
+  }
+
+  @Override
+  public Catalogue catalogue() {
+    return store.catalogue();
+  }
+
+  @Override
+  public boolean mayBeNew(String blobId) {
+    long millis = LocalBlobs.millisOf(blobId);
+    return millis >= earliest.get() && millis <= latest.get();
   }
 
   @Override

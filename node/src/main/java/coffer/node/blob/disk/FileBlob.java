@@ -48,7 +48,8 @@ final class FileBlob implements OpenBlob {
     store.use(
         db -> {
           if (file != null) {
-            store.files().finish(file);
+            var whole = file.complete();
+            store.shelved().change(db, id, () -> store.files().name(whole, id));
           }
           return id;
         });

@@ -1,6 +1,7 @@
 package coffer.node.blob.disk;
 
 import coffer.node.blob.BlobId;
+import coffer.node.blob.catalogue.Entry;
 import coffer.node.journal.Place;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -99,10 +100,14 @@ final class JournaledBlob {
         .toArray();
   }
 
-  /** The blob's row after these chunks were moved to a table. */
-  PackedRow rowAfter(Set<Integer> moved, long number) {
+  /** The blob's row after the chunks of a journal file, but for lost ones, were moved. */
+  PackedRow rowAfter(long number, Set<PackedTables.Chunk> lost) {
     var after = files.clone();
-    moved.forEach(chunk -> after[chunk] = number);
+    for (int chunk : chunksIn(number)) {
+      if (!lost.contains(new PackedTables.Chunk(id, chunk))) {
+        after[chunk] = number;
+      }
+    }
     return new PackedRow(Arrays.stream(after).allMatch(file -> file != 0), lastBytes, after);
   }
 
@@ -142,6 +147,12 @@ final class JournaledBlob {
 
   boolean isWhole() {
     return state == State.WHOLE && allThere();
+  }
+
+  Entry entry() {
+    return isWhole()
+        ? new Entry(id, chunks(), (chunks() - 1L) * ChunkLayout.CHUNK_BYTES + lastBytes)
+        : new Entry(id, 0, 0);
   }
 
   boolean isDeleted() {

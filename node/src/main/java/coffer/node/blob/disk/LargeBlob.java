@@ -125,7 +125,7 @@ final class LargeBlob implements OpenBlob {
     }
     store.use(
         db -> {
-          db.ingest(db.tables, complete);
+          store.shelved().change(db, id, () -> db.ingest(db.tables, complete));
           return id;
         });
     complete.forEach(TableFiles::remove);

@@ -69,7 +69,12 @@ public interface LocalBlobs {
   /** Deletes blobs; ignores unknown ones. */
   CompletionStage<Void> delete(List<String> blobIds);
 
-  /** All blobs with a chunk here, with the result of {@link #held}. */
+  /**
+   * All blobs with a chunk here, with the result of {@link #held}.
+   *
+   * @deprecated needs memory for each blob; use {@link #catalogue}
+   */
+  @Deprecated
   CompletionStage<Map<String, Integer>> blobs();
 
   /** The blobs here. The default, for stores that keep no catalogue, lists them all and blocks. */
@@ -82,6 +87,11 @@ public interface LocalBlobs {
 
   /** Whether the blob is being written here. */
   boolean isOpen(String blobId);
+
+  /** False only if no writer has begun the blob since this store was opened. */
+  default boolean mayBeNew(String blobId) {
+    return true;
+  }
 
   /** Fails with FULL when the disk has no room for so many bytes. */
   void requireRoom(long bytes);

@@ -35,7 +35,7 @@ final class PackedBlob implements OpenBlob {
     begun = true;
     store.use(
         db -> {
-          blobs.append(blob, appended, bytes, length);
+          blobs.append(db, blob, appended, bytes, length);
           return blob;
         });
     appended++;

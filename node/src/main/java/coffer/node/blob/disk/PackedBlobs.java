@@ -3,42 +3,44 @@ package coffer.node.blob.disk;
 import coffer.node.blob.BlobId;
 import coffer.node.blob.ChunkStoreException;
 import coffer.node.blob.ChunkStoreException.Kind;
-import coffer.node.journal.DamagedJournalException;
 import coffer.node.journal.Journal;
 import coffer.node.journal.Place;
 import coffer.node.mark.Watermark;
+import coffer.node.partition.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The store of packed blobs, those below {@link BlobId#FILE_BYTES_MIN}, which share files. Their
  * chunks are written to a journal, where they are durable, and read from there until {@link
- * #moveOne} has copied a full journal file into a RocksDB table and updated the blobs' rows. Safe
- * for use by several threads.
+ * JournalMover} has copied a full journal file into a RocksDB table and updated the blobs' rows.
+ * Safe for use by several threads.
  */
 final class PackedBlobs implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PackedBlobs.class);
-  private static final Journal.Limits LIMITS =
-      new Journal.Limits(64 << 20, ChunkLayout.CHUNK_BYTES);
+  /** Rows that are changed under the lock at once, for about a millisecond. */
+  static final int STEP = 256;
+
+  /** The number of records limits the heap and the replay of a start, if blobs are tiny. */
+  static final Journal.Limits LIMITS =
+      new Journal.Limits(64 << 20, ChunkLayout.CHUNK_BYTES, 16_384);
 
   private static final long COMPACTED_BYTES_MIN = 64L << 20;
   private static final long COMPACTED_BYTES_MAX = 4L << 30;
 
-  private final Map<BlobId, JournaledBlob> journaled = new HashMap<>();
+  final JournaledBlobs journaled = new JournaledBlobs();
 
   private final Watermark watermark;
   private final DeletedRecords deleted;
@@ -62,12 +64,12 @@ final class PackedBlobs implements AutoCloseable {
     room = new JournalBackpressure(journal);
     deleted.keepOnly(journal.full());
     // Records may not have been synced before the restart, but are now.
-    journaled.values().stream().filter(JournaledBlob::allThere).forEach(JournaledBlob::whole);
+    journaled.all().stream().filter(JournaledBlob::allThere).forEach(this::setWhole);
   }
 
   /**
    * @param folder of the journal
-   * @param onFull called when {@link #moveOne} has work to do
+   * @param onFull called when a journal file has become full
    * @param watermark of RocksDB
    */
   static PackedBlobs open(Path folder, ChunkDatabase db, Runnable onFull, Watermark watermark)
@@ -79,14 +81,17 @@ final class PackedBlobs implements AutoCloseable {
     if (deleted.has(head.blob(), place)) {
       return;
     }
-    var blob = journaled.get(head.blob());
-    if (head.chunk() == 0) {
-      blob = new JournaledBlob(head.blob(), head.chunks());
-    } else if (blob == null) {
-      blob = restore(db, head);
+    try {
+      var blob = journaled.get(head.blob());
+      if (head.chunk() == 0 || blob == null) {
+        blob =
+            head.chunk() == 0 ? new JournaledBlob(head.blob(), head.chunks()) : restore(db, head);
+        journaled.put(blob, PackedRows.entry(db, blob.id()));
+      }
+      blob.placed(head.chunk(), place);
+    } catch (RocksDBException failed) {
+      throw new IOException(failed);
     }
-    blob.placed(head.chunk(), place);
-    journaled.put(head.blob(), blob);
   }
 
   /**
@@ -94,15 +99,11 @@ final class PackedBlobs implements AutoCloseable {
    * incomplete.
    */
   private static JournaledBlob restore(ChunkDatabase db, JournaledBlob.Head head)
-      throws IOException {
-    try {
-      var row = db.rocks.get(db.rows, head.blob().bytes());
-      return row != null && PackedRow.of(row).chunks() == head.chunks()
-          ? new JournaledBlob(head.blob(), PackedRow.of(row))
-          : new JournaledBlob(head.blob(), head.chunks());
-    } catch (RocksDBException failed) {
-      throw new IOException(failed);
-    }
+      throws RocksDBException {
+    var row = PackedRows.find(db, head.blob());
+    return row != null && row.chunks() == head.chunks()
+        ? new JournaledBlob(head.blob(), row)
+        : new JournaledBlob(head.blob(), head.chunks());
   }
 
   /**
@@ -111,16 +112,22 @@ final class PackedBlobs implements AutoCloseable {
    * @throws ChunkStoreException {@link Kind#MISSING} when the blob was deleted since its first
    *     chunk, {@link Kind#BUSY} when too many files wait to be moved
    */
-  void append(JournaledBlob blob, int chunk, byte[] bytes, int length) throws IOException {
+  void append(ChunkDatabase db, JournaledBlob blob, int chunk, byte[] bytes, int length)
+      throws IOException {
     room.await();
     var head = JournaledBlob.head(blob.id(), chunk, blob.chunks());
-    journal.append(head, bytes, length, place -> placed(blob, chunk, place));
+    journal.append(head, bytes, length, place -> placed(db, blob, chunk, place));
     requireNotDeleted(blob);
   }
 
-  private synchronized void placed(JournaledBlob blob, int chunk, Place place) {
+  private synchronized void placed(ChunkDatabase db, JournaledBlob blob, int chunk, Place place) {
     if (chunk == 0) {
-      var replaced = journaled.put(blob.id(), blob);
+      var replaced = journaled.get(blob.id());
+      try {
+        journaled.put(blob, PackedRows.entry(db, blob.id()));
+      } catch (RocksDBException failed) {
+        throw ChunkStoreException.of(failed);
+      }
       if (replaced != null) {
         replaced.deleted();
       }
@@ -163,6 +170,7 @@ final class PackedBlobs implements AutoCloseable {
   private synchronized void setWhole(JournaledBlob blob) {
     requireNotDeleted(blob);
     blob.whole();
+    journaled.changed(blob);
   }
 
   /** Reads one chunk; null when there is none. */
@@ -216,59 +224,67 @@ final class PackedBlobs implements AutoCloseable {
         return blob.isWhole() ? blob.chunks() : 0;
       }
     }
-    var row = db.rocks.get(db.rows, id.bytes());
-    return row == null ? 0 : PackedRow.of(row).wholeChunks();
+    var row = PackedRows.find(db, id);
+    return row == null ? 0 : row.wholeChunks();
   }
 
-  /**
-   * Adds every blob with chunks in the journal to {@code found}, with the result of {@link #held}.
-   */
-  synchronized void addJournaled(Map<BlobId, Integer> found) {
-    journaled.forEach((id, blob) -> found.put(id, blob.isWhole() ? blob.chunks() : 0));
+  /** The digests of all lanes, with each packed blob counted once. */
+  synchronized List<Digest> digests(ChunkDatabase db) {
+    var stored = db.catalogue().digests();
+    var more = journaled.tally.digests();
+    return IntStream.range(0, stored.size())
+        .mapToObj(at -> stored.get(at).plus(more.get(at)))
+        .toList();
   }
 
   /** Not synced: the quarantine takes a blob whose deletion was lost in a crash. */
-  void delete(ChunkDatabase db, BlobId id) throws RocksDBException {
-    synchronized (this) {
-      var blob = journaled.remove(id);
-      if (blob != null) {
-        blob.deleted();
-        deleted.add(blob);
-      }
-      var row = db.rocks.get(db.rows, id.bytes());
-      if (row == null) {
-        return;
-      }
-      try (var batch = new WriteBatch()) {
-        deletedBytes += PackedRow.of(row).bytesThere();
-        batch.delete(db.rows, id.bytes());
-        db.rocks.write(db.unsynced, batch);
+  synchronized void delete(ChunkDatabase db, BlobId id) throws RocksDBException {
+    var blob = journaled.get(id);
+    if (blob != null) {
+      journaled.remove(id);
+      blob.deleted();
+      deleted.add(blob);
+    }
+    deletedBytes += PackedRows.delete(db, id);
+  }
+
+  /** Gives rows from before the catalogue their entries. */
+  synchronized void enter(ChunkDatabase db, List<BlobId> blobs) throws RocksDBException {
+    PackedRows.enter(db, blobs);
+  }
+
+  /** Gives tables from before the catalogue their size. */
+  void enterTables(ChunkDatabase db) throws RocksDBException {
+    for (var table : PackedTables.sizes(db).entrySet()) {
+      synchronized (this) {
+        var usage = db.catalogue().usage(table.getKey());
+        if (usage.written() == 0) {
+          written(db, usage.table(), Math.max(table.getValue(), usage.live()));
+        }
       }
     }
   }
 
-  /**
-   * Moves the oldest full journal file to a table.
-   *
-   * @param pending the folder for table files before they are ingested
-   * @return whether there was one
-   */
-  boolean moveOne(ChunkDatabase db, Path pending) throws IOException, RocksDBException {
-    var full = journal.full();
-    if (full.isEmpty()) {
-      return false;
-    }
-    long number = full.getFirst();
-    var lost = new HashSet<PackedTables.Chunk>();
-    var chunks = chunksIn(number);
-    PackedTables.write(
-        db, pending, number, chunks, pace(), (chunk, into) -> body(chunk, into, lost));
-    chunks.removeAll(lost);
-    settle(db, number, chunks);
+  /** Notes the weight of a new table. */
+  synchronized void written(ChunkDatabase db, long table, long weight) throws RocksDBException {
+    db.catalogue().written(table, weight);
+  }
+
+  /** The journal files that wait to be moved, oldest first. */
+  List<Long> fullFiles() {
+    return journal.full();
+  }
+
+  /** Releases a journal file whose blobs are settled and synced. */
+  void retire(long number) throws IOException {
     journal.retire(number);
     room.released();
     deleted.drop(number);
-    return true;
+  }
+
+  /** Cuts work into parts of {@link #STEP}. */
+  static <T> List<List<T>> steps(List<T> all) {
+    return all.stream().gather(Gatherers.windowFixed(STEP)).toList();
   }
 
   /** The throttle for writing a table, which is off while more than one full journal file waits. */
@@ -278,9 +294,9 @@ final class PackedBlobs implements AutoCloseable {
   }
 
   /** The live chunks in a journal file. */
-  private synchronized List<PackedTables.Chunk> chunksIn(long number) {
+  synchronized List<PackedTables.Chunk> chunksIn(long number) {
     var chunks = new ArrayList<PackedTables.Chunk>();
-    for (var blob : journaled.values()) {
+    for (var blob : journaled.all()) {
       for (int chunk : blob.chunksIn(number)) {
         chunks.add(new PackedTables.Chunk(blob.id(), chunk));
       }
@@ -288,71 +304,50 @@ final class PackedBlobs implements AutoCloseable {
     return chunks;
   }
 
-  /**
-   * Reads a chunk to be moved; null when it was deleted meanwhile or is damaged, which adds it to
-   * {@code lost}.
-   */
-  private @Nullable ByteBuffer body(
-      PackedTables.Chunk chunk, ByteBuffer into, Set<PackedTables.Chunk> lost) throws IOException {
+  /** Reads a chunk to be moved; null when it was deleted meanwhile. */
+  @Nullable ByteBuffer readJournaled(PackedTables.Chunk chunk, ByteBuffer into) throws IOException {
     Place place;
     synchronized (this) {
       var blob = journaled.get(chunk.blob());
       place = blob == null ? null : blob.place(chunk.number());
     }
-    try {
-      var body = place == null ? null : journal.readChecked(place, into);
-      if (body == null) {
-        lost.add(chunk);
-      }
-      return body;
-    } catch (DamagedJournalException damaged) {
-      LOG.error("lost chunk {} of blob {}: {}", chunk.number(), chunk.blob(), damaged.getMessage());
-      lost.add(chunk);
-      return null;
-    }
+    return place == null ? null : journal.readChecked(place, into);
   }
 
-  private synchronized void settle(ChunkDatabase db, long number, List<PackedTables.Chunk> moved)
-      throws IOException, RocksDBException {
-    var byBlob =
-        moved.stream()
-            .collect(
-                Collectors.groupingBy(
-                    PackedTables.Chunk::blob,
-                    Collectors.mapping(PackedTables.Chunk::number, Collectors.toSet())));
+  /** Writes the rows of blobs whose chunks in a journal file are in its table now, or lost. */
+  synchronized void settle(
+      ChunkDatabase db, long number, List<BlobId> ids, Set<PackedTables.Chunk> lost)
+      throws RocksDBException {
     var rows = new HashMap<BlobId, PackedRow>();
-    for (var blob : journaled.values()) {
-      if (blob.chunksIn(number).length > 0) {
-        rows.put(blob.id(), blob.rowAfter(byBlob.getOrDefault(blob.id(), Set.of()), number));
+    for (var id : ids) {
+      var blob = journaled.get(id);
+      if (blob != null && blob.chunksIn(number).length > 0) {
+        rows.put(id, blob.rowAfter(number, lost));
       }
     }
-    write(db, rows);
+    PackedRows.put(db, rows);
     rows.forEach(
-        (id, row) ->
-            journaled.computeIfPresent(
-                id,
-                (same, blob) -> {
-                  blob.moved(number, row);
-                  return blob.isSettled() ? null : blob;
-                }));
+        (id, row) -> {
+          var blob = Objects.requireNonNull(journaled.get(id));
+          blob.moved(number, row);
+          if (blob.isSettled()) {
+            journaled.remove(id);
+          } else {
+            journaled.put(blob, row.entry(id));
+          }
+        });
   }
 
-  /** Writes the rows synced, since the data that they replace is about to be deleted. */
-  private void write(ChunkDatabase db, Map<BlobId, PackedRow> rows)
-      throws IOException, RocksDBException {
-    var before = db.rocks.getLatestSequenceNumber();
-    try (var batch = new WriteBatch()) {
-      for (var row : rows.entrySet()) {
-        batch.put(db.rows, row.getKey().bytes(), row.getValue().bytes());
-      }
-      db.rocks.write(db.synced, batch);
-      watermark.advance(before + batch.count());
-    }
+  /** Makes the rows durable; call before the data that they replace is deleted. */
+  void sync(ChunkDatabase db) throws IOException, RocksDBException {
+    long written = db.rocks.getLatestSequenceNumber();
+    db.rocks.syncWal();
+    watermark.advance(written);
   }
 
   /** The tables with chunks of blobs that are still in the journal in part. */
   synchronized Set<Long> pinned() {
-    return journaled.values().stream()
+    return journaled.all().stream()
         .flatMapToLong(blob -> Arrays.stream(blob.files()))
         .boxed()
         .collect(Collectors.toSet());
@@ -365,28 +360,27 @@ final class PackedBlobs implements AutoCloseable {
    * @param copied the previous table of each chunk
    * @param number of the new table
    */
-  synchronized void exchange(ChunkDatabase db, Map<PackedTables.Chunk, Long> copied, long number)
-      throws IOException, RocksDBException {
+  synchronized void exchange(
+      ChunkDatabase db, List<Map.Entry<PackedTables.Chunk, Long>> copied, long number)
+      throws RocksDBException {
     var rows = new HashMap<BlobId, PackedRow>();
-    for (var copy : copied.entrySet()) {
+    for (var copy : copied) {
       var blob = copy.getKey().blob();
-      var row = rows.get(blob);
-      var stored = row == null ? db.rocks.get(db.rows, blob.bytes()) : row.bytes();
-      if (stored != null) {
-        rows.put(blob, PackedRow.of(stored).moved(copy.getKey().number(), copy.getValue(), number));
+      var row = rows.containsKey(blob) ? rows.get(blob) : PackedRows.find(db, blob);
+      if (row != null) {
+        rows.put(blob, row.moved(copy.getKey().number(), copy.getValue(), number));
       }
     }
-    write(db, rows);
+    PackedRows.put(db, rows);
   }
 
-  /**
-   * Whether enough was deleted since the last compaction to look for garbage.
-   *
-   * @param storedBytes of all tables
-   */
-  synchronized boolean compactionIsDue(long storedBytes) {
+  /** Whether enough was deleted since the last compaction to look for garbage. */
+  synchronized boolean compactionIsDue(ChunkDatabase db) throws RocksDBException {
     var due =
-        deletedBytes >= Math.clamp(storedBytes / 50, COMPACTED_BYTES_MIN, COMPACTED_BYTES_MAX);
+        deletedBytes >= COMPACTED_BYTES_MAX
+            || (deletedBytes >= COMPACTED_BYTES_MIN
+                && deletedBytes
+                    >= db.rocks.getLongProperty(db.gathered, "rocksdb.live-sst-files-size") / 50);
     if (due) {
       deletedBytes = 0;
     }

@@ -1,5 +1,7 @@
 package coffer.node.blob.disk;
 
+import coffer.node.blob.BlobId;
+import coffer.node.blob.catalogue.Entry;
 import java.nio.ByteBuffer;
 import java.util.stream.IntStream;
 
@@ -42,6 +44,10 @@ record PackedRow(boolean whole, int lastBytes, long[] files) {
   /** Number of chunks if all are present, else 0. */
   int wholeChunks() {
     return whole ? chunks() : 0;
+  }
+
+  Entry entry(BlobId blob) {
+    return new Entry(blob, wholeChunks(), bytesThere());
   }
 
   /** The table of a chunk; 0 when it is in none. */

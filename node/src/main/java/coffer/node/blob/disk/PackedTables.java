@@ -1,13 +1,14 @@
 package coffer.node.blob.disk;
 
 import coffer.node.blob.BlobId;
+import coffer.node.blob.ChunkStoreException;
+import coffer.node.blob.catalogue.TableUsage;
 import coffer.node.journal.Journal;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -27,8 +28,7 @@ final class PackedTables {
   static final long COMPACTED_FROM = 1L << 62;
 
   private static final Comparator<Chunk> ORDER =
-      Comparator.comparing((Chunk chunk) -> chunk.blob().bytes(), Arrays::compareUnsigned)
-          .thenComparingInt(Chunk::number);
+      Comparator.comparing(Chunk::blob, BlobId.ORDER).thenComparingInt(Chunk::number);
 
   /** A chunk of a blob. */
   record Chunk(BlobId blob, int number) {}
@@ -55,8 +55,9 @@ final class PackedTables {
    * Writes a table; replaces one of the same number that a crash may have left.
    *
    * @param pending the folder for the file before it is ingested
+   * @return the weight of its chunks; see {@link TableUsage}
    */
-  static void write(
+  static long write(
       ChunkDatabase db,
       Path pending,
       long table,
@@ -66,7 +67,7 @@ final class PackedTables {
       throws IOException, RocksDBException {
     drop(db, table);
     var file = pending.resolve("gathered-" + table + ".sst");
-    var empty = true;
+    long weight = 0;
     try (var memory = Arena.ofConfined();
         var writer = new SstFileWriter(db.sharedTables, db.tableOptions)) {
       var key = memory.allocate(ChunkLayout.PACKED_KEY_BYTES).asByteBuffer();
@@ -74,20 +75,21 @@ final class PackedTables {
       for (var chunk : chunks.stream().sorted(ORDER).toList()) {
         var body = bodies.of(chunk, into);
         if (body != null) {
-          if (empty) {
+          if (weight == 0) {
             writer.open(file.toString());
-            empty = false;
           }
           key.clear().put(ChunkLayout.packedKey(table, chunk.blob(), chunk.number())).flip();
           int bytes = body.remaining();
           writer.put(key, body);
+          weight += TableUsage.weight(bytes);
           pace.copied(bytes);
         }
       }
-      if (!empty) {
+      if (weight > 0) {
         writer.finish();
         db.ingest(db.gathered, List.of(file));
       }
+      return weight;
     } finally {
       Files.deleteIfExists(file);
     }
@@ -125,21 +127,24 @@ final class PackedTables {
 
   private static long highestBelow(ChunkDatabase db, long bound, long none)
       throws RocksDBException {
-    long highest = none;
-    for (var table : sizes(db).headMap(bound).keySet()) {
-      highest = Math.max(highest, table);
+    try (var keys = db.rocks.newIterator(db.gathered, db.verified)) {
+      keys.seekForPrev(ChunkLayout.firstPackedKey(bound));
+      keys.status();
+      return keys.isValid() ? Math.max(none, ChunkLayout.tableOf(keys.key())) : none;
+    } catch (RocksDBException failed) {
+      if (!ChunkStoreException.isDamage(failed)) {
+        throw failed;
+      }
+      return sizes(db).headMap(bound).keySet().stream().reduce(none, Math::max);
     }
-    return highest;
   }
 
-  /** Size of each table in bytes, from metadata alone. */
+  /** Size of each table in bytes, from metadata alone. Needs memory for each table. */
   static SortedMap<Long, Long> sizes(ChunkDatabase db) {
     var sizes = new TreeMap<Long, Long>();
-    for (var file : db.rocks.getLiveFilesMetaData()) {
-      if (ChunkStore.isFamily(file.columnFamilyName(), "gathered")) {
-        sizes.merge(ChunkLayout.tableOf(file.smallestKey()), file.size(), Long::sum);
-      }
-    }
+    db.filesOf(db.gathered)
+        .forEach(
+            file -> sizes.merge(ChunkLayout.tableOf(file.smallestKey()), file.size(), Long::sum));
     return sizes;
   }
 

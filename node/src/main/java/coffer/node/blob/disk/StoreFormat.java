@@ -3,6 +3,7 @@ package coffer.node.blob.disk;
 import coffer.kms.durable.DurableFile;
 import coffer.node.blob.ChunkStoreException;
 import coffer.node.blob.ChunkStoreException.Kind;
+import coffer.node.blob.catalogue.BuildStage;
 import coffer.node.mark.LaterVersionException;
 import coffer.node.mark.StoredVersion;
 import java.io.IOException;
@@ -13,21 +14,14 @@ import org.rocksdb.RocksDBException;
 
 /**
  * The file {@code format} of a chunk store, which holds the version of the store as text. Version 3
- * has blobs with files of their own; a store gets it with the first one, so that until then an
- * earlier release can open it.
+ * added blobs with files of their own, version 4 the catalogue. Earlier releases would not keep
+ * that up to date, and refuse the store.
  */
 final class StoreFormat {
   private static final String FILE = "format";
-  private static final String WITHOUT_FILES = "2\n";
-  private static final String WITH_FILES = "3\n";
+  private static final String CURRENT = "4\n";
 
-  private final Path file;
-  private volatile boolean hasFiles;
-
-  private StoreFormat(Path file, boolean hasFiles) {
-    this.file = file;
-    this.hasFiles = hasFiles;
-  }
+  private StoreFormat() {}
 
   /**
    * Call before anything is written.
@@ -39,17 +33,35 @@ final class StoreFormat {
   }
 
   /**
-   * Reads the version, or writes that of a new store.
+   * Writes the version of a new store, and discards a catalogue that the version does not vouch
+   * for.
    *
+   * @param raises whether a store of an earlier release gets the current version; without it that
+   *     release can still open it, and the catalogue lasts until the store is closed
    * @throws ChunkStoreException for a store with blobs and without a version, which is older than
    *     any release
    */
-  static StoreFormat open(Path folder, ChunkDatabase database)
+  static void open(Path folder, ChunkDatabase database, boolean raises)
       throws IOException, RocksDBException {
     var file = folder.resolve(FILE);
-    if (Files.exists(file)) {
-      return new StoreFormat(file, Files.readString(file).equals(WITH_FILES));
+    boolean isNew = !Files.exists(file);
+    if (isNew) {
+      requireEmpty(folder, database);
+    } else if (Files.readString(file).equals(CURRENT)) {
+      return;
     }
+    if (!database.catalogue().isEmpty()) {
+      database.discardCatalogue();
+    }
+    if (isNew || raises) {
+      DurableFile.replace(file, CURRENT.getBytes(StandardCharsets.US_ASCII));
+    }
+    if (isNew) {
+      database.catalogue().reached(new BuildStage.Complete());
+    }
+  }
+
+  private static void requireEmpty(Path folder, ChunkDatabase database) throws RocksDBException {
     try (var large = database.rocks.newIterator(database.tables);
         var rows = database.rocks.newIterator(database.rows)) {
       large.seekToFirst();
@@ -64,23 +76,5 @@ final class StoreFormat {
                 + " has blobs and no file \"format\". Restore the folder from a copy");
       }
     }
-    write(file, WITHOUT_FILES);
-    return new StoreFormat(file, false);
-  }
-
-  /** Call before a blob gets a file of its own. */
-  void addFiles() throws IOException {
-    if (!hasFiles) {
-      synchronized (this) {
-        if (!hasFiles) {
-          write(file, WITH_FILES);
-          hasFiles = true;
-        }
-      }
-    }
-  }
-
-  private static void write(Path file, String version) throws IOException {
-    DurableFile.replace(file, version.getBytes(StandardCharsets.US_ASCII));
   }
 }

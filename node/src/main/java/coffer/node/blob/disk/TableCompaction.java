@@ -1,10 +1,13 @@
 package coffer.node.blob.disk;
 
+import coffer.node.blob.ChunkStoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,14 +15,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The compaction of packed tables, which frees the space of deleted blobs: live chunks of tables
  * that are less than half full are copied to a new one, and the old ones deleted. Not thread-safe,
- * and must not run concurrently with {@link PackedBlobs#moveOne}.
+ * and must not run concurrently with the move of a journal file.
  */
 final class TableCompaction {
   private static final Logger LOG = LoggerFactory.getLogger(TableCompaction.class);
@@ -28,7 +30,16 @@ final class TableCompaction {
   /** Approximate limit of live bytes in a new table. */
   private static final long COPIED_BYTES_MAX = 64L << 20;
 
+  /** Tables that are looked at in one step. */
+  private static final int PAGE = 1024;
+
+  private static final long DONE = -1;
+
   private final PackedBlobs blobs;
+  private final Deque<List<Long>> chosen = new ArrayDeque<>();
+
+  /** The table at which the search for garbage goes on. */
+  private long next = DONE;
 
   /** Tables with damaged bytes; they are kept, since reads must report the damage. */
   private final Set<Long> damaged = new HashSet<>();
@@ -38,28 +49,45 @@ final class TableCompaction {
   }
 
   /**
-   * Compacts tables, if enough was deleted since the last time.
+   * Does a step of a compaction, if enough was deleted since the last one.
    *
    * @return whether there may be more to do
    */
   boolean compact(ChunkDatabase db, Path pending) throws IOException, RocksDBException {
-    var sizes = PackedTables.sizes(db);
-    if (!blobs.compactionIsDue(sizes.values().stream().mapToLong(Long::longValue).sum())) {
+    if (!db.catalogue().isComplete()) {
       return false;
+    }
+    if (!chosen.isEmpty()) {
+      copy(db, pending, chosen.remove());
+    } else if (next != DONE) {
+      search(db);
+    } else if (blobs.compactionIsDue(db)) {
+      next = 0;
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void search(ChunkDatabase db) throws RocksDBException {
+    var page = db.catalogue().tables(next, PAGE);
+    next = page.size() < PAGE ? DONE : page.getLast().table() + 1;
+    var sizes = new HashMap<Long, Long>();
+    var live = new HashMap<Long, Long>();
+    for (var usage : page) {
+      sizes.put(usage.table(), usage.written());
+      live.put(usage.table(), Math.max(0, usage.live()));
     }
     sizes.keySet().removeAll(blobs.pinned());
     sizes.keySet().removeAll(damaged);
-    for (var chosen : choose(sizes, liveBytes(db))) {
-      copy(db, pending, chosen);
-    }
-    return true;
+    chosen.addAll(choose(sizes, live));
   }
 
   /**
    * Groups tables to be merged into one each; those without live bytes are in the first group.
    *
-   * @param sizes bytes of the tables, by number
-   * @param live bytes that rows refer to, by number
+   * @param sizes weights of the tables, by number
+   * @param live weights that rows refer to, by number
    */
   static List<List<Long>> choose(Map<Long, Long> sizes, Map<Long, Long> live) {
     var candidates =
@@ -89,20 +117,6 @@ final class TableCompaction {
     return chosen;
   }
 
-  private static Map<Long, Long> liveBytes(ChunkDatabase db) throws RocksDBException {
-    var live = new HashMap<Long, Long>();
-    try (var rows = db.rocks.newIterator(db.rows)) {
-      for (rows.seekToFirst(); rows.isValid(); rows.next()) {
-        var row = PackedRow.of(rows.value());
-        for (int chunk = 0; chunk < row.chunks(); chunk++) {
-          live.merge(row.file(chunk), (long) row.bytesOf(chunk), Long::sum);
-        }
-      }
-      rows.status();
-    }
-    return live;
-  }
-
   private void copy(ChunkDatabase db, Path pending, List<Long> tables)
       throws IOException, RocksDBException {
     var readable = new ArrayList<Long>();
@@ -114,17 +128,37 @@ final class TableCompaction {
         found.forEach(chunk -> alive.put(chunk, table));
       }
     }
-    var number = PackedTables.nextCompacted(db);
-    PackedTables.write(
-        db,
-        pending,
-        number,
-        List.copyOf(alive.keySet()),
-        blobs.pace(),
-        (chunk, into) -> body(db, alive.getOrDefault(chunk, 0L), chunk, into));
-    blobs.exchange(db, alive, number);
+    if (!alive.isEmpty()) {
+      rewrite(db, pending, alive);
+    }
+    // Also for deletions: a row that a power cut brings back must find its table.
+    blobs.sync(db);
     for (long table : readable) {
       PackedTables.drop(db, table);
+      db.catalogue().dropped(table);
+    }
+  }
+
+  /**
+   * @param alive the present table of each chunk
+   */
+  private void rewrite(ChunkDatabase db, Path pending, Map<PackedTables.Chunk, Long> alive)
+      throws IOException, RocksDBException {
+    var number = PackedTables.nextCompacted(db);
+    // Noted first, so that a later compaction finds the table if this one does not get to its end.
+    blobs.written(db, number, 0);
+    blobs.sync(db);
+    long weight =
+        PackedTables.write(
+            db,
+            pending,
+            number,
+            List.copyOf(alive.keySet()),
+            blobs.pace(),
+            (chunk, into) -> body(db, alive.getOrDefault(chunk, 0L), chunk, into));
+    blobs.written(db, number, weight);
+    for (var some : PackedBlobs.steps(List.copyOf(alive.entrySet()))) {
+      blobs.exchange(db, some, number);
     }
   }
 
@@ -144,15 +178,14 @@ final class TableCompaction {
           db,
           table,
           chunk -> {
-            var row = db.rocks.get(db.rows, chunk.blob().bytes());
-            if (row != null && PackedRow.of(row).file(chunk.number()) == table) {
+            var row = PackedRows.find(db, chunk.blob());
+            if (row != null && row.file(chunk.number()) == table) {
               alive.add(chunk);
             }
           });
       return alive;
     } catch (RocksDBException failed) {
-      var status = failed.getStatus();
-      if (status == null || status.getCode() != Status.Code.Corruption) {
+      if (!ChunkStoreException.isDamage(failed)) {
         throw failed;
       }
       LOG.error("table {} is damaged and will not be compacted: {}", table, failed.getMessage());

@@ -10,12 +10,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +34,9 @@ import org.slf4j.LoggerFactory;
 public final class BlobFiles {
   private static final Logger LOG = LoggerFactory.getLogger(BlobFiles.class);
   private static final String SUFFIX = ".blob";
-  private static final String FOLDERS = "[0-9a-f][0-9a-f]";
+
+  /** Folders are numbered from 0 to one less than this. */
+  public static final int FOLDER_COUNT = 256;
 
   /**
    * The time that has a folder of its own, as a power of two in milliseconds: 17 minutes. Changes
@@ -89,7 +94,8 @@ public final class BlobFiles {
     name(file.complete(), file.blob());
   }
 
-  private void name(Path file, BlobId blob) throws IOException {
+  /** The second half of {@link #finish}, for a file that is {@link NewBlobFile#complete}. */
+  public void name(Path file, BlobId blob) throws IOException {
     var path = path(blob);
     try {
       Files.move(file, path, StandardCopyOption.ATOMIC_MOVE);
@@ -100,8 +106,16 @@ public final class BlobFiles {
   }
 
   private Path path(BlobId blob) {
-    var part = HexFormat.of().toHexDigits((byte) (blob.millis() >>> FOLDER_MILLIS_BITS));
-    return folder.resolve(part).resolve(blob.hex() + SUFFIX);
+    return folder(folderOf(blob)).resolve(blob.hex() + SUFFIX);
+  }
+
+  private Path folder(int number) {
+    return folder.resolve(HexFormat.of().toHexDigits((byte) number));
+  }
+
+  /** The number of the folder that has the blob's file. */
+  public static int folderOf(BlobId blob) {
+    return (int) ((blob.millis() >>> FOLDER_MILLIS_BITS) % FOLDER_COUNT);
   }
 
   /**
@@ -202,16 +216,27 @@ public final class BlobFiles {
 
   /** Number of the blob's chunks; 0 if it is missing or its footer is damaged. */
   public int held(BlobId blob) throws IOException {
+    return Math.toIntExact(Math.ceilDiv(storedBytes(blob).orElse(0), BlobStore.CHUNK_BYTES));
+  }
+
+  /** The length of the blob's chunks; 0 if its footer is damaged, empty if it has no file. */
+  public OptionalLong storedBytes(BlobId blob) throws IOException {
     var path = path(blob);
     // Every blob that another node sends is asked for first, and an exception takes longer.
     if (!Files.exists(path)) {
-      return 0;
+      return OptionalLong.empty();
     }
     try (var file = FileChannel.open(path)) {
-      return footer(file, blob).map(footer -> footer.sums().length).orElse(0);
+      return OptionalLong.of(footer(file, blob).map(BlobFooter::storedBytes).orElse(0L));
     } catch (NoSuchFileException absent) {
-      return 0;
+      return OptionalLong.empty();
     }
+  }
+
+  /** Whether the blob has a file of the right size for chunks of this length. Does not open it. */
+  public boolean hasLength(BlobId blob, long storedBytes) {
+    long fileBytes = path(blob).toFile().length();
+    return fileBytes - BlobFooter.bytesFor(BlobFooter.chunksIn(fileBytes)) == storedBytes;
   }
 
   /** Deletes a blob, if there is one. Not flushed: a lost deletion is repeated as garbage. */
@@ -219,31 +244,46 @@ public final class BlobFiles {
     Files.deleteIfExists(path(blob));
   }
 
-  /** Adds every blob with the number of its chunks by the length of its file. */
-  public void addAll(Map<BlobId, Integer> found) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return;
-    }
-    try (var parts = Files.newDirectoryStream(folder, FOLDERS)) {
-      for (var part : parts) {
-        try (var files = Files.newDirectoryStream(part, "*" + SUFFIX)) {
-          for (var file : files) {
-            add(file, found);
-          }
-        }
+  /** The stamp of a folder; empty if there is no such folder. */
+  public Optional<FolderStamp> stamp(int number) throws IOException {
+    return FolderStamp.of(folder(number));
+  }
+
+  /** Visits the blobs of a folder in any order, by the names of their files alone. */
+  public void list(int number, Consumer<BlobId> visitor) throws IOException {
+    try (var files = Files.newDirectoryStream(folder(number))) {
+      for (var file : files) {
+        blobOf(file).filter(blob -> folderOf(blob) == number).ifPresent(visitor);
       }
+    } catch (NoSuchFileException | NotDirectoryException absent) {
+      LOG.trace("there is no folder {}", number);
     } catch (DirectoryIteratorException unread) {
       throw unread.getCause();
     }
   }
 
-  private static void add(Path file, Map<BlobId, Integer> found) throws IOException {
+  private static Optional<BlobId> blobOf(Path file) {
     var name = file.getFileName().toString();
     try {
-      var blob = BlobId.parse(name.substring(0, name.length() - SUFFIX.length()));
-      found.put(blob, BlobFooter.chunksIn(Files.size(file)));
-    } catch (NoSuchFileException | IllegalArgumentException deletedOrForeign) {
+      return Optional.of(name)
+          .filter(it -> it.endsWith(SUFFIX))
+          .map(it -> BlobId.parse(it.substring(0, it.length() - SUFFIX.length())))
+          .filter(blob -> blob.lane() == BlobId.Lane.FILE);
+    } catch (IllegalArgumentException foreign) {
       LOG.debug("{} is not the file of a blob", file);
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Adds every blob with the number of its chunks by the length of its file.
+   *
+   * @deprecated needs memory for each blob; use {@link #list}
+   */
+  @Deprecated
+  public void addAll(Map<BlobId, Integer> found) throws IOException {
+    for (int number = 0; number < FOLDER_COUNT; number++) {
+      list(number, blob -> found.put(blob, BlobFooter.chunksIn(path(blob).toFile().length())));
     }
   }
 }

@@ -84,8 +84,8 @@ public final class NewBlobFile implements AutoCloseable {
     bytes.limit(end);
   }
 
-  /** Writes the footer, and makes the content durable. */
-  Path complete() throws IOException {
+  /** Writes the footer, makes the content durable, and returns where the file is. */
+  public Path complete() throws IOException {
     var footer = new BlobFooter(blob, written + restBytes, Arrays.copyOf(sums, chunks)).bytes();
     var end = ByteBuffer.allocate(restBytes + footer.remaining());
     end.put(rest, 0, restBytes).put(footer).flip();

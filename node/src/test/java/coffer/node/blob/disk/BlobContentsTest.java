@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import coffer.node.blob.BlobId;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +22,9 @@ final class BlobContentsTest {
       blob.append(bytes, bytes.length);
       blob.finish();
     }
-    return BlobContents.of(folder.resolve(disk)).getOrDefault(RUN.hex(), new BlobContents(0, ""));
+    var found = new HashMap<String, BlobContents>();
+    BlobContents.visit(folder.resolve(disk), found::put);
+    return found.getOrDefault(RUN.hex(), new BlobContents(0, ""));
   }
 
   @Test

@@ -47,7 +47,7 @@ final class ChunkStoreTest {
     }
     try (var store = ChunkStore.open(folder, CLOCK)) {
       assertArrayEquals(bytes, readAll(store, blob, length));
-      assertEquals(Set.of(blob), store.blobs().keySet());
+      assertEquals(Set.of(blob), StoreFolders.blobs(store).keySet());
     }
   }
 
@@ -78,7 +78,7 @@ final class ChunkStoreTest {
       var kept = write(store, random(length));
       store.delete(List.of(deleted));
       store.delete(List.of(deleted));
-      assertEquals(Set.of(kept), store.blobs().keySet());
+      assertEquals(Set.of(kept), StoreFolders.blobs(store).keySet());
       assertEquals(firstChunk(length), store.read(kept, 0).length);
       for (int chunk = 0; chunk * (long) CHUNK < length; chunk++) {
         var number = chunk;
@@ -97,7 +97,7 @@ final class ChunkStoreTest {
         blob.append(random(CHUNK), CHUNK);
       }
       blob.abandon();
-      assertEquals(Set.of(), store.blobs().keySet());
+      assertEquals(Set.of(), StoreFolders.blobs(store).keySet());
       try (var files = Files.list(folder.resolve("pending"))) {
         assertEquals(0, files.count());
       }
@@ -114,7 +114,7 @@ final class ChunkStoreTest {
           assertThrows(ChunkStoreException.class, () -> blob.append(random(CHUNK), CHUNK));
       assertEquals(Kind.MISSING, missing.kind());
       blob.abandon();
-      assertEquals(Set.of(), store.blobs().keySet());
+      assertEquals(Set.of(), StoreFolders.blobs(store).keySet());
       for (int chunk = 0; chunk < 3; chunk++) {
         var number = chunk;
         assertThrows(ChunkStoreException.class, () -> store.read(blob.id(), number));
@@ -134,10 +134,10 @@ final class ChunkStoreTest {
       }
       blob.finish();
       assertEquals(chunks, store.held(blob.id()));
-      assertEquals(Map.of(blob.id(), chunks), store.blobs());
+      assertEquals(Map.of(blob.id(), chunks), StoreFolders.blobs(store));
       store.delete(List.of(blob.id()));
       assertEquals(0, store.held(blob.id()));
-      assertEquals(Map.of(), store.blobs());
+      assertEquals(Map.of(), StoreFolders.blobs(store));
     }
   }
 
@@ -185,7 +185,7 @@ final class ChunkStoreTest {
       large.abandon();
     }
     try (var store = ChunkStore.open(copy, CLOCK)) {
-      assertEquals(Set.of(blob, table), store.blobs().keySet());
+      assertEquals(Set.of(blob, table), StoreFolders.blobs(store).keySet());
     }
   }
 

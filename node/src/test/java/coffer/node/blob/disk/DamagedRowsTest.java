@@ -63,8 +63,7 @@ final class DamagedRowsTest {
     var name =
         store.use(
             db ->
-                db.rocks.getLiveFilesMetaData().stream()
-                    .filter(file -> ChunkStore.isFamily(file.columnFamilyName(), "default"))
+                db.filesOf(db.rows)
                     .map(file -> file.fileName().substring(1))
                     .sorted()
                     .findFirst()

@@ -47,7 +47,7 @@ final class DeletionEvidenceTest {
     }
     for (int start = 0; start < 2; start++) {
       try (var store = open()) {
-        assertEquals(Set.of(kept, again), store.blobs().keySet());
+        assertEquals(Set.of(kept, again), StoreFolders.blobs(store).keySet());
         assertArrayEquals(new byte[LENGTH], store.readVerified(again, 0));
       }
     }
@@ -63,7 +63,7 @@ final class DeletionEvidenceTest {
     }
     Files.write(folder.resolve("deleted/1"), new byte[33]);
     try (var store = open()) {
-      assertEquals(both, store.blobs().keySet());
+      assertEquals(both, StoreFolders.blobs(store).keySet());
     }
   }
 

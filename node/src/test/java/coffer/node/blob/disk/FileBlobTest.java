@@ -2,7 +2,6 @@ package coffer.node.blob.disk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.blob.BlobId;
@@ -34,18 +33,6 @@ final class FileBlobTest {
     assertEquals(Lane.FILE, BlobId.laneFor(OptionalLong.empty(), true));
   }
 
-  /** An earlier release can open the store until then. */
-  @Test
-  void firstFileRaisesVersion() throws IOException {
-    try (var store = open()) {
-      write(store, 9 * CHUNK, false);
-      assertEquals("2\n", Files.readString(folder.resolve("format")));
-      assertFalse(Files.exists(folder.resolve("blobs")));
-      write(store, CHUNK, true);
-      assertEquals("3\n", Files.readString(folder.resolve("format")));
-    }
-  }
-
   @Test
   void storeWithAllKindsOfBlobsOpens() throws IOException {
     var killed = folder.resolve("killed");
@@ -56,17 +43,17 @@ final class FileBlobTest {
       for (int at = 0; at < lengths.length; at++) {
         written[at] = write(store, lengths[at], at % 2 == 1);
       }
-      blobs = store.blobs();
+      blobs = StoreFolders.blobs(store);
       StoreFolders.copy(folder.resolve("a"), killed);
     }
     assertEquals(Map.of(written[0], 1, written[1], 1, written[2], 9, written[3], 10), blobs);
     try (var store = ChunkStore.open(killed, Clock.systemUTC())) {
-      assertEquals(blobs, store.blobs());
+      assertEquals(blobs, StoreFolders.blobs(store));
       for (int at = 0; at < lengths.length; at++) {
         assertHas(store, written[at], lengths[at]);
       }
       store.delete(List.of(written));
-      assertEquals(Map.of(), store.blobs());
+      assertEquals(Map.of(), StoreFolders.blobs(store));
     }
   }
 
@@ -76,11 +63,11 @@ final class FileBlobTest {
       var length = OptionalLong.of(3 * CHUNK);
       var blob = store.begin(store.newBlobId(length, true), length, false);
       blob.append(random(CHUNK), CHUNK);
-      assertEquals(Map.of(), store.blobs());
+      assertEquals(Map.of(), StoreFolders.blobs(store));
       assertEquals(0, store.held(blob.id()));
       assertEquals(Kind.MISSING, failure(() -> store.read(blob.id(), 0)));
       blob.abandon();
-      assertEquals(Map.of(), store.blobs());
+      assertEquals(Map.of(), StoreFolders.blobs(store));
       try (var files = Files.list(folder.resolve("blobs/new"))) {
         assertEquals(0, files.filter(file -> file.toFile().length() > 0).count());
       }

@@ -221,7 +221,7 @@ final class PackedBlobsTest {
   }
 
   private static void assertRead(ChunkStore store, Map<BlobId, Integer> written, int chunks) {
-    var held = store.blobs();
+    var held = StoreFolders.blobs(store);
     written.forEach(
         (blob, number) -> {
           assertEquals(chunks, held.get(blob));

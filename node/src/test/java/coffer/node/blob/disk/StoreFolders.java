@@ -1,10 +1,13 @@
 package coffer.node.blob.disk;
 
+import coffer.node.blob.BlobId;
 import coffer.node.log.KilledFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Access to the files of chunk stores. */
 final class StoreFolders {
@@ -13,6 +16,13 @@ final class StoreFolders {
   /** Copies a store, which may be open, in the state that a kill would leave. */
   static void copy(Path from, Path to) throws IOException {
     KilledFolder.copy(from, to);
+  }
+
+  /** The number of chunks of every blob, by the catalogue. */
+  static Map<BlobId, Integer> blobs(ChunkStore store) {
+    var found = new HashMap<BlobId, Integer>();
+    store.catalogue().visit(blob -> found.put(BlobId.parse(blob.blobId()), blob.chunks()));
+    return found;
   }
 
   /** The journal files in a folder, oldest first. */

@@ -17,11 +17,11 @@ final class StoreFormatTest {
   @Test
   void newStoreHasCurrentVersion() throws Exception {
     open().close();
-    assertEquals("2\n", Files.readString(folder.resolve("format")));
+    assertEquals("4\n", Files.readString(folder.resolve("format")));
     // A crash before the version was written.
     Files.delete(folder.resolve("format"));
     open().close();
-    assertEquals("2\n", Files.readString(folder.resolve("format")));
+    assertEquals("4\n", Files.readString(folder.resolve("format")));
   }
 
   @Test

@@ -221,6 +221,7 @@ final class BlobFilesTest {
     return direct;
   }
 
+  @SuppressWarnings("deprecation")
   private Map<BlobId, Integer> listed() throws IOException {
     var found = new HashMap<BlobId, Integer>();
     files.addAll(found);
