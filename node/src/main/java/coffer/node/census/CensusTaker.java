@@ -1,9 +1,7 @@
 package coffer.node.census;
 
 import coffer.node.index.GroupRows;
-import coffer.node.index.GroupRows.BlobRow;
 import coffer.node.peer.Member;
-import coffer.node.placement.Scope;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -16,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The counting of one group's blobs, page by page on a thread of its own, for as long as it is this
- * node's duty. It works half of the time at most, and a tenth in the long run.
+ * The counting of one group's blobs, on a thread of its own, for as long as it is this node's duty.
+ * It works half of the time at most, and a tenth in the long run.
  */
 public final class CensusTaker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CensusTaker.class);
@@ -28,6 +26,7 @@ public final class CensusTaker implements AutoCloseable {
   private static final Duration AFTER_DAMAGE = Duration.ofHours(1);
 
   private final GroupRows rows;
+  private final RowWatch watch;
   private final NodeCopies nodes;
   private final Consumer<String> unreadable;
   private final Duration pauseIfWhole;
@@ -60,6 +59,7 @@ public final class CensusTaker implements AutoCloseable {
   public CensusTaker(
       GroupRows rows, NodeCopies nodes, Consumer<String> unreadable, Duration pauseIfWhole) {
     this.rows = rows;
+    watch = new RowWatch(rows);
     this.nodes = nodes;
     this.unreadable = unreadable;
     this.pauseIfWhole = pauseIfWhole;
@@ -135,34 +135,10 @@ public final class CensusTaker implements AutoCloseable {
 
   /** Empty if the basis has changed meanwhile. */
   private Optional<Census> count(Duty order) throws InterruptedException {
-    var basis = order.basis();
-    var holders = new Holders(nodes, Scope.parse(group()), order.members(), basis.silent());
-    var tally = new Tally();
-    var pages = rows.blobs();
-    while (holders.basis().equals(basis) && duty.map(Duty::basis).equals(Optional.of(basis))) {
-      long start = System.nanoTime();
-      var page = pages.next();
-      if (page.isEmpty()) {
-        return Optional.of(tally.census(group(), basis));
-      }
-      add(page.get(), holders, tally);
-      TimeUnit.NANOSECONDS.sleep(System.nanoTime() - start);
-    }
-    return Optional.empty();
-  }
-
-  private void add(List<BlobRow> blobs, Holders holders, Tally tally) throws InterruptedException {
-    var holdings = holders.of(blobs.stream().map(BlobRow::blobId).toList());
-    for (int at = 0; at < blobs.size(); at++) {
-      var holding = holdings.get(at);
-      // Its object may have been deleted since the page was read.
-      if (holding.state() != Holding.State.WHOLE && rows.refersTo(blobs.get(at))) {
-        tally.add(holding);
-        if (holding.sound().isEmpty()) {
-          unreadable.accept(blobs.get(at).blobId());
-        }
-      }
-    }
+    watch.look();
+    var basis = Optional.of(order.basis());
+    return new Count(rows, nodes, order, () -> duty.map(Duty::basis).equals(basis), unreadable)
+        .take();
   }
 
   /** Stops counting; waits briefly for the current page. */

@@ -30,13 +30,15 @@ import java.util.stream.IntStream;
  * doubt/GROUP     nothing
  * </pre>
  *
- * Nodes of earlier releases are asked by the calls for chunks, and know of no damage.
+ * {@code share} takes a {@link ShareQuestion} instead, and gives an {@link Agreement}. Nodes of
+ * earlier releases refuse that, are asked by the calls for chunks, and know of no damage.
  */
 public final class ClusterCopies implements NodeCopies, PeerHandler {
   /** The prefix of the calls. */
   public static final String PATH = "/copies/";
 
   private static final String KNOWN = "known";
+  private static final String SHARE = "share";
   private static final String VERIFY = "verify/";
   private static final String DOUBT = "doubt/";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -81,6 +83,13 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
     }
     var values = Copy.values();
     return IntStream.range(0, count).mapToObj(at -> values[answer[at]]).toList();
+  }
+
+  @Override
+  public CompletionStage<Agreement> agreement(Member node, ShareQuestion question) {
+    return isSelf(node)
+        ? own.agreement(node, question)
+        : calls.call(node, PATH + SHARE, question.encode(), TIMEOUT).thenApply(Agreement::decode);
   }
 
   @Override
@@ -132,13 +141,19 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
   @Override
   public CompletionStage<Answer> handle(Call call) {
     try {
-      return answer(
-              call.path(), new String(call.body(), StandardCharsets.US_ASCII).lines().toList())
+      return answer(call)
           .<Answer>thenApply(Answer.Whole::new)
           .exceptionally(failed -> new Answer.Refused(429, "the disk does not answer"));
     } catch (IllegalArgumentException malformed) {
       return CompletableFuture.completedStage(new Answer.Refused(400, "malformed"));
     }
+  }
+
+  private CompletionStage<byte[]> answer(Call call) {
+    return call.path().equals(SHARE)
+        ? own.agreement(members.self(), ShareQuestion.decode(call.body()))
+            .thenApply(Agreement::encode)
+        : answer(call.path(), new String(call.body(), StandardCharsets.US_ASCII).lines().toList());
   }
 
   private CompletionStage<byte[]> answer(String question, List<String> blobIds) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -32,12 +33,26 @@ public final class Holders {
   private final Scope scope;
   private final List<Member> members;
   private final Set<String> silent;
+  private final Function<Member, Agreement> agreements;
 
   /**
    * @param members all nodes of the cluster
    * @param silent ids of the nodes that are known not to answer
    */
   public Holders(NodeCopies nodes, Scope scope, List<Member> members, Collection<String> silent) {
+    this(nodes, scope, members, silent, node -> Agreement.NONE);
+  }
+
+  /**
+   * @param agreements a node is not asked for the blobs that its agreement covers
+   */
+  Holders(
+      NodeCopies nodes,
+      Scope scope,
+      List<Member> members,
+      Collection<String> silent,
+      Function<Member, Agreement> agreements) {
+    this.agreements = agreements;
     this.nodes = nodes;
     this.scope = scope;
     this.members = scope.among(members);
@@ -74,26 +89,42 @@ public final class Holders {
                         new ArrayList<>()))
             .toList();
     for (var node : members) {
-      ask(node, all.stream().filter(blob -> blob.targets.contains(node)).toList());
+      learn(node, all.stream().filter(blob -> blob.targets.contains(node)).toList());
     }
     int wanted = Placement.copiesWanted(scope, members);
     var lacking = all.stream().filter(blob -> blob.sound.size() < wanted).toList();
     for (var node : members) {
-      ask(node, lacking.stream().filter(blob -> !blob.targets.contains(node)).toList());
+      learn(node, lacking.stream().filter(blob -> !blob.targets.contains(node)).toList());
     }
     // A copy that moved between the two rounds, from another node to a target, was seen in neither.
+    // And an agreement does not know of a blob that was written after it.
     var none = lacking.stream().filter(blob -> blob.sound.isEmpty()).toList();
     for (var node : members) {
       ask(
           node,
           none.stream()
-              .filter(blob -> blob.targets.contains(node) && !blob.damaged.contains(node))
+              .filter(
+                  blob -> blob.targets.contains(node) || agreements.apply(node).covers(blob.blobId))
+              .filter(blob -> !blob.damaged.contains(node))
               .toList());
     }
     boolean unasked = anyUnasked();
     return all.stream()
         .map(blob -> new Holding(blob.targets, wanted, blob.sound, blob.damaged, unasked))
         .toList();
+  }
+
+  private void learn(Member node, List<Search> blobs) throws InterruptedException {
+    var agreement = agreements.apply(node);
+    var open = new ArrayList<Search>();
+    for (var blob : blobs) {
+      if (!agreement.covers(blob.blobId)) {
+        open.add(blob);
+      } else if (blob.targets.contains(node)) {
+        blob.sound.add(node);
+      }
+    }
+    ask(node, open);
   }
 
   private void ask(Member node, List<Search> blobs) throws InterruptedException {

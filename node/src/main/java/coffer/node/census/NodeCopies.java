@@ -3,6 +3,7 @@ package coffer.node.census;
 import coffer.node.peer.Member;
 import coffer.node.placement.Scope;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The questions to a node about its own copies. No method blocks. */
@@ -20,6 +21,11 @@ public interface NodeCopies {
    * @param blobIds at most {@link Holders#BLOBS_MAX}
    */
   CompletionStage<List<Copy>> copies(Member node, List<String> blobIds);
+
+  /** Where the node holds just its share. The default tells nothing. */
+  default CompletionStage<Agreement> agreement(Member node, ShareQuestion question) {
+    return CompletableFuture.completedStage(Agreement.NONE);
+  }
 
   /**
    * Reads a chunk against its checksum; completes with false if it is missing or damaged, and fails

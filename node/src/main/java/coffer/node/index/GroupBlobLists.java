@@ -1,7 +1,6 @@
 package coffer.node.index;
 
 import coffer.node.index.database.GroupBlobs;
-import coffer.node.index.database.IndexRows;
 import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.StoredShare;
 import coffer.node.partition.BlobList;
@@ -17,12 +16,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The blobs of the groups that this node has a replica of, as one list. */
 public final class GroupBlobLists implements BlobList {
-  private final IndexNode index;
+  private final Supplier<CompletionStage<Void>> barrier;
   private final List<Group> groups;
 
   private record Group(Scope scope, GroupBlobs blobs) {
@@ -31,17 +32,17 @@ public final class GroupBlobLists implements BlobList {
     }
   }
 
-  private GroupBlobLists(IndexNode index) {
-    this.index = index;
-    groups =
-        index.replicas().stream()
-            .map(one -> new Group(Scope.parse(one.group()), ((IndexRows) one.rows()).blobs()))
-            .toList();
+  /**
+   * @param barrier completes when the rows here are as new as the leaders'
+   */
+  public GroupBlobLists(List<GroupRows> rows, Supplier<CompletionStage<Void>> barrier) {
+    this.barrier = barrier;
+    groups = rows.stream().map(one -> new Group(Scope.parse(one.group()), one.listed())).toList();
   }
 
   /** A view without a state of its own. */
   public static BlobList of(IndexNode index) {
-    return new GroupBlobLists(index);
+    return new GroupBlobLists(GroupRows.of(index), index::caughtUp);
   }
 
   @Override
@@ -52,7 +53,7 @@ public final class GroupBlobLists implements BlobList {
   @Override
   public void catchUp() {
     try {
-      index.caughtUp().toCompletableFuture().get();
+      barrier.get().toCompletableFuture().get();
     } catch (ExecutionException failed) {
       throw new IllegalStateException("the index cannot catch up with its leaders", failed);
     } catch (InterruptedException stopping) {

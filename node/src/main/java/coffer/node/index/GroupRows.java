@@ -1,18 +1,23 @@
 package coffer.node.index;
 
 import coffer.http.bucket.Bucket;
+import coffer.node.index.database.GroupBlobs;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.IndexView;
+import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +61,7 @@ public final class GroupRows {
   /** A blob, and the key of the row that refers to it. */
   public record BlobRow(byte[] rowKey, String blobId, long storedBytes) {}
 
-  GroupRows(String group, IndexRows rows) {
+  public GroupRows(String group, IndexRows rows) {
     this.group = group;
     this.rows = rows;
   }
@@ -131,29 +136,84 @@ public final class GroupRows {
         walk(RowKeys.versions(bucket.id()), reader::olderVersion));
   }
 
-  /**
-   * The blobs of all objects and parts. The walk verifies the other rows as well, so that {@link
-   * #damage} is current after it.
-   */
-  public Pages<BlobRow> blobs() {
-    long damagesBefore = rows.health().damages();
-    Pages<BlobRow> all =
-        new Walk<>(RowKeys.kind(RowKeys.BUCKET), RowKeys.kind(RowKeys.PROOF), this::blob);
-    return () -> {
-      var page = all.next();
-      if (page.isEmpty()) {
-        provedSound(damagesBefore);
+  /** The list of the group's blobs. */
+  public GroupBlobs listed() {
+    return rows.blobs();
+  }
+
+  /** The blobs of objects and parts in some partitions, from the {@linkplain #listed list}. */
+  public Pages<BlobRow> blobsIn(List<Integer> partitions) {
+    var left = new ArrayDeque<>(partitions);
+    return new Pages<>() {
+      private Optional<String> after = Optional.empty();
+
+      @Override
+      public Optional<List<BlobRow>> next() {
+        var found = new ArrayList<GroupBlobs.Listed>();
+        while (!left.isEmpty() && found.size() < PAGE_ROWS) {
+          var more = listed().page(left.element(), after, PAGE_ROWS);
+          found.addAll(more);
+          if (more.size() < PAGE_ROWS) {
+            left.remove();
+            after = Optional.empty();
+          } else {
+            after = Optional.of(more.getLast().blobId());
+          }
+        }
+        var live = found.stream().flatMap(blob -> live(blob.blobId(), blob.entry()).stream());
+        return found.isEmpty() ? Optional.empty() : Optional.of(live.toList());
       }
-      return page;
     };
+  }
+
+  /** Those of the blobs that are of objects and parts, from the {@linkplain #listed list}. */
+  public Pages<BlobRow> blobsAmong(List<String> blobIds) {
+    var pages = blobIds.stream().gather(Gatherers.windowFixed(PAGE_ROWS)).toList().iterator();
+    return () ->
+        pages.hasNext()
+            ? Optional.of(
+                pages.next().stream()
+                    .flatMap(id -> listed().find(id).flatMap(entry -> live(id, entry)).stream())
+                    .toList())
+            : Optional.empty();
+  }
+
+  private static Optional<BlobRow> live(String blobId, ListEntry entry) {
+    return entry.extent().map(key -> new BlobRow(key, blobId, entry.storedBytes()));
+  }
+
+  /** The blobs of all objects and parts, from their extents: for as long as there is no list. */
+  public Pages<BlobRow> blobs() {
+    return walk(RowKeys.kind(RowKeys.EXTENT), this::blob);
+  }
+
+  /** Passes of {@link GroupBlobs#audit}. Blocks; for one thread. */
+  public final class Audit {
+    /** The damages at the beginning of the pass; empty if another process began it. */
+    private OptionalLong damagesBefore = OptionalLong.empty();
+
+    private Audit() {}
+
+    /** As {@link GroupBlobs#audit}; a whole pass that finds nothing ends {@link Damage#LASTING}. */
+    public GroupBlobs.Audited next(byte[] from) {
+      if (from.length == 0) {
+        damagesBefore = OptionalLong.of(rows.health().damages());
+      }
+      var audited = listed().audit(from);
+      if (audited.next().isEmpty()) {
+        damagesBefore.ifPresent(GroupRows.this::provedSound);
+      }
+      return audited;
+    }
+  }
+
+  public Audit audit() {
+    return new Audit();
   }
 
   private int blob(IndexView view, RowCursor cursor, List<BlobRow> page) {
     try {
-      var row = cursor.value();
-      if (cursor.key()[0] == RowKeys.EXTENT) {
-        blobRow(cursor.key(), row).ifPresent(page::add);
-      }
+      blobRow(cursor.key(), cursor.value()).ifPresent(page::add);
     } catch (CorruptRowException damaged) {
       rows.health().found(damaged);
     }
