@@ -86,6 +86,18 @@ public final class DataFolder implements AutoCloseable {
     }
   }
 
+  /**
+   * Makes earlier releases refuse the folder. A node does this before it writes what they would
+   * misread, and before it tells others its feature level.
+   */
+  public void closeToEarlierReleases() {
+    try {
+      identity.raiseVersion(path);
+    } catch (IOException failed) {
+      throw new StartException("cannot upgrade the data folder " + path + ": " + failed);
+    }
+  }
+
   /** Whether the folder has an identity, which it gets before anything else. */
   public static boolean exists(Path path) {
     return FolderIdentity.isIn(path);

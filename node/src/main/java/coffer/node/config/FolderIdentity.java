@@ -10,14 +10,16 @@ import java.util.Properties;
 
 /**
  * The permanent identity of a data folder. Its file {@code identity} is a {@link CheckedFile} with
- * {@code version} (1), {@code cluster}, {@code node} and {@code zone}.
+ * {@code version} (2; 1 until this release has served it), {@code cluster}, {@code node} and {@code
+ * zone}.
  *
  * @param cluster 32 hex digits, generated with the first folder of the cluster
  * @param node 32 hex digits, unique to this folder
  */
 record FolderIdentity(String cluster, String node, String zone) {
   private static final String FILE = "identity";
-  private static final String VERSION = "1";
+  private static final String VERSION = "2";
+  private static final String EARLIER_VERSION = "1";
 
   /**
    * Reads the identity of a locked folder, or creates it.
@@ -35,9 +37,9 @@ record FolderIdentity(String cluster, String node, String zone) {
     }
     var properties = CheckedFile.load(file);
     var version = properties.getProperty("version");
-    if (!VERSION.equals(version)) {
+    if (!VERSION.equals(version) && !EARLIER_VERSION.equals(version)) {
       throw new StartException(
-          file + " has version " + version + ", but this release supports only version " + VERSION);
+          file + " has version " + version + ", but this release supports only 1 and " + VERSION);
     }
     var found = of(properties);
     if (!zone.equals(found.zone)) {
@@ -66,6 +68,14 @@ record FolderIdentity(String cluster, String node, String zone) {
       return of(CheckedFile.load(file));
     } catch (IOException failed) {
       throw new StartException(file + " cannot be read: " + failed.getMessage());
+    }
+  }
+
+  /** Gives the file of a locked folder this release's version. */
+  void raiseVersion(Path folder) throws IOException {
+    var file = folder.resolve(FILE);
+    if (!VERSION.equals(CheckedFile.load(file).getProperty("version"))) {
+      write(file);
     }
   }
 

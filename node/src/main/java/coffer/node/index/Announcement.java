@@ -3,6 +3,7 @@ package coffer.node.index;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexClient;
 import coffer.node.index.call.IndexReply;
+import coffer.node.level.FeatureLevel;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import java.time.Duration;
@@ -25,8 +26,13 @@ public final class Announcement {
   public static CompletionStage<String> send(
       PeerCalls calls, Member self, List<Member> seeds, Duration deadline) {
     return client(calls, seeds)
-        .call(BucketGroups.REGION, new IndexCall.Announce(self), deadline)
+        .call(BucketGroups.REGION, of(self), deadline)
         .thenApply(reply -> ((IndexReply.Announced) reply).founder());
+  }
+
+  /** The call by which a node of this release announces itself. */
+  static IndexCall.Announce of(Member self) {
+    return new IndexCall.Announce(self, Optional.of(FeatureLevel.OWN.number()));
   }
 
   /**

@@ -1,12 +1,16 @@
 package coffer.node.index;
 
+import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexClient;
 import coffer.node.index.call.IndexHandler;
+import coffer.node.index.call.OutdatedCallers;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.group.IndexGroup;
+import coffer.node.level.LevelKeeper;
+import coffer.node.level.Sighting;
 import coffer.node.log.LogGroup;
 import coffer.node.log.ReplicatedLog;
 import coffer.node.log.ReplicatedLogs;
@@ -23,6 +27,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +40,7 @@ final class ClusterCalls {
   private static final Duration SCRUB_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.index.scrub.ms", 600_000));
   private static final Duration TERM_TIMEOUT = Duration.ofMillis(400);
+  private static final Duration RISE_TIMEOUT = Duration.ofSeconds(5);
   private static final byte[] NOTHING = {};
   private static final String ZONE_PREFIX = BucketGroups.ofZone("");
 
@@ -42,6 +48,7 @@ final class ClusterCalls {
   private final ReplicatedMembers members;
   private final PeerCalls calls;
   private volatile @Nullable IndexClient client;
+  private volatile @Nullable LevelKeeper keeper;
 
   /**
    * @param answers runs the continuations of answered calls
@@ -95,7 +102,8 @@ final class ClusterCalls {
   Map<String, PeerHandler> handlers(
       Map<String, IndexGroup> own, Map<String, ReplicatedLog> logs, Map<String, IndexRows> rows) {
     return Map.of(
-        IndexClient.PATH, new IndexHandler(own, this::byRaftPeer),
+        IndexClient.PATH,
+            new OutdatedCallers(members.level(), new IndexHandler(own, this::byRaftPeer)),
         FeatureCheck.PATH, new FeatureCheck(),
         TermHandler.PATH, new TermHandler(logs),
         SnapshotHandler.PATH, new SnapshotHandler(rows));
@@ -142,8 +150,34 @@ final class ClusterCalls {
 
   /** Fails unless all other nodes know the feature; see {@link FeatureCheck}. */
   CompletionStage<Void> requireFeature(String feature) {
-    return FeatureCheck.require(
-        members.all().stream().filter(this::isOther).toList(), calls, feature);
+    var others = members.all().stream().filter(this::isOther).toList();
+    return FeatureCheck.require(feature, members.level(), others, calls, RISE_TIMEOUT);
+  }
+
+  /** Starts the {@link LevelKeeper}. */
+  void keepLevel(Map<String, IndexGroup> own, Runnable restart) {
+    var region = Objects.requireNonNull(own.get(BucketGroups.REGION));
+    var led =
+        new LevelKeeper.Region() {
+          @Override
+          public boolean leads() {
+            return region.leads();
+          }
+
+          @Override
+          public CompletionStage<Integer> ask(Member member) {
+            return FeatureCheck.levelOf(member, calls);
+          }
+
+          @Override
+          public CompletionStage<?> note(List<Sighting> sightings) {
+            // Not through the client: the next leader may be of a release that lacks this call.
+            return region.carryOut(new IndexCall.NoteLevels(sightings), Optional.empty());
+          }
+        };
+    var made = new LevelKeeper(members.level(), members, led, restart);
+    keeper = made;
+    made.start();
   }
 
   /**
@@ -197,6 +231,7 @@ final class ClusterCalls {
   }
 
   void close() {
+    Optional.ofNullable(keeper).ifPresent(LevelKeeper::close);
     var made = client;
     if (made != null) {
       made.close();

@@ -3,21 +3,26 @@ package coffer.node.index;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
+import coffer.node.level.ClusterLevel;
+import coffer.node.level.FeatureLevel;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import java.time.Duration;
-import java.util.Set;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The check that every node of the cluster can read a new form of row, and obeys it. Nodes of
- * earlier releases refuse the question.
+ * The check that every node of the cluster can read a new form of row, and obeys it. The stored
+ * {@link ClusterLevel} decides; nodes are asked only while it is too low.
  */
 public final class FeatureCheck implements PeerHandler {
-  static final String PATH = "/features/";
+  /** Commit 3bcc319 asks for its features here, and 7904da4 has no such path. */
+  public static final String PATH = "/features/";
 
   /** Buckets with documents, among them that of Object Lock, which leaders enforce. */
   static final String BUCKET_DOCUMENTS = "bucket-documents";
@@ -34,22 +39,81 @@ public final class FeatureCheck implements PeerHandler {
   /** Buckets that have ABAC or block SSE-C, which earlier releases would ignore. */
   static final String BUCKET_GUARDS = "bucket-guards";
 
-  private static final Set<String> KNOWN =
-      Set.of(BUCKET_DOCUMENTS, ACCESS_POINTS, BLOB_FILES, ROOT_CREDENTIALS, BUCKET_GUARDS);
+  /** Answered with the node's level, in one byte. */
+  private static final String LEVEL = "level";
+
+  private static final Map<String, FeatureLevel> KNOWN =
+      Map.of(
+          BUCKET_DOCUMENTS, FeatureLevel.DOCUMENTS,
+          ACCESS_POINTS, FeatureLevel.DOCUMENTS,
+          BLOB_FILES, FeatureLevel.DOCUMENTS,
+          ROOT_CREDENTIALS, FeatureLevel.PARTITIONS,
+          BUCKET_GUARDS, FeatureLevel.PARTITIONS);
+  private static final int NOT_FOUND = 404;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final byte[] NOTHING = {};
 
   @Override
   public CompletionStage<Answer> handle(Call call) {
+    if (call.path().equals(LEVEL)) {
+      var level = new byte[] {(byte) FeatureLevel.OWN.number()};
+      return CompletableFuture.completedFuture(new Answer.Whole(level));
+    }
     return CompletableFuture.completedFuture(
-        KNOWN.contains(call.path())
+        KNOWN.containsKey(call.path())
             ? new Answer.Whole(NOTHING)
-            : new Answer.Refused(404, "no such feature"));
+            : new Answer.Refused(NOT_FOUND, "no such feature"));
   }
 
   /** Completes if the node knows the feature. */
   public static CompletionStage<byte[]> ask(Member member, PeerCalls calls, String feature) {
     return calls.call(member, PATH + feature, NOTHING, TIMEOUT);
+  }
+
+  /** The level of a node; fails for one that is down, or has no feature at all. */
+  static CompletionStage<Integer> levelOf(Member member, PeerCalls calls) {
+    return ask(member, calls, LEVEL)
+        .thenApply(answer -> Byte.toUnsignedInt(answer[0]))
+        .exceptionallyCompose(
+            failure ->
+                StageFailure.cause(failure) instanceof PeerException refused
+                        && refused.status() == NOT_FOUND
+                    ? ask(member, calls, BLOB_FILES)
+                        .thenApply(has -> FeatureLevel.DOCUMENTS.number())
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  /**
+   * Completes if the cluster may use the feature; fails with a sentence that names a node that
+   * holds it back.
+   *
+   * @param others the members but this node
+   * @param patience for a level that is about to rise
+   */
+  static CompletionStage<Void> require(
+      String feature, ClusterLevel level, List<Member> others, PeerCalls calls, Duration patience) {
+    var needed = Objects.requireNonNull(KNOWN.get(feature), feature);
+    if (level.reached(needed)) {
+      return CompletableFuture.completedStage(null);
+    }
+    var levels = level.levels();
+    var doubtful = others.stream().filter(each -> levels.of(each.nodeId()) < needed.number());
+    var asked = require(doubtful.toList(), calls, feature);
+    // A leader of commit 3bcc319 stores no level, so for its features the answers must do.
+    return needed == FeatureLevel.DOCUMENTS
+        ? asked
+        : asked
+            .thenCompose(all -> level.ownReachedWithin(patience))
+            .thenAccept(FeatureCheck::requireRisen);
+  }
+
+  private static void requireRisen(boolean risen) {
+    if (!risen) {
+      throw new S3Exception(
+          S3Error.ServiceUnavailable,
+          "The cluster has not stored the feature level of this configuration yet. Try again;"
+              + " coffer status shows what holds it back.");
+    }
   }
 
   /** Completes if all nodes know the feature; fails with a sentence that names one that may not. */

@@ -11,6 +11,7 @@ import coffer.node.index.database.RowCache;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.group.IndexGroup;
+import coffer.node.level.ClusterLevel;
 import coffer.node.log.DamagedLogException;
 import coffer.node.log.LogApplier;
 import coffer.node.log.PeerTransport;
@@ -118,6 +119,7 @@ public final class IndexNode implements AutoCloseable {
             rows.forEach(
                 (group, of) -> care.add(others.care(group, of, logs.replicatedLog(group)))));
     care.forEach(RowScrubber::start);
+    cluster.ifPresent(others -> others.keepLevel(groups, room.restart()));
     roomCare =
         new DiskFullHandler(
             logs(), cluster.map(ClusterCalls::replica).orElse(""), room, System::nanoTime);
@@ -229,6 +231,11 @@ public final class IndexNode implements AutoCloseable {
         .orElseGet(() -> CompletableFuture.completedStage(null));
   }
 
+  /** The feature level; a standalone node has that of its release. */
+  public ClusterLevel level() {
+    return cluster.map(others -> others.members().level()).orElseGet(ClusterLevel::standalone);
+  }
+
   /** The objects and bytes of each bucket. */
   public BucketUsages usages() {
     return usages;
@@ -315,7 +322,7 @@ public final class IndexNode implements AutoCloseable {
   /** Writes this node's member row, as configured; returns the founder of its zone's group. */
   public CompletionStage<String> announce(Member self) {
     return calls
-        .call(REGION, new IndexCall.Announce(self), IndexReply.Announced.class)
+        .call(REGION, Announcement.of(self), IndexReply.Announced.class)
         .thenApply(IndexReply.Announced::founder);
   }
 

@@ -1,10 +1,14 @@
 package coffer.node.index;
 
 import coffer.node.index.database.IndexRows;
+import coffer.node.index.decision.LevelDecisions;
 import coffer.node.index.decision.MemberDecisions;
+import coffer.node.index.row.LevelCodec;
 import coffer.node.index.row.MemberCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.level.ClusterLevel;
+import coffer.node.level.Levels;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import java.nio.charset.StandardCharsets;
@@ -18,14 +22,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * The cluster's members, from this node's replica of the region's rows, kept in memory. Includes
- * this node even before its row has been replicated.
+ * The cluster's members and its feature level, from this node's replica of the region's rows, kept
+ * in memory. Includes this node even before its row has been replicated.
  */
 final class ReplicatedMembers implements Members {
   private volatile Member configured;
   private final IndexRows stored;
   private final List<Consumer<List<Member>>> listeners = new CopyOnWriteArrayList<>();
   private volatile NavigableMap<String, Member> rows = new TreeMap<>();
+  private final ClusterLevel level = new ClusterLevel();
+  private Levels levels = Levels.NONE;
 
   /**
    * Loads the rows and follows later changes.
@@ -43,13 +49,21 @@ final class ReplicatedMembers implements Members {
   private synchronized void reload() {
     var loaded = new TreeMap<String, Member>();
     stored.read(MemberDecisions::all).forEach(member -> loaded.put(member.nodeId(), member));
+    levels = stored.read(LevelDecisions::stored);
     become(loaded);
   }
 
   private synchronized void applied(RowChanges changes) {
     var prefix = RowKeys.kind(RowKeys.MEMBER);
     var ours = changes.rows().subMap(prefix, RowKeys.prefixEnd(prefix));
+    var ofLevels = changes.rows().get(LevelCodec.key());
+    if (ofLevels != null) {
+      levels = ofLevels.map(LevelCodec::decode).orElse(Levels.NONE);
+    }
     if (ours.isEmpty()) {
+      if (ofLevels != null) {
+        level.become(levels.among(rows.keySet()));
+      }
       return;
     }
     var next = new TreeMap<>(rows);
@@ -65,9 +79,15 @@ final class ReplicatedMembers implements Members {
   }
 
   private void become(NavigableMap<String, Member> next) {
+    // First, so that whoever sees a member sees the level that it allows.
+    level.become(levels.among(next.keySet()));
     rows = Collections.unmodifiableNavigableMap(next);
     var now = all();
     listeners.forEach(listener -> listener.accept(now));
+  }
+
+  ClusterLevel level() {
+    return level;
   }
 
   /** Registers a listener for the members after each change; it must not block. */

@@ -31,6 +31,11 @@ public record Levels(int cluster, Map<String, Integer> members) {
     return new Levels(cluster, present);
   }
 
+  /** Whether the node is a member. */
+  public boolean has(String nodeId) {
+    return members.containsKey(nodeId);
+  }
+
   /** The level that a node is known to have. */
   public int of(String nodeId) {
     return members.getOrDefault(nodeId, FIRST);

@@ -95,6 +95,7 @@ public final class Node implements AutoCloseable {
     stopWith("root key", rootKey);
     parts.require(rootKey);
     UserPolicyReview.run(settings.accounts(), folder.path());
+    folder.closeToEarlierReleases();
     var time = NodeClock.start(folder.path(), clock);
     stopWith("clock", time);
     var kept =

@@ -9,6 +9,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.index.IndexClocks;
 import coffer.node.index.IndexNode;
+import coffer.node.level.FeatureLevel;
 import coffer.node.pace.Pacing;
 import coffer.node.part.Part;
 import coffer.node.part.StoreParts;
@@ -55,15 +56,22 @@ record OpenedFolder(
    */
   IndexNode index(ActorSystem<?> system, Optional<IndexNode.Cluster> others) {
     rotation().moveIndex();
-    return IndexNode.start(
-        system,
-        folder.path(),
-        settings.zone(),
-        settings.indexCache(),
-        Optional.of(new FolderBinding(rootKey, folder.path())),
-        others,
-        new IndexClocks(time.dates(), time::agreed),
-        new IndexNode.Room(freeSpace(folder.path())::forChanges, restart));
+    var index =
+        IndexNode.start(
+            system,
+            folder.path(),
+            settings.zone(),
+            settings.indexCache(),
+            Optional.of(new FolderBinding(rootKey, folder.path())),
+            others,
+            new IndexClocks(time.dates(), time::agreed),
+            new IndexNode.Room(freeSpace(folder.path())::forChanges, restart));
+    var refusal = index.level().levels().refusal(FeatureLevel.OWN.number());
+    if (refusal.isPresent()) {
+      index.close();
+      throw new StartException(refusal.get());
+    }
+    return index;
   }
 
   /** Opens the chunk store in one of the ways of {@link Disk}. */

@@ -8,6 +8,7 @@ import coffer.node.config.DataFolder.Place;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.index.Announcement;
+import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.log.PeerTransport;
 import coffer.node.log.raft.RatisServer;
@@ -107,6 +108,8 @@ final class PeerEndpoint implements AutoCloseable {
     }
     server.shutOut(fence::shutsOut);
     server.register(Fence.PATH, fence);
+    // Before the index runs: a member that was refused for its release must be seen upgraded.
+    server.register(FeatureCheck.PATH, new FeatureCheck());
     var url = (settings.tls() ? "https://" : "http://") + settings.host() + ":" + settings.port();
     var self =
         new Member(

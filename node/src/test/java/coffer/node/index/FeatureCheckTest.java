@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.node.level.ClusterLevel;
+import coffer.node.level.Levels;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -15,6 +17,7 @@ import coffer.node.peer.PeerHandler;
 import coffer.node.tls.NodeName;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -24,6 +27,10 @@ final class FeatureCheckTest {
   private static final Member UPGRADED = FakeCluster.member(1);
   private static final Member EARLIER = FakeCluster.member(2);
   private static final Member DOWN = FakeCluster.member(3);
+
+  private static final Member SECOND = FakeCluster.member(4);
+
+  private final ClusterLevel level = new ClusterLevel();
 
   /** Nodes that answer as theirs would. */
   private static final PeerCalls CALLS =
@@ -35,6 +42,9 @@ final class FeatureCheckTest {
           }
           var name = new NodeName("cluster", to.zone(), to.nodeId());
           var feature = path.substring(FeatureCheck.PATH.length());
+          if (to.equals(SECOND) && List.of("blob-files", "access-points").contains(feature)) {
+            return CompletableFuture.completedFuture(new byte[0]);
+          }
           var answer =
               new FeatureCheck()
                   .handle(new PeerHandler.Call(name, feature, body))
@@ -70,5 +80,58 @@ final class FeatureCheckTest {
     assertRefused(S3Error.NotImplemented, EARLIER, UPGRADED, EARLIER);
     assertRefused(S3Error.ServiceUnavailable, DOWN, DOWN, UPGRADED);
     assertThrows(CompletionException.class, () -> require("of-a-later-release", UPGRADED));
+  }
+
+  private String outcome(String feature, Member... others) {
+    return FeatureCheck.require(feature, level, List.of(others), CALLS, Duration.ZERO)
+        .handle(
+            (done, failure) ->
+                failure == null
+                    ? "allowed"
+                    : assertInstanceOf(S3Exception.class, failure.getCause()).error().name())
+        .toCompletableFuture()
+        .join();
+  }
+
+  @Test
+  void storedLevelAllowsFeaturesWhileANodeIsDown() {
+    level.become(new Levels(3, Map.of(DOWN.nodeId(), 3)));
+
+    assertEquals("allowed", outcome(FeatureCheck.BUCKET_GUARDS, DOWN));
+  }
+
+  @Test
+  void featuresOfTheSecondReleaseNeedNoStoredLevel() {
+    assertEquals("allowed", outcome(FeatureCheck.ACCESS_POINTS, UPGRADED, SECOND));
+    assertEquals("NotImplemented", outcome(FeatureCheck.ACCESS_POINTS, SECOND, EARLIER));
+  }
+
+  @Test
+  void answersAloneAllowNoLaterFeature() {
+    assertEquals("ServiceUnavailable", outcome(FeatureCheck.BUCKET_GUARDS, UPGRADED));
+  }
+
+  @Test
+  void onlyNodesThatHoldTheLevelBackAreAsked() {
+    level.become(new Levels(2, Map.of(DOWN.nodeId(), 3, SECOND.nodeId(), 2)));
+
+    assertEquals("NotImplemented", outcome(FeatureCheck.ROOT_CREDENTIALS, DOWN, SECOND));
+  }
+
+  @Test
+  void nodeThatAnEarlierLeaderHasAdmittedSuspendsTheLevel() {
+    level.become(new Levels(2, Map.of()).among(List.of(EARLIER.nodeId())));
+
+    assertEquals("NotImplemented", outcome(FeatureCheck.ACCESS_POINTS, EARLIER));
+  }
+
+  @Test
+  void levelsFollowFromAnswers() {
+    assertEquals(3, FeatureCheck.levelOf(UPGRADED, CALLS).toCompletableFuture().join());
+    assertEquals(2, FeatureCheck.levelOf(SECOND, CALLS).toCompletableFuture().join());
+    for (var silent : List.of(EARLIER, DOWN)) {
+      assertTrue(
+          FeatureCheck.levelOf(silent, CALLS).toCompletableFuture().isCompletedExceptionally());
+    }
   }
 }

@@ -1,6 +1,8 @@
 package coffer.node.blob.replica;
 
 import coffer.kms.stage.StageFailure;
+import coffer.node.level.ClusterLevel;
+import coffer.node.level.FeatureLevel;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerException;
@@ -14,28 +16,43 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The knowledge which other nodes support blobs with a file of their own: those of earlier releases
- * refuse the ids of such blobs.
+ * refuse the ids of such blobs. Nodes are asked only until their feature level is stored.
  */
 public final class FileSupport {
   private final Function<Member, CompletionStage<?>> question;
   private final Members members;
+  private final ClusterLevel level;
   private final Set<String> supporting = ConcurrentHashMap.newKeySet();
 
   /**
    * @param question completes if a node supports such blobs
    */
   public FileSupport(Function<Member, CompletionStage<?>> question, Members members) {
+    this(question, members, new ClusterLevel());
+  }
+
+  /**
+   * @param question completes if a node supports such blobs
+   */
+  public FileSupport(
+      Function<Member, CompletionStage<?>> question, Members members, ClusterLevel level) {
+    this.level = level;
     this.question = question;
     this.members = members;
   }
 
-  /** Asks all other nodes. Never blocks. */
+  /** Asks the nodes whose level is not known. Never blocks. */
   public void check() {
     for (var member : members.all()) {
-      if (!Placement.same(member, members.self())) {
+      if (!known(member)) {
         question.apply(member).whenComplete((supports, failed) -> answered(member, failed));
       }
     }
+  }
+
+  private boolean known(Member node) {
+    return Placement.same(node, members.self())
+        || level.levels().of(node.nodeId()) >= FeatureLevel.DOCUMENTS.number();
   }
 
   /** A node that does not answer has not changed its release yet. */
@@ -51,7 +68,7 @@ public final class FileSupport {
   /** Whether all these nodes have said that they support such blobs; this node does. */
   boolean amongAll(List<Member> nodes) {
     for (var node : nodes) {
-      if (!supporting.contains(node.nodeId()) && !Placement.same(node, members.self())) {
+      if (!known(node) && !supporting.contains(node.nodeId())) {
         return false;
       }
     }

@@ -81,7 +81,7 @@ public final class IndexHandler implements PeerHandler {
     return refused(new S3Exception(S3Error.InternalError));
   }
 
-  private static Answer refused(S3Exception refusal) {
+  static Answer refused(S3Exception refusal) {
     return new Answer.Whole(IndexCodec.encode(IndexReply.Refused.of(refusal)));
   }
 

@@ -53,7 +53,7 @@ public final class LevelDecisions {
     var stored = stored(view);
     var levels = stored.among(nodeIds(view));
     for (var seen : sightings) {
-      if (levels.members().containsKey(seen.nodeId()) && levels.of(seen.nodeId()) == seen.known()) {
+      if (levels.has(seen.nodeId()) && levels.of(seen.nodeId()) == seen.known()) {
         levels = levels.with(seen.nodeId(), seen.answered());
       }
     }

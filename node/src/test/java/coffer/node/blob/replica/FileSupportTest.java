@@ -1,9 +1,16 @@
 package coffer.node.blob.replica;
 
+import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import coffer.node.blob.BlobId;
 import coffer.node.blob.BlobId.Lane;
+import coffer.node.level.ClusterLevel;
+import coffer.node.level.Levels;
+import coffer.node.peer.Member;
 import coffer.node.placement.Scope;
 import java.time.Clock;
 import java.util.OptionalLong;
@@ -33,6 +40,17 @@ final class FileSupportTest {
     last.earlierRelease = true;
     node.files.check();
     assertEquals(Lane.LARGE, lane());
+  }
+
+  @Test
+  void nodesWithAStoredLevelAreNotAsked() {
+    var level = new ClusterLevel();
+    var files = new FileSupport(member -> fail("asked"), node, level);
+    assertFalse(files.amongAll(node.all()));
+
+    level.become(new Levels(2, node.all().stream().collect(toMap(Member::nodeId, each -> 2))));
+    files.check();
+    assertTrue(files.amongAll(node.all()));
   }
 
   private Lane lane() {

@@ -1,0 +1,31 @@
+package coffer.node.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class FolderIdentityTest {
+  @TempDir Path data;
+
+  /** Commands open the folder too, and must leave the way back open. */
+  @Test
+  void folderOfAnEarlierReleaseKeepsItsVersionUntilANodeRaisesIt() throws IOException {
+    var file = data.resolve("identity");
+    DataFolder.open(data, "zone1-az1").close();
+    var current = CheckedFile.load(file);
+    assertEquals("2", current.getProperty("version"));
+    var earlier = CheckedFile.load(file);
+    earlier.setProperty("version", "1");
+    CheckedFile.write(file, earlier);
+
+    try (var folder = DataFolder.open(data, "zone1-az1")) {
+      assertEquals(earlier, CheckedFile.load(file));
+      folder.closeToEarlierReleases();
+    }
+
+    assertEquals(current, CheckedFile.load(file));
+  }
+}
