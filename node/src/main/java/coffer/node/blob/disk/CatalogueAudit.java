@@ -50,9 +50,9 @@ final class CatalogueAudit {
   /** {@link ShelvedBlobs#missed} when the last whole audit began. */
   private volatile long madeUpFor = -1;
 
-  CatalogueAudit(ChunkStore store, PackedBlobs packed, CatalogueRows rows, Clock clock) {
+  CatalogueAudit(ChunkStore store, CatalogueRows rows, Clock clock) {
     this.store = store;
-    this.packed = packed;
+    this.packed = store.packed();
     this.shelved = store.shelved();
     this.files = store.files();
     this.rows = rows;
@@ -111,11 +111,15 @@ final class CatalogueAudit {
   private long auditFolder(Shelf shelf) throws IOException {
     var now = clock.instant();
     var stamp = files.stamp(shelf.folder());
-    if (stamp.isPresent() && use(db -> rows.isAudited(shelf, stamp.get()))) {
+    if (stamp.isEmpty()) {
+      entries(shelf, entry -> correct(entry.blob()));
+      return 0;
+    }
+    if (use(db -> rows.isAudited(shelf, stamp.get()))) {
       return 0;
     }
     long listed = compare(shelf, visitor -> files.list(shelf.folder(), visitor));
-    if (stamp.isPresent() && stamp.get().isSettled(now)) {
+    if (stamp.get().isSettled(now)) {
       step(db -> rows.audited(shelf, stamp.get(), () -> files.stamp(shelf.folder())));
     }
     return listed;
@@ -134,10 +138,6 @@ final class CatalogueAudit {
     var difference = new Tally();
     listing.visit(blob -> difference.replace(null, new Entry(blob, 1, 0)));
     long listed = difference.totals().blobs();
-    if (listed == 0) {
-      entries(shelf, entry -> correct(entry.blob()));
-      return 0;
-    }
     entries(shelf, entry -> difference.replace(entry, null));
     var digests = difference.digests();
     if (!digests.stream().allMatch(Digest.EMPTY::equals)) {

@@ -3,6 +3,7 @@ package coffer.node.blob.disk;
 import coffer.kms.durable.DurableFile;
 import coffer.node.blob.ChunkStoreException;
 import coffer.node.blob.catalogue.CatalogueRows;
+import coffer.node.machine.Machine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +32,8 @@ import org.rocksdb.SstFileMetaData;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The RocksDB database of a chunk store with its native objects, closed in the order that RocksDB
@@ -41,12 +44,20 @@ import org.rocksdb.WriteOptions;
  * catalogue.
  */
 final class ChunkDatabase implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ChunkDatabase.class);
   private static final long MIB = 1L << 20;
 
   /** What a start replays at most: some 100,000 rows. */
   private static final long LOG_BYTES_MAX = 4 * MIB;
 
   private static final String CATALOGUE = "blobs";
+
+  /** What the database is opened for. */
+  private enum Purpose {
+    USE,
+    /** Overlooks damage, and compacts nothing of the catalogue. */
+    DISCARD_CATALOGUE
+  }
 
   final RocksDB rocks;
   final ColumnFamilyHandle rows;
@@ -65,7 +76,8 @@ final class ChunkDatabase implements AutoCloseable {
   final EnvOptions sharedTables = TableFiles.cached();
   final Options tableOptions;
 
-  private final LRUCache cache = new LRUCache(16 * MIB);
+  private final LRUCache cache =
+      new LRUCache(Math.clamp(Machine.here().memoryBytes() / 128, 16 * MIB, 1024 * MIB));
 
   /**
    * A cache without capacity. RocksDB returns a block owned by a cache without copying it, but
@@ -80,13 +92,13 @@ final class ChunkDatabase implements AutoCloseable {
   private final DBOptions options;
   private final List<ColumnFamilyOptions> familyOptions = new ArrayList<>();
 
-  private ChunkDatabase(Path store, boolean discardsCatalogue) throws RocksDBException {
+  private ChunkDatabase(Path store, Purpose purpose) throws RocksDBException {
     largeTables = TableFiles.large(store.resolve("pending"));
     options =
         new DBOptions()
             .setCreateIfMissing(true)
             .setCreateMissingColumnFamilies(true)
-            .setParanoidChecks(true)
+            .setParanoidChecks(purpose == Purpose.USE)
             .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
             .setAvoidFlushDuringRecovery(true)
             .setRecycleLogFileNum(4)
@@ -94,16 +106,15 @@ final class ChunkDatabase implements AutoCloseable {
             .setWalBytesPerSync(MIB)
             .setMaxTotalWalSize(LOG_BYTES_MAX)
             .setSkipStatsUpdateOnDbOpen(true)
-            .setMaxBackgroundJobs(2)
-            .setMaxOpenFiles(1024)
+            .setMaxBackgroundJobs(Machine.here().backgroundJobs())
+            .setMaxOpenFiles(Machine.here().openChunkTables())
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setKeepLogFileNum(4)
             .setMaxLogFileSize(4 * MIB);
     var families =
         List.of(
             family("default", options(cachedInParts())),
-            // No compaction must meet the damage again before the catalogue is discarded.
-            family(CATALOGUE, catalogueOptions().setDisableAutoCompactions(discardsCatalogue)),
+            family(CATALOGUE, catalogueOptions().setDisableAutoCompactions(purpose != Purpose.USE)),
             family("tables", ingestedOptions()),
             family("gathered", ingestedOptions()));
     catalogueSettings = family(CATALOGUE, catalogueOptions());
@@ -121,7 +132,7 @@ final class ChunkDatabase implements AutoCloseable {
     gathered = handles.get(3);
     try {
       catalogue = new CatalogueRows(rocks, catalogueFamily, unsynced);
-      if (discardsCatalogue || catalogue.isDamaged()) {
+      if (catalogue.isDamaged()) {
         discardCatalogue();
       }
     } catch (RocksDBException | RuntimeException failed) {
@@ -132,17 +143,57 @@ final class ChunkDatabase implements AutoCloseable {
 
   /**
    * @param store the folder that contains {@code db} and {@code pending}
-   * @param discardsCatalogue whether that is known to be damaged
    */
-  static ChunkDatabase open(Path store, boolean discardsCatalogue)
-      throws IOException, RocksDBException {
+  static ChunkDatabase open(Path store) throws IOException, RocksDBException {
     RocksDB.loadLibrary();
     syncLogs(store.resolve("db"));
-    return new ChunkDatabase(store, discardsCatalogue);
+    try {
+      return new ChunkDatabase(store, Purpose.USE);
+    } catch (RocksDBException failed) {
+      if (!ChunkStoreException.isDamage(failed) || !opensWithoutCatalogue(store)) {
+        throw failed;
+      }
+      return openWithNewCatalogue(store);
+    }
+  }
+
+  /** As {@link #open}, for a store whose catalogue is known to be damaged. */
+  static ChunkDatabase openWithNewCatalogue(Path store) throws IOException, RocksDBException {
+    LOG.error("the catalogue in {} is damaged; building it again", store);
+    syncLogs(store.resolve("db"));
+    try (var damaged = new ChunkDatabase(store, Purpose.DISCARD_CATALOGUE)) {
+      damaged.discardCatalogue();
+    }
+    syncLogs(store.resolve("db"));
+    return new ChunkDatabase(store, Purpose.USE);
+  }
+
+  /** Writes nothing. */
+  private static boolean opensWithoutCatalogue(Path store) {
+    var handles = new ArrayList<ColumnFamilyHandle>();
+    try (var settings = new ColumnFamilyOptions();
+        var options = new DBOptions().setMaxOpenFiles(Machine.here().openChunkTables())) {
+      var families =
+          Stream.of("default", "tables", "gathered")
+              .map(
+                  name ->
+                      new ColumnFamilyDescriptor(name.getBytes(StandardCharsets.UTF_8), settings))
+              .toList();
+      var rocks = RocksDB.openReadOnly(options, store.resolve("db").toString(), families, handles);
+      handles.forEach(ColumnFamilyHandle::close);
+      rocks.close();
+      return true;
+    } catch (RocksDBException damagedElsewhere) {
+      return false;
+    }
   }
 
   CatalogueRows catalogue() {
     return catalogue;
+  }
+
+  ColumnFamilyHandle catalogueFamily() {
+    return catalogueFamily;
   }
 
   /** Replaces the catalogue by an empty one. Nothing else may use the database meanwhile. */

@@ -73,8 +73,8 @@ final class ChunkStore implements AutoCloseable {
     this.files = BlobFiles.open(folder.resolve(BLOBS));
     this.packed = PackedBlobs.open(folder.resolve("journal"), database, this::moveSoon, watermark);
     this.shelved = new ShelvedBlobs(files);
-    this.catalogue = new StoredCatalogue(this, packed, database.catalogue(), clock);
-    this.mover = new JournalMover(this, packed, pending);
+    this.catalogue = new StoredCatalogue(this, database.catalogue(), clock);
+    this.mover = new JournalMover(this, pending);
     Thread.ofPlatform().name("coffer-write-trial").daemon().start(this::learnWriteMode);
     moveSoon();
     catalogue.maintain();
@@ -101,7 +101,7 @@ final class ChunkStore implements AutoCloseable {
       DurableFile.createFolders(folder.resolve("pending"));
       empty(folder.resolve("pending"));
       var watermark = Watermark.open(folder.resolve("watermark"));
-      var database = ChunkDatabase.open(folder, false);
+      var database = ChunkDatabase.open(folder);
       var recovered = database.rocks.getLatestSequenceNumber();
       if (recovered < watermark.sequence()) {
         var lost = watermark.sequence() - recovered;
@@ -235,6 +235,10 @@ final class ChunkStore implements AutoCloseable {
     return catalogue;
   }
 
+  PackedBlobs packed() {
+    return packed;
+  }
+
   ShelvedBlobs shelved() {
     return shelved;
   }
@@ -291,7 +295,10 @@ final class ChunkStore implements AutoCloseable {
         reopenedAtMillis = clock.millis();
         database.close();
         closed = true;
-        database = ChunkDatabase.open(folder, discardsCatalogue);
+        database =
+            discardsCatalogue
+                ? ChunkDatabase.openWithNewCatalogue(folder)
+                : ChunkDatabase.open(folder);
         catalogue.reopened(database.catalogue());
         closed = false;
       }

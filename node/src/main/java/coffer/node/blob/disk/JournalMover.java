@@ -47,9 +47,9 @@ final class JournalMover implements AutoCloseable {
   /**
    * @param pending the folder for table files before they are ingested
    */
-  JournalMover(ChunkStore store, PackedBlobs packed, Path pending) {
+  JournalMover(ChunkStore store, Path pending) {
     this.store = store;
-    this.packed = packed;
+    this.packed = store.packed();
     this.pending = pending;
     this.compaction = new TableCompaction(packed);
   }

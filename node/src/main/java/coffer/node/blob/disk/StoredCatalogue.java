@@ -46,18 +46,18 @@ final class StoredCatalogue implements Catalogue {
   private volatile CatalogueRows rows;
   private volatile long dueNanos = System.nanoTime();
 
-  StoredCatalogue(ChunkStore store, PackedBlobs packed, CatalogueRows rows, Clock clock) {
+  StoredCatalogue(ChunkStore store, CatalogueRows rows, Clock clock) {
     this.store = store;
-    this.packed = packed;
+    this.packed = store.packed();
     this.clock = clock;
     this.rows = rows;
-    this.audit = new CatalogueAudit(store, packed, rows, clock);
+    this.audit = new CatalogueAudit(store, rows, clock);
   }
 
   /** Call while the store is not in use, after it has opened its database or catalogue anew. */
   void reopened(CatalogueRows anew) {
     rows = anew;
-    audit = new CatalogueAudit(store, packed, anew, clock);
+    audit = new CatalogueAudit(store, anew, clock);
     dueNanos = System.nanoTime();
   }
 

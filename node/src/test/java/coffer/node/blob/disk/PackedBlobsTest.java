@@ -1,5 +1,6 @@
 package coffer.node.blob.disk;
 
+import static coffer.node.blob.disk.StoreFolders.await;
 import static coffer.node.blob.disk.StoreFolders.copy;
 import static coffer.node.blob.disk.StoreFolders.journalFiles;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -17,15 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -240,17 +238,9 @@ final class PackedBlobsTest {
     return bytes;
   }
 
-  private void awaitMoved(ChunkStore store) throws InterruptedException {
+  private void awaitMoved(ChunkStore store) {
     store.maintain();
     await(() -> journalFiles(folder.resolve("store/journal")).size() == 1);
-  }
-
-  private static void await(BooleanSupplier reached) throws InterruptedException {
-    var deadline = Instant.now().plus(Duration.ofSeconds(30));
-    while (!reached.getAsBoolean()) {
-      assertTrue(Instant.now().isBefore(deadline), "not within 30 s");
-      Thread.sleep(5);
-    }
   }
 
   private static long tableBytes(ChunkStore store) {

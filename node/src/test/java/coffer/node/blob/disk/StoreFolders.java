@@ -1,13 +1,19 @@
 package coffer.node.blob.disk;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import coffer.node.blob.BlobId;
 import coffer.node.log.KilledFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Access to the files of chunk stores. */
 final class StoreFolders {
@@ -23,6 +29,15 @@ final class StoreFolders {
     var found = new HashMap<BlobId, Integer>();
     store.catalogue().visit(blob -> found.put(BlobId.parse(blob.blobId()), blob.chunks()));
     return found;
+  }
+
+  /** Waits for the work of a store's own threads. */
+  static void await(BooleanSupplier reached) {
+    var deadline = Instant.now().plus(Duration.ofSeconds(30));
+    while (!reached.getAsBoolean()) {
+      assertTrue(Instant.now().isBefore(deadline), "not within 30 s");
+      LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
+    }
   }
 
   /** The journal files in a folder, oldest first. */
