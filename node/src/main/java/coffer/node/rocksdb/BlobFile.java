@@ -1,0 +1,98 @@
+package coffer.node.rocksdb;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+
+/**
+ * The check of one of RocksDB's blob files, for which RocksDB has no call. Numbers are little
+ * endian, checksums are masked CRC-32C ({@code db/blob/blob_log_format.h}):
+ *
+ * <pre>
+ * header  magic (4) | version 1 (4) | column family (4) | flags, compression, expiration (18)
+ * record  key length (8) | value length (8) | expiration (8) | checksum of these (4)
+ *         | checksum of the rest (4) | key | value
+ * footer  magic (4) | number of records (8) | expiration (16) | checksum of these (4)
+ * </pre>
+ */
+public final class BlobFile {
+  private static final int MAGIC = 0x00248f37;
+  private static final int HEADER_BYTES = 30;
+  private static final int RECORD_HEAD_BYTES = 32;
+  private static final int FOOTER_BYTES = 32;
+  private static final int BUFFER_BYTES = 64 << 10;
+  private static final int MASK = 0xa282ead8;
+
+  private BlobFile() {}
+
+  /** Whether a file of a database's folder is a blob file, by its name. */
+  public static boolean is(Path file) {
+    return file.toString().endsWith(".blob");
+  }
+
+  /**
+   * Reads all of a file of the default column family, without compression and expiration.
+   *
+   * @return whether it is whole
+   */
+  public static boolean isWhole(Path file) throws IOException {
+    try (var in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
+      var header = ByteBuffer.allocate(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+      if (!read(in, HEADER_BYTES).equals(header.putInt(MAGIC).putInt(1).clear())) {
+        return false;
+      }
+      var buffer = new byte[BUFFER_BYTES];
+      long records = 0;
+      for (long left = Files.size(file) - HEADER_BYTES - FOOTER_BYTES; left > 0; records++) {
+        var head = read(in, RECORD_HEAD_BYTES);
+        long bytes = head.getLong(0) + head.getLong(8);
+        if (!checks(head, 24) || checksum(in, bytes, buffer) != head.getInt(28)) {
+          return false;
+        }
+        left -= RECORD_HEAD_BYTES + bytes;
+      }
+      var footer = read(in, FOOTER_BYTES);
+      return footer.getInt(0) == MAGIC && footer.getLong(4) == records && checks(footer, 28);
+    } catch (EOFException cut) {
+      return false;
+    }
+  }
+
+  private static ByteBuffer read(InputStream in, int length) throws IOException {
+    var bytes = in.readNBytes(length);
+    if (bytes.length < length) {
+      throw new EOFException();
+    }
+    return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /** Whether the first bytes are followed by their checksum. */
+  private static boolean checks(ByteBuffer bytes, int length) {
+    var crc = new CRC32C();
+    crc.update(bytes.array(), 0, length);
+    return masked(crc) == bytes.getInt(length);
+  }
+
+  private static int checksum(InputStream in, long length, byte[] buffer) throws IOException {
+    var crc = new CRC32C();
+    for (long left = length; left > 0; ) {
+      int read = in.read(buffer, 0, (int) Math.min(left, buffer.length));
+      if (read < 0) {
+        throw new EOFException();
+      }
+      crc.update(buffer, 0, read);
+      left -= read;
+    }
+    return masked(crc);
+  }
+
+  private static int masked(CRC32C crc) {
+    return Integer.rotateRight((int) crc.getValue(), 15) + MASK;
+  }
+}
