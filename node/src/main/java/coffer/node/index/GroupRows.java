@@ -100,6 +100,11 @@ public final class GroupRows {
 
   /** Whether the group has a bucket. Blocks. */
   public boolean hasBuckets() {
+    // A seek among no buckets steps over all the deleted objects behind them.
+    return rows.counters().hasBuckets().orElseGet(this::hasBucketRow);
+  }
+
+  private boolean hasBucketRow() {
     var prefix = RowKeys.kind(RowKeys.BUCKET);
     return rows.read(
         view -> {

@@ -16,6 +16,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * A summary of a stopped node's replica of a group, for comparison with other replicas.
@@ -26,27 +27,36 @@ import java.util.TreeSet;
  */
 public record RowContents(long applied, String digest, SortedSet<String> blobs) {
 
+  /** As {@link #visit}; needs memory for each blob. */
+  public static RowContents of(Path directory) {
+    var blobs = new TreeSet<String>();
+    var summary = visit(directory, blobs::add);
+    return new RowContents(summary.applied, summary.digest, blobs);
+  }
+
+  /** The contents without the blobs. */
+  public record Summary(long applied, String digest) {}
+
   /**
    * Reads all rows of a database that no process has open.
    *
+   * @param blobs receives their ids, in the same order on each replica
    * @throws UncheckedIOException when it cannot be opened or read
    */
-  public static RowContents of(Path directory) {
+  public static Summary visit(Path directory, Consumer<String> blobs) {
     try (var rows = new IndexRows(directory)) {
-      return rows.read(RowContents::of);
+      return rows.read(view -> visit(view, blobs));
     }
   }
 
-  private static RowContents of(IndexView view) {
+  private static Summary visit(IndexView view, Consumer<String> blobs) {
     try {
       var sha256 = MessageDigest.getInstance("SHA-256");
       // Positions differ between replicas where entries changed nothing.
       RowSnapshot.write(
           view, LogPosition.NONE, new DigestOutputStream(OutputStream.nullOutputStream(), sha256));
-      var blobs = new TreeSet<String>();
-      GarbageDecisions.forEachLiveBlob(view, blobs::add);
-      return new RowContents(
-          PositionCodec.of(view).index(), HexFormat.of().formatHex(sha256.digest()), blobs);
+      GarbageDecisions.forEachLiveBlob(view, blobs);
+      return new Summary(PositionCodec.of(view).index(), HexFormat.of().formatHex(sha256.digest()));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     } catch (NoSuchAlgorithmException impossible) {

@@ -2,7 +2,6 @@ package coffer.node.index.database;
 
 import coffer.node.index.row.BucketCount;
 import coffer.node.index.row.BucketCount.BucketId;
-import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.CountedObject;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
@@ -27,16 +26,16 @@ import org.slf4j.LoggerFactory;
 /**
  * The number of objects and bytes in each bucket of a group. Each replica derives them from the
  * rows that an entry changes, and stores them in the same atomic write; they are not replicated.
- * Rows that an earlier release wrote are counted once, a few at a time: meanwhile a change counts
- * only if its row's key is not after the last one that was counted. Any thread may read the counts;
- * all else needs exclusive write access to the rows.
+ * Rows that an earlier release wrote are counted once, a few at a time and across restarts:
+ * meanwhile a change counts only if its row's key is not after the last one that was counted. Any
+ * thread may read the counts; all else needs exclusive write access to the rows.
  */
 public final class BucketCounters {
   private static final Logger LOG = LoggerFactory.getLogger(BucketCounters.class);
   private static final int ROWS = 512;
   private static final byte[] BEFORE_ALL = {};
 
-  private final RowGuard guard;
+  private final StoredCounts stored;
   private final WriteOptions write;
   private final Map<BucketId, BucketCount> counts = new ConcurrentHashMap<>();
   private final Map<String, BucketId> names = new ConcurrentHashMap<>();
@@ -53,7 +52,7 @@ public final class BucketCounters {
   private volatile DecidedObjects decided = new DecidedObjects(-1);
 
   BucketCounters(RowGuard guard, WriteOptions write) {
-    this.guard = guard;
+    stored = new StoredCounts(guard, write);
     this.write = write;
   }
 
@@ -79,45 +78,23 @@ public final class BucketCounters {
         : Optional.empty();
   }
 
-  /**
-   * Reads the stored counts. They are valid if the last applied entry has changed them: an earlier
-   * release leaves them as they are.
-   */
+  /** Whether the group has a bucket; empty while not {@link #complete}. */
+  public Optional<Boolean> hasBuckets() {
+    return complete() ? Optional.of(!names.isEmpty()) : Optional.empty();
+  }
+
+  /** Reads the names of the buckets, and the counts as far as they are valid. */
   void load(RocksDB rocks, LogPosition applied) {
     replace();
-    try (var reading = new ReadOptions().setFillCache(false);
-        var cursor = rocks.newIterator(reading)) {
-      long newest = -1;
-      for (cursor.seek(BucketCount.prefix()); cursor.isValid(); cursor.next()) {
-        var key = cursor.key();
-        if (!RowKeys.startsWith(key, BucketCount.prefix())) {
-          break;
-        }
-        var stored = BucketCount.decode(guard.reading().value(key, cursor.value()));
-        newest = Math.max(newest, stored.index());
-        if (BucketCount.hasBucket(key)) {
-          counts.put(BucketCount.bucket(key), stored.count());
-        }
-      }
-      var buckets = RowKeys.kind(RowKeys.BUCKET);
-      for (cursor.seek(buckets); cursor.isValid(); cursor.next()) {
-        var key = cursor.key();
-        if (key[0] != RowKeys.BUCKET) {
-          break;
-        }
-        names.put(name(key), BucketId.ofBucket(cursor.value()));
-      }
-      cursor.status();
-      boolean empty = applied.equals(LogPosition.NONE);
-      boolean valid = !empty && newest == applied.index();
-      if (!valid) {
-        counts.clear();
-        rocks.deleteRange(write, BucketCount.prefix(), RowKeys.prefixEnd(BucketCount.prefix()));
-      }
-      last = valid || empty ? null : BEFORE_ALL;
-    } catch (RocksDBException | CorruptRowException unread) {
-      LOG.warn("the objects of buckets are counted again: {}", unread.getMessage());
-      counts.clear();
+    try {
+      StoredCounts.forEach(
+          rocks,
+          RowKeys.kind(RowKeys.BUCKET),
+          (key, row) -> names.put(name(key), BucketId.ofBucket(row)));
+      last = stored.load(rocks, applied, counts).orElse(null);
+    } catch (RocksDBException damaged) {
+      LOG.warn("the objects of buckets cannot be counted: {}", damaged.getMessage());
+      unreadable = true;
     }
   }
 
@@ -161,9 +138,7 @@ public final class BucketCounters {
       last = BEFORE_ALL;
       return Map.of();
     }
-    if (complete()) {
-      store(batch, changed, at);
-    }
+    stored.put(batch, changed, at, Optional.ofNullable(last));
     return changed;
   }
 
@@ -207,25 +182,6 @@ public final class BucketCounters {
   private void add(Map<BucketId, BucketCount> to, BucketId bucket, long objects, long bytes) {
     var now = to.getOrDefault(bucket, counts.getOrDefault(bucket, BucketCount.NONE));
     to.put(bucket, now.plus(objects, bytes));
-  }
-
-  /** Stores the counts, at least one of them with the index of the entry. */
-  private void store(WriteBatch batch, Map<BucketId, BucketCount> changed, LogPosition at)
-      throws RocksDBException {
-    boolean withIndex = false;
-    for (var one : changed.entrySet()) {
-      var key = BucketCount.key(one.getKey());
-      if (one.getValue().equals(BucketCount.NONE)) {
-        batch.delete(key);
-      } else {
-        batch.put(key, guard.toDisk(key, one.getValue().encode(at.index())));
-        withIndex = true;
-      }
-    }
-    if (!withIndex) {
-      var key = BucketCount.prefix();
-      batch.put(key, guard.toDisk(key, BucketCount.NONE.encode(at.index())));
-    }
   }
 
   /** Call after the batch of an entry was written. */
@@ -289,27 +245,20 @@ public final class BucketCounters {
       }
       more &= cursor.isValid();
       cursor.status();
-      keep(found);
-      if (more) {
-        last = until;
-      } else {
-        storeAll(rocks, applied);
+      try (var batch = new WriteBatch()) {
+        if (more) {
+          stored.put(batch, found, applied, Optional.of(until));
+        } else {
+          var all = new HashMap<>(counts);
+          all.putAll(found);
+          stored.putAll(batch, all, applied);
+        }
+        rocks.write(write, batch);
       }
+      keep(found);
+      last = more ? until : null;
       return more;
     }
-  }
-
-  private void storeAll(RocksDB rocks, LogPosition applied) throws RocksDBException {
-    try (var batch = new WriteBatch()) {
-      storeAll(batch, applied);
-      rocks.write(write, batch);
-    }
-    last = null;
-  }
-
-  private void storeAll(WriteBatch batch, LogPosition at) throws RocksDBException {
-    batch.deleteRange(BucketCount.prefix(), RowKeys.prefixEnd(BucketCount.prefix()));
-    store(batch, counts, at);
   }
 
   /** Begins to count rows that replace all others. */
@@ -332,7 +281,7 @@ public final class BucketCounters {
 
   /** Adds the counts of these rows to the last batch of the replacement. */
   void replaced(WriteBatch batch, LogPosition at) throws RocksDBException {
-    storeAll(batch, at);
+    stored.putAll(batch, counts, at);
   }
 
   /** Call after that batch was written. */

@@ -11,6 +11,7 @@ import coffer.node.partition.Digest;
 import coffer.node.partition.IncompleteListException;
 import coffer.node.partition.Partitions;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -201,10 +202,24 @@ public final class GroupBlobs {
    */
   public Set<String> namedByRows(Set<String> blobIds) {
     var edition = whole();
-    var named = of(edition, audit.named(blobIds));
+    var named = new HashSet<String>();
+    if (!blobIds.isEmpty()) {
+      audit.visit(
+          blobId -> {
+            if (blobIds.contains(blobId)) {
+              named.add(blobId);
+            }
+            return true;
+          });
+    }
     // A restore may have added a row behind the walk.
     blobIds.stream().filter(blobId -> find(blobId).isPresent()).forEach(named::add);
-    return named;
+    return of(edition, named);
+  }
+
+  /** Whether an extent or a garbage row names a blob; reads them up to the first, not the list. */
+  public boolean anyNamedByRows() {
+    return !audit.visit(blobId -> false);
   }
 
   /**

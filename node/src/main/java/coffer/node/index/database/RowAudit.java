@@ -10,11 +10,10 @@ import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** The walks that hold a group's list of blobs against the rows that it was derived from. */
 final class RowAudit {
@@ -57,10 +56,13 @@ final class RowAudit {
     this.discard = discard;
   }
 
-  /** As {@link GroupBlobs#namedByRows}, without a look at the list. */
-  Set<String> named(Set<String> blobIds) {
-    var named = new HashSet<String>();
-    for (var at = Optional.of(BlobMention.first()); at.isPresent() && !blobIds.isEmpty(); ) {
+  /**
+   * Visits the blobs that extents and garbage rows name, for as long as the visitor returns true.
+   *
+   * @return whether it has seen all
+   */
+  boolean visit(Predicate<String> visitor) {
+    for (var at = Optional.of(BlobMention.first()); at.isPresent(); ) {
       if (Thread.currentThread().isInterrupted()) {
         throw new IllegalStateException("interrupted while reading the rows of blobs");
       }
@@ -70,10 +72,12 @@ final class RowAudit {
               from,
               BlobMention.endOfKind(from),
               (view, row) -> BlobMention.in(row.key(), row.value()).map(BlobMention::blobId));
-      page.found().stream().filter(blobIds::contains).forEach(named::add);
+      if (!page.found().stream().allMatch(visitor)) {
+        return false;
+      }
       at = page.next().or(() -> BlobMention.afterKind(from));
     }
-    return named;
+    return true;
   }
 
   /** As {@link GroupBlobs#audit}. */

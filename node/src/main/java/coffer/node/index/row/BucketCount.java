@@ -51,6 +51,11 @@ public record BucketCount(long objects, long bytes) {
     return RowKeys.join(PREFIX, RowKeys.u64(bucket.high), RowKeys.u64(bucket.low));
   }
 
+  /** The key of a bucket's row while not all objects are counted, which older releases ignore. */
+  public static byte[] partialKey(BucketId bucket) {
+    return RowKeys.join(Derivation.ofCounts(), RowKeys.u64(bucket.high), RowKeys.u64(bucket.low));
+  }
+
   /** Whether the row with that key has a bucket's id. */
   public static boolean hasBucket(byte[] key) {
     return key.length == PREFIX.length + RowKeys.ID_BYTES;

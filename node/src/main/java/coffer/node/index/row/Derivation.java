@@ -19,6 +19,11 @@ public record Derivation(long index, Optional<byte[]> resumeAt) {
     return new byte[] {RowKeys.META, 4};
   }
 
+  /** The key of the row for counts of buckets that are not complete yet; these follow it. */
+  public static byte[] ofCounts() {
+    return new byte[] {RowKeys.META, 7};
+  }
+
   /** Encodes the row's value; see the class comment for the format. */
   public byte[] encode() {
     var writer = new RowWriter(VERSION, 16).long64(index);

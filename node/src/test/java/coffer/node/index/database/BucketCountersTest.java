@@ -271,7 +271,8 @@ final class BucketCountersTest {
   }
 
   @Test
-  void halfOfTheCountingIsBegunAgain() throws RocksDBException {
+  void countingGoesOnAfterAKillUnlessAnOlderReleaseHasRun(@TempDir Path killed)
+      throws IOException, RocksDBException {
     try (var rows = open(folder)) {
       apply(rows, buckets());
       var changes = new RowChanges();
@@ -282,9 +283,22 @@ final class BucketCountersTest {
     }
     asOfAnOlderRelease(folder, true);
     try (var rows = open(folder)) {
-      assertTrue(rows.countNext());
-      changeMuch(rows, new Random(3), 20);
+      for (int step = 0; step < 3; step++) {
+        assertTrue(rows.countNext());
+        changeMuch(rows, new Random(step), 20);
+      }
+      rows.persist();
+      KilledFolder.copy(folder, killed.resolve("rows"));
     }
+    try (var rows = open(killed.resolve("rows"))) {
+      assertEquals(Optional.empty(), rows.counters().hasBuckets());
+      changeMuch(rows, new Random(4), 20);
+      rows.countNext();
+      assertFalse(rows.countNext(), "the steps before the kill are not repeated");
+      assertCounted(rows);
+      assertEquals(Optional.of(true), rows.counters().hasBuckets());
+    }
+    asOfAnOlderRelease(folder, false);
     try (var rows = open(folder)) {
       assertFalse(rows.counters().complete());
       while (rows.countNext()) {}

@@ -4,11 +4,13 @@ import static coffer.node.index.database.ListedRows.BINDING;
 import static coffer.node.index.database.ListedRows.edit;
 import static coffer.node.index.database.ListedRows.extent;
 import static coffer.node.index.database.ListedRows.place;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.index.record.Samples;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.Derivation;
 import coffer.node.index.row.ListEntry;
@@ -64,7 +66,9 @@ final class GroupBlobsTest {
   void theListFollowsTheRowsAndSurvivesRestartAndKill(@TempDir Path killed) throws IOException {
     try (var group = new ListedRows(folder)) {
       group.assertListed();
+      assertFalse(group.blobs.anyNamedByRows());
       group.changeMuch(random, 500);
+      assertTrue(group.blobs.anyNamedByRows());
       group.assertListed();
       group.rows.persist();
       group.changeMuch(random, 100);
@@ -217,6 +221,22 @@ final class GroupBlobsTest {
       assertEquals(77, group.blobs.find(id).orElseThrow().storedBytes());
       group.audit();
       group.assertListed();
+    }
+  }
+
+  @Test
+  void inlineObjectsAddNoRowToTheList() {
+    try (var group = new ListedRows(folder)) {
+      group.apply(new RowChanges().put(place(1), extent(Samples.inline("x"))));
+      var next =
+          group.rows.read(
+              view -> {
+                try (var cursor = view.cursor()) {
+                  cursor.seek(PartitionSummary.prefix());
+                  return cursor.key();
+                }
+              });
+      assertArrayEquals(place(1), next);
     }
   }
 
