@@ -1,6 +1,7 @@
 package coffer.node.backup;
 
 import coffer.kms.rootkey.RootKey;
+import coffer.node.backup.Manifest.Copied;
 import coffer.node.backup.Manifest.Group;
 import coffer.node.backup.Manifest.StoredFile;
 import coffer.node.backup.NodeCall.Description;
@@ -9,13 +10,19 @@ import coffer.node.backup.NodeCall.SavedFile;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.BackupPlace.Content;
 import coffer.node.backup.place.PlaceFiles;
+import coffer.node.scratch.Scratch;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,10 +32,15 @@ import java.util.function.Consumer;
  * A backup of the cluster of a running node. First the rows of each group are saved as of one
  * moment, the region's last, since it has the KMS keys of all others. Then table files and blobs
  * that the place lacks are copied, while the cluster keeps its garbage. The {@link Manifest} comes
- * last. Only files that are {@linkplain PlaceFiles#isSound sound} count as being in the place.
+ * last. Only files that are {@linkplain PlaceFiles#isSound sound} count as being in the place. Each
+ * table is {@linkplain Copied noted} at once, for the next backup if this one is interrupted.
  */
 public final class Backup {
   private static final String TABLE = ".sst";
+
+  /** A file of RocksDB with long values of tables; it never changes either. */
+  private static final String VALUES = ".blob";
+
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
@@ -37,17 +49,25 @@ public final class Backup {
   private final NodeConnection node;
   private final Pace pace;
   private final Clock clock;
-  private final String job = "backup-" + UUID.randomUUID();
+  private final String job;
+  private final Description about;
   private final Map<String, StoredFile> before = new HashMap<>();
   private long fileBytes;
 
-  private Backup(BackupPlace place, NodeConnection node, long bytesPerSecond, Clock clock)
-      throws IOException {
-    this.place = place;
-    files = new PlaceFiles(place);
+  private Backup(
+      PlaceFiles files,
+      NodeConnection node,
+      Description about,
+      String job,
+      Pace pace,
+      Clock clock) {
+    this.place = files.place();
+    this.files = files;
     this.node = node;
+    this.about = about;
+    this.job = job;
+    this.pace = pace;
     this.clock = clock;
-    pace = Pace.of(bytesPerSecond);
   }
 
   /**
@@ -65,70 +85,107 @@ public final class Backup {
     try (var node = NodeConnection.open(data)) {
       var about = node.call(new NodeCall.Describe(), Description.class);
       PlaceOwner.require(place, about.cluster());
-      try (var lock = PlaceLock.shared(place, clock)) {
-        var made = new Backup(place, node, bytesPerSecond, clock).make(data, about, lock, progress);
-        nameUnread(made, place, node, progress);
+      var job = "backup-" + UUID.randomUUID();
+      try (var lock = PlaceLock.shared(place, clock);
+          var held = HeldGarbage.hold(node, job);
+          var scratch =
+              FrozenIndexes.isOwn(data)
+                  ? Scratch.in(FrozenIndexes.folder(data, job))
+                  : Scratch.temporary()) {
+        var files = new PlaceFiles(place, scratch);
+        var backup = new Backup(files, node, about, job, Pace.of(bytesPerSecond), clock);
+        var made = backup.copyAll(data, progress);
+        held.requireHeld();
+        lock.requireHeld();
+        made.write(
+            place, digest -> node.call(new NodeCall.Seal(digest, about.rootKey()), String.class));
+        Copied.in(place).clear();
+        backup.nameUnread(made, progress);
         return made;
       }
     }
   }
 
-  private static void nameUnread(
-      Manifest made, BackupPlace place, BackupKeys keys, Consumer<String> progress) {
+  private void nameUnread(Manifest made, Consumer<String> progress) {
     if (made.missing().isEmpty()) {
       return;
     }
-    try (var saved = SavedGroups.temporary(place, keys)) {
+    try (var saved = new SavedGroups(files, node)) {
       saved.forEachAffected(
           made.groups(),
-          made.neverCopied(),
+          made.neverCopied(files),
           name -> progress.accept("unreadable, not in the backup: " + name));
-    } catch (IOException failed) {
+    } catch (IOException | UncheckedIOException failed) {
       progress.accept("cannot name the objects that are not in the backup: " + failed.getMessage());
     }
   }
 
-  private Manifest make(Path data, Description about, PlaceLock lock, Consumer<String> progress)
-      throws IOException {
+  /** Copies all but the manifest, which it returns. */
+  private Manifest copyAll(Path data, Consumer<String> progress) throws IOException {
     var began = clock.instant();
-    try (var held = HeldGarbage.hold(node, job)) {
-      var frozen = new ArrayList<Frozen>();
-      for (var group : about.groups()) {
-        frozen.add(freeze(group, about));
+    var frozen = new ArrayList<Frozen>();
+    for (var group : about.groups()) {
+      frozen.add(freeze(group));
+    }
+    readBefore(progress);
+    Copied.in(place).forEach(this::buildOn);
+    try (var blobs = new BlobCopy(node, files, pace, progress)) {
+      var groups = new ArrayList<Group>();
+      for (int at = 0; at < frozen.size(); at++) {
+        groups.add(copy(about.groups().get(at), frozen.get(at), blobs));
       }
-      readBefore(about, progress);
-      try (var blobs = new BlobCopy(node, place, files, pace, progress)) {
-        var groups = new ArrayList<Group>();
-        for (int at = 0; at < frozen.size(); at++) {
-          groups.add(copy(about.groups().get(at), frozen.get(at), blobs));
-        }
-        blobs.finish();
-        var manifest =
-            new Manifest(
-                about.rotating() ? Manifest.VERSION_ROTATING : Manifest.VERSION,
-                ID.format(began) + "-" + job.substring(job.length() - 4),
-                began.toString(),
-                about.cluster(),
-                about.zone(),
-                about.unbound(),
-                about.rootKey(),
-                about.sealed(),
-                groups,
-                blobs.count(),
-                fileBytes + blobs.bytes(),
-                blobs.missing(),
-                data.toAbsolutePath().toString());
-        requireStored(manifest, blobs);
-        held.requireHeld();
-        lock.requireHeld();
-        manifest.write(
-            place, digest -> node.call(new NodeCall.Seal(digest, about.rootKey()), String.class));
-        return manifest;
-      }
+      blobs.finish();
+      var missing = blobs.missing();
+      var allMissing = missing.size() > Manifest.MISSING_MAX ? write(missing) : null;
+      var manifest =
+          new Manifest(
+              about.rotating() ? Manifest.VERSION_ROTATING : Manifest.VERSION,
+              ID.format(began) + "-" + job.substring(job.length() - 4),
+              began.toString(),
+              about.cluster(),
+              about.zone(),
+              about.unbound(),
+              about.rootKey(),
+              about.sealed(),
+              groups,
+              blobs.count(),
+              fileBytes + blobs.bytes(),
+              firstOf(missing),
+              data.toAbsolutePath().toString(),
+              allMissing);
+      requireStored(manifest);
+      return manifest;
     }
   }
 
-  private Frozen freeze(String group, Description about) throws IOException {
+  private static List<String> firstOf(BlobIds missing) throws IOException {
+    var first = new ArrayList<String>();
+    missing.forEach(
+        (blob, storedBytes) -> {
+          if (first.size() < Manifest.MISSING_MAX) {
+            first.add(blob);
+          }
+        });
+    return first;
+  }
+
+  private StoredFile write(BlobIds missing) throws IOException {
+    var list = files.scratch().folder().resolve("missing");
+    try (var writer = new BlobList.Writer(list)) {
+      missing.forEach(writer::add);
+    }
+    return write(list, Optional.empty());
+  }
+
+  /** Stores a {@link BlobList}. */
+  private StoredFile write(Path list, Optional<StoredFile> damaged) throws IOException {
+    var file = new SavedFile(list.getFileName().toString(), Files.size(list), "");
+    try (var channel = FileChannel.open(list)) {
+      return write(file, damaged, stored -> BlobList.content(channel, file.bytes()));
+    }
+  }
+
+  private Frozen freeze(String group) throws IOException {
     var frozen = node.call(new NodeCall.Freeze(job, group), Frozen.class);
     var key = frozen.rootKey();
     if (key != null && !about.has(key)) {
@@ -140,10 +197,9 @@ public final class Backup {
   }
 
   /** A backup may take hours, and a store may lose what it has acknowledged. */
-  private void requireStored(Manifest manifest, BlobCopy blobs) throws IOException {
-    var now = new PlaceFiles(place);
+  private void requireStored(Manifest manifest) throws IOException {
+    var now = files.now();
     if (!files.packsAreIn(now)
-        || !blobs.isStoredIn(now)
         || !manifest.files().stream().allMatch(file -> now.isSound(file.stored(), file.bytes()))) {
       throw new IOException(
           "files in " + place + " were lost or damaged during the backup: start it again");
@@ -151,7 +207,7 @@ public final class Backup {
   }
 
   /** The files of the newest backup, by their sources; none if it has another root key. */
-  private void readBefore(Description about, Consumer<String> progress) throws IOException {
+  private void readBefore(Consumer<String> progress) throws IOException {
     var ids = Manifest.ids(place);
     if (ids.isEmpty()) {
       return;
@@ -170,6 +226,16 @@ public final class Backup {
     }
   }
 
+  private void buildOn(Copied note) {
+    if (note.rootKey().equals(about.rootKey())) {
+      // A table that was copied again after damage has several.
+      before.merge(
+          note.group() + " " + note.file().source(),
+          note.file(),
+          (one, other) -> isSound(other) ? other : one);
+    }
+  }
+
   private Group copy(String group, Frozen frozen, BlobCopy blobs) throws IOException {
     var copies = new ArrayList<StoredFile>();
     for (var file : frozen.files()) {
@@ -180,10 +246,15 @@ public final class Backup {
               : write(file, known, stored -> encrypted(group, file, stored));
       var list = known.map(StoredFile::blobs);
       if (known.isPresent() && (list.isEmpty() || hasAll(list.get(), blobs))) {
-        copies.add(copy.with(list.orElse(null)));
-      } else {
-        copies.add(file.name().endsWith(TABLE) ? withBlobs(group, copy, list, blobs) : copy);
+        copy = copy.with(list.orElse(null));
+      } else if (file.name().endsWith(TABLE)) {
+        copy = withBlobs(group, copy, list, blobs);
       }
+      if ((file.name().endsWith(TABLE) || file.name().endsWith(VALUES))
+          && !known.equals(Optional.of(copy))) {
+        Copied.in(place).add(new Copied(about.rootKey(), group, copy));
+      }
+      copies.add(copy);
     }
     return new Group(group, copies);
   }
@@ -206,7 +277,7 @@ public final class Backup {
     }
   }
 
-  /** Copies the blobs that rows of the table refer to now. */
+  /** Lists the blobs that rows of the table refer to now, and notes them for copying. */
   private StoredFile withBlobs(
       String group, StoredFile table, Optional<StoredFile> listBefore, BlobCopy blobs)
       throws IOException {
@@ -214,12 +285,22 @@ public final class Backup {
     if (list.bytes() == 0) {
       return table.with(null);
     }
-    blobs.add(group, new NodeFile(node, job, group, list, pace));
-    return table.with(
-        write(
-            list,
-            listBefore.filter(old -> !isSound(old)),
-            stored -> new NodeFile(node, job, group, list, pace)));
+    var copy = files.scratch().folder().resolve(Path.of(list.name()).getFileName());
+    try {
+      var sha256 = fetch(new NodeFile(node, job, group, list, pace), copy);
+      BlobList.read(Files.newInputStream(copy), (blob, bytes) -> blobs.want(group, blob, bytes));
+      var same = listBefore.filter(old -> old.sha256().equals(sha256));
+      return table.with(same.filter(this::isSound).isPresent() ? same.get() : write(copy, same));
+    } finally {
+      Files.deleteIfExists(copy);
+    }
+  }
+
+  /** Returns the digest. */
+  private static String fetch(Content content, Path to) throws IOException {
+    try (var out = Files.newOutputStream(to)) {
+      return DigestedContent.copy(content, out);
+    }
   }
 
   private Content encrypted(String group, SavedFile file, String stored) throws IOException {
@@ -243,7 +324,8 @@ public final class Backup {
       throws IOException {
     var stored =
         damaged.isPresent()
-                && DigestedContent.sha256Of(source.as(damaged.get().stored()))
+                && DigestedContent.copy(
+                        source.as(damaged.get().stored()), OutputStream.nullOutputStream())
                     .equals(damaged.get().sha256())
             ? damaged.get().stored()
             : "tables/" + UUID.randomUUID().toString().replace("-", "");

@@ -2,7 +2,6 @@ package coffer.node.backup;
 
 import coffer.kms.rootkey.Rotation;
 import coffer.kms.stage.StageFailure;
-import coffer.node.backup.NodeCall.Chunk;
 import coffer.node.backup.NodeCall.Description;
 import coffer.node.blob.replica.ChunkCalls;
 import coffer.node.index.ObjectRestore;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -116,7 +114,8 @@ final class BackupCalls {
       case NodeCall.ListBlobs(var job, var group, var table) -> forward(received, job, group);
       case NodeCall.ReadFile read -> forward(received, read.job(), read.group());
       case NodeCall.IsEmpty(var group) -> forward(received, "", group);
-      case NodeCall.ReadChunks(var group, var wanted) -> read(Scope.parse(group), wanted);
+      case NodeCall.ReadChunks(var group, var wanted) -> chunks.read(Scope.parse(group), wanted);
+      case NodeCall.FindBlobs(var group, var blobs) -> chunks.find(Scope.parse(group), blobs);
       case NodeCall.FileKey(var stored, var rootKey) -> secrets.of(rootKey).fileKey(stored);
       case NodeCall.Seal(var digest, var rootKey) ->
           NodeCall.JSON.writeValueAsBytes(secrets.of(rootKey).seal(digest));
@@ -173,7 +172,8 @@ final class BackupCalls {
         secrets.sealed(node.data(), node.credentials()),
         true,
         secrets.earlier(),
-        node.rootKey().rotation().stage() != Rotation.Stage.DONE);
+        node.rootKey().rotation().stage() != Rotation.Stage.DONE,
+        true);
   }
 
   private void awaitIndex() throws IOException {
@@ -193,20 +193,6 @@ final class BackupCalls {
 
   private boolean isHere(String group) {
     return node.index().backup().groups().contains(group);
-  }
-
-  /** Reads one chunk after the other: requests of clients wait behind one at most. */
-  private byte[] read(Scope scope, List<Chunk> wanted) throws IOException {
-    int room = wanted.stream().mapToInt(chunk -> ChunkReads.lengthOf(chunk) + Integer.BYTES).sum();
-    var answer = ByteBuffer.allocate(room);
-    for (var chunk : wanted) {
-      var found = done(chunks.read(scope, chunk), "a chunk was not read");
-      answer.putInt(found.map(bytes -> bytes.length).orElse(-1));
-      found.ifPresent(answer::put);
-    }
-    return answer.hasRemaining()
-        ? Arrays.copyOf(answer.array(), answer.position())
-        : answer.array();
   }
 
   /** Nodes that are down delete nothing, and are told when they are back. */

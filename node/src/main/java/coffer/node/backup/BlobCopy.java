@@ -1,21 +1,24 @@
 package coffer.node.backup;
 
 import coffer.node.backup.NodeCall.Chunk;
-import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
+import coffer.node.backup.place.UnreachablePlaceException;
 import coffer.node.blob.disk.ChunkLayout;
-import java.io.ByteArrayInputStream;
+import coffer.node.scratch.Scratch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The copying of blobs that a place lacks, in calls for several chunks at a time. A blob that no
- * node has may be moving from one to another: all of these are tried again together at the end.
+ * The copying of blobs that a place lacks, in the order of their ids, which is that of a node's
+ * disk, and in calls for several chunks at a time. A blob that no node has may be moving from one
+ * to another: all of these are tried again together at the end.
  */
 final class BlobCopy implements AutoCloseable {
   private static final List<Duration> PAUSES =
@@ -26,81 +29,73 @@ final class BlobCopy implements AutoCloseable {
   private final Pace pace;
   private final Consumer<String> progress;
   private final PackWriter packs;
-  private final BlobIds known = new BlobIds();
+  private final Scratch scratch;
+
+  /** The blobs that the place has. */
+  private final BlobIds known;
+
   private final List<Chunk> wanted = new ArrayList<>();
-  private List<Unread> unread = new ArrayList<>();
+
+  /** By group: the blobs to copy in the next round; after the last, those that no node has. */
+  private Map<String, BlobIds> lacking = new LinkedHashMap<>();
+
+  private String lastUnread = "";
   private String group = "";
   private long wantedBytes;
   private long count;
   private long reportedAt = System.nanoTime();
 
-  private record Unread(String group, String blob, long storedBytes) {}
-
   /**
-   * @param files decides which copies in the place count
+   * @param files decides which copies in the place count, and learns of the new ones
    */
-  BlobCopy(
-      NodeConnection node,
-      BackupPlace place,
-      PlaceFiles files,
-      Pace pace,
-      Consumer<String> progress)
+  BlobCopy(NodeConnection node, PlaceFiles files, Pace pace, Consumer<String> progress)
       throws IOException {
     this.node = node;
     this.pace = pace;
     this.progress = progress;
-    packs = new PackWriter(place);
-    var damaged = new BlobIds();
-    PackDirectory.forEachBlob(place, blob -> blob.addTo(blob.isSound(files) ? known : damaged))
-        .forEach(directory -> progress.accept(directory + ": copying its blobs again"));
+    scratch = files.scratch();
+    known = new BlobIds(scratch);
+    var damaged = new BlobIds(scratch);
+    PackDirectory.forEachBlob(
+        files,
+        directory -> progress.accept(directory + ": copying its blobs again"),
+        blob -> (blob.isSound(files) ? known : damaged).add(blob.id()));
     long lost = damaged.without(known).size();
     if (lost > 0) {
       progress.accept(
           "%,d blobs are in packs that are missing or damaged: copying again those that are needed"
               .formatted(lost));
     }
+    packs = new PackWriter(files.place(), files::add);
   }
 
-  /** Whether the place has the blob, or will have it. */
+  /** Whether the place had the blob at the beginning. */
   boolean has(String blob) {
     return known.contains(blob);
   }
 
-  /** Copies the blobs of a list, unless the place has them. */
-  void add(String of, NodeFile list) throws IOException {
-    for (long at = 0; at < list.length(); ) {
-      int length = (int) Math.min(list.length() - at, NodeCall.DATA_BYTES_MAX / 24 * 24);
-      BlobList.read(
-          new ByteArrayInputStream(list.read(at, length)),
-          (blob, storedBytes) -> {
-            if (known.add(blob)) {
-              add(of, blob, storedBytes);
-            }
-          });
-      at += length;
+  /** Notes a blob for {@link #finish}, unless the place has it. */
+  void want(String of, String blob, long storedBytes) {
+    if (!known.contains(blob)) {
+      lacking(of).add(blob, storedBytes);
     }
   }
 
-  private void add(String of, String blob, long storedBytes) throws IOException {
-    if (!group.equals(of)) {
-      copy();
-      group = of;
-    }
+  private BlobIds lacking(String of) {
+    return lacking.computeIfAbsent(of, name -> new BlobIds(scratch));
+  }
+
+  private void add(String blob, long storedBytes) throws IOException {
     int chunks = ChunkLayout.chunksFor(storedBytes);
-    for (int number = 0; number < chunks && !isUnread(blob); number++) {
+    for (int number = 0; number < chunks && !blob.equals(lastUnread); number++) {
       var chunk = new Chunk(blob, number, storedBytes);
       int bytes = ChunkReads.lengthOf(chunk) + Integer.BYTES;
-      if (wantedBytes + bytes > NodeCall.DATA_BYTES_MAX) {
+      if (wantedBytes + bytes > NodeCall.DATA_BYTES_MAX || wanted.size() == NodeCall.CHUNKS_MAX) {
         copy();
       }
       wanted.add(chunk);
       wantedBytes += bytes;
     }
-  }
-
-  /** The chunks of a blob come one after the other, so only the last entry can be its own. */
-  private boolean isUnread(String blob) {
-    return !unread.isEmpty() && unread.getLast().blob.equals(blob);
   }
 
   private void copy() throws IOException {
@@ -110,7 +105,7 @@ final class BlobCopy implements AutoCloseable {
     var answer = ByteBuffer.wrap(node.call(new NodeCall.ReadChunks(group, List.copyOf(wanted))));
     for (var chunk : wanted) {
       int length = answer.getInt();
-      if (!isUnread(chunk.blob())) {
+      if (!chunk.blob().equals(lastUnread)) {
         keep(chunk, answer, length);
       }
       answer.position(answer.position() + Math.max(0, length));
@@ -123,7 +118,8 @@ final class BlobCopy implements AutoCloseable {
 
   private void keep(Chunk chunk, ByteBuffer answer, int length) throws IOException {
     if (length < 0) {
-      unread.add(new Unread(group, chunk.blob(), chunk.storedBytes()));
+      lastUnread = chunk.blob();
+      lacking(group).add(chunk.blob(), chunk.storedBytes());
       return;
     }
     packs.add(
@@ -146,33 +142,54 @@ final class BlobCopy implements AutoCloseable {
               .formatted(
                   count,
                   packs.bytes() >> 20,
-                  unread.isEmpty() ? "" : "; %,d blobs cannot be read".formatted(unread.size())));
+                  unread() == 0 ? "" : "; %,d blobs cannot be read".formatted(unread())));
     }
   }
 
-  /** Returns when all blobs that can be read are durable and listed. */
+  /** Copies the blobs; returns when all that can be read are durable and listed. */
   void finish() throws IOException {
-    endRound();
+    copyLacking();
     for (var pause : PAUSES) {
-      if (unread.isEmpty()) {
+      if (unread() == 0) {
         return;
       }
-      progress.accept(
-          "%,d blobs cannot be read from any node: trying again".formatted(unread.size()));
+      progress.accept("%,d blobs cannot be read from any node: trying again".formatted(unread()));
       sleep(pause);
-      var again = unread;
-      unread = new ArrayList<>();
-      for (var blob : again) {
-        add(blob.group, blob.blob, blob.storedBytes);
-      }
-      endRound();
+      copyLacking();
     }
   }
 
   /** Ends the directory: earlier releases cannot tell two attempts at a blob apart within one. */
-  private void endRound() throws IOException {
-    copy();
+  private void copyLacking() throws IOException {
+    var round = lacking;
+    lacking = new LinkedHashMap<>();
+    lastUnread = "";
+    try {
+      for (var blobs : round.entrySet()) {
+        group = blobs.getKey();
+        blobs.getValue().forEach(this::add);
+        copy();
+      }
+    } catch (IOException failed) {
+      keepCopied(failed);
+      throw failed;
+    }
     packs.finish();
+  }
+
+  /** When the node stops, the place can still take what has come so far. */
+  private void keepCopied(IOException failed) {
+    try {
+      if (!(failed instanceof UnreachablePlaceException)) {
+        packs.finish();
+      }
+    } catch (IOException too) {
+      failed.addSuppressed(too);
+    }
+  }
+
+  private long unread() {
+    return lacking.values().stream().mapToLong(BlobIds::size).sum();
   }
 
   private static void sleep(Duration pause) throws IOException {
@@ -184,11 +201,6 @@ final class BlobCopy implements AutoCloseable {
     }
   }
 
-  /** Whether a later listing of the place has all packs that were written. */
-  boolean isStoredIn(PlaceFiles later) {
-    return packs.isStoredIn(later);
-  }
-
   long count() {
     return count;
   }
@@ -198,8 +210,12 @@ final class BlobCopy implements AutoCloseable {
   }
 
   /** The blobs that no node has. */
-  List<String> missing() {
-    return unread.stream().map(Unread::blob).toList();
+  BlobIds missing() throws IOException {
+    var all = new BlobIds(scratch);
+    for (var blobs : lacking.values()) {
+      blobs.forEach(all::add);
+    }
+    return all;
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -46,6 +48,23 @@ final class BlobList {
     public void close() throws IOException {
       out.close();
     }
+  }
+
+  /** A list on disk, for writing it to a place. */
+  static BackupPlace.Content content(FileChannel list, long bytes) {
+    return new BackupPlace.Content() {
+      @Override
+      public long length() {
+        return bytes;
+      }
+
+      @Override
+      public byte[] read(long offset, int length) throws IOException {
+        var slice = new byte[length];
+        new DataInputStream(Channels.newInputStream(list.position(offset))).readFully(slice);
+        return slice;
+      }
+    };
   }
 
   /**

@@ -1,14 +1,12 @@
 package coffer.node.backup;
 
 import coffer.node.backup.NodeCall.Chunk;
-import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
+import coffer.node.scratch.ScratchTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -17,12 +15,11 @@ import java.util.function.UnaryOperator;
 final class BlobRestore {
   private static final long PROGRESS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
-  private final BackupPlace place;
   private final PlaceFiles files;
   private final PackReader reader;
   private final NodeConnection node;
   private final Consumer<String> progress;
-  private final Set<String> told = new HashSet<>();
+  private final ScratchTable told;
   private final List<Chunk> chunks = new ArrayList<>();
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private long count;
@@ -34,29 +31,35 @@ final class BlobRestore {
     void check() throws IOException;
   }
 
-  BlobRestore(BackupPlace place, NodeConnection node, Consumer<String> progress)
-      throws IOException {
-    this.place = place;
+  BlobRestore(PlaceFiles files, NodeConnection node, Consumer<String> progress) {
+    this.files = files;
     this.node = node;
     this.progress = progress;
-    files = new PlaceFiles(place);
-    reader = new PackReader(place, files);
+    told = files.scratch().table();
+    reader = new PackReader(files, this::tell);
   }
 
   /** The wanted blobs that have no sound copy. Reads only packs that are in doubt. */
   BlobIds lacking(BlobIds wanted) throws IOException {
-    var there = new BlobIds();
-    var directories =
-        PackDirectory.forEachBlob(
-            place,
-            blob -> {
-              if (blob.isIn(wanted) && isUsable(blob)) {
-                blob.addTo(there);
-              }
-            });
-    tell(directories);
-    tell(reader.damage());
-    return wanted.without(there);
+    var there = new BlobIds(files.scratch());
+    PackDirectory.forEachBlob(
+        files,
+        this::tell,
+        blob -> {
+          if (wanted.contains(blob.id()) && isUsable(blob)) {
+            there.add(blob.id());
+          }
+        });
+    return without(wanted, there);
+  }
+
+  private BlobIds without(BlobIds all, BlobIds some) throws IOException {
+    return some.size() == all.size() ? new BlobIds(files.scratch()) : all.without(some);
+  }
+
+  /** Whether any of these blobs was lost in the place, and not before it could be copied. */
+  boolean hasLost(Manifest manifest, BlobIds lacking) throws IOException {
+    return lacking.size() > 0 && lacking.without(manifest.neverCopied(files)).size() > 0;
   }
 
   private boolean isUsable(PackedBlob blob) throws IOException {
@@ -67,51 +70,73 @@ final class BlobRestore {
    * Writes blobs to the nodes of a group.
    *
    * @param ids gives the id that a blob gets
+   * @param again whether to ask first which of them an earlier attempt has written. A saved
+   *     position would not do, since nodes delete blobs that no row names for long
    * @return the wanted blobs that have no whole copy
    */
-  BlobIds restore(String group, BlobIds wanted, UnaryOperator<String> ids, OnDamage onDamage)
+  BlobIds restore(
+      String group, BlobIds wanted, UnaryOperator<String> ids, boolean again, OnDamage onDamage)
       throws IOException {
-    var done = new BlobIds();
-    if (wanted.size() > 0) {
-      var directories =
-          PackDirectory.forEachBlob(
-              place,
-              blob -> {
-                if (blob.isIn(wanted) && !blob.isIn(done) && isUsable(blob)) {
-                  if (restore(group, blob, ids)) {
-                    blob.addTo(done);
-                    count++;
-                  } else {
-                    tell(reader.damage());
-                    onDamage.check();
-                  }
-                }
-              });
-      send(group);
-      tell(directories);
-      tell(reader.damage());
+    var done = again ? present(group, wanted, ids) : new BlobIds(files.scratch());
+    if (done.size() > 0) {
+      count += done.size();
+      progress.accept("%,d blobs are there from an earlier attempt".formatted(done.size()));
     }
-    return wanted.without(done);
+    if (done.size() < wanted.size()) {
+      PackDirectory.forEachBlob(
+          files,
+          this::tell,
+          blob -> {
+            if (wanted.contains(blob.id()) && !done.contains(blob.id()) && isUsable(blob)) {
+              if (restore(group, blob, ids.apply(blob.id()))) {
+                done.add(blob.id());
+                count++;
+              } else {
+                onDamage.check();
+              }
+            }
+          });
+      send(group);
+    }
+    return without(wanted, done);
+  }
+
+  private BlobIds present(String group, BlobIds wanted, UnaryOperator<String> ids)
+      throws IOException {
+    var present = new BlobIds(files.scratch());
+    var asked = new ArrayList<String>();
+    var left = new long[] {wanted.size()};
+    wanted.forEach(
+        (blob, storedBytes) -> {
+          asked.add(blob);
+          if (--left[0] == 0 || asked.size() == NodeCall.CHUNKS_MAX) {
+            var found = node.call(new NodeCall.FindBlobs(group, asked.stream().map(ids).toList()));
+            for (int at = 0; at < asked.size(); at++) {
+              if (found[at] == 1) {
+                present.add(asked.get(at));
+              }
+            }
+            asked.clear();
+          }
+        });
+    return present;
   }
 
   /** Returns false at a damaged pack; the node gives up a blob whose end does not come. */
-  private boolean restore(String group, PackedBlob blob, UnaryOperator<String> ids)
-      throws IOException {
+  private boolean restore(String group, PackedBlob blob, String id) throws IOException {
     for (var part : blob.parts()) {
-      var pack = reader.content(part.pack());
-      if (pack.isEmpty()) {
-        return false;
-      }
-      var piece = part.piece();
-      var id = ids.apply(piece.blob());
-      piece.forEachChunk(
-          (number, offset, length) -> {
-            if (bytes.size() + length > NodeCall.DATA_BYTES_MAX) {
+      PackReader.Chunks sending =
+          (number, chunk, length) -> {
+            if (bytes.size() + length > NodeCall.DATA_BYTES_MAX
+                || chunks.size() == NodeCall.CHUNKS_MAX) {
               send(group);
             }
-            chunks.add(new Chunk(id, number, piece.storedBytes()));
-            bytes.write(pack.get(), offset, length);
-          });
+            chunks.add(new Chunk(id, number, part.piece().storedBytes()));
+            bytes.write(chunk, 0, length);
+          };
+      if (!reader.read(part, sending)) {
+        return false;
+      }
     }
     return true;
   }
@@ -128,8 +153,10 @@ final class BlobRestore {
     }
   }
 
-  private void tell(List<String> damage) {
-    damage.stream().filter(told::add).forEach(progress);
+  private void tell(String damage) {
+    if (told.add(damage)) {
+      progress.accept(damage);
+    }
   }
 
   /** Number of the blobs that were written. */

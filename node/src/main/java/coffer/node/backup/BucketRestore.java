@@ -5,18 +5,21 @@ import coffer.node.backup.NodeCall.Description;
 import coffer.node.backup.NodeCall.FoundBucket;
 import coffer.node.backup.NodeCall.From;
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.place.PlaceFiles;
+import coffer.node.backup.resume.UnusedIds;
 import coffer.node.index.NewIds;
 import coffer.node.index.ObjectRestore.Target;
 import coffer.node.index.SavedBucket;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.SavedVersion;
 import coffer.node.index.record.RestorePlacement;
+import coffer.node.scratch.Scratch;
+import coffer.node.scratch.ScratchTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +30,8 @@ import java.util.function.Consumer;
 /**
  * The restore of one bucket, or of the objects under a prefix, into a cluster that is in use. First
  * it asks which objects the cluster lacks, then it writes their blobs, then the bucket if there is
- * none, then their rows. An interrupted restore can be repeated.
+ * none, then their rows. An interrupted restore can be repeated, and keeps the blobs that it has
+ * written under its {@link UnusedIds}.
  */
 public final class BucketRestore {
   private final NodeConnection node;
@@ -36,6 +40,7 @@ public final class BucketRestore {
   private final SavedIndex region;
   private final SavedBucket saved;
   private final From from;
+  private final UnusedIds unused;
   private final NewIds ids;
   private final Consumer<String> report;
 
@@ -43,10 +48,11 @@ public final class BucketRestore {
   private final Map<String, Boolean> keys = new HashMap<>();
 
   /** The versions to write, by their number in the order of the pages. */
-  private final BitSet planned = new BitSet();
+  private final ScratchTable planned;
 
-  private final BlobIds wanted = new BlobIds();
-  private int seen;
+  private final BlobIds wanted;
+  private long seen;
+
   private long restored;
   private long there;
   private long kept;
@@ -100,14 +106,18 @@ public final class BucketRestore {
       SavedIndex region,
       SavedBucket saved,
       String group,
-      NewIds ids,
+      UnusedIds unused,
+      Scratch scratch,
       Consumer<String> report) {
     this.node = node;
     this.manifest = manifest;
     this.request = request;
     this.region = region;
     this.saved = saved;
-    this.ids = ids;
+    this.unused = unused;
+    ids = unused.ids();
+    planned = scratch.table();
+    wanted = new BlobIds(scratch);
     this.report = report;
     from = new From(group, manifest.unbound());
   }
@@ -138,22 +148,32 @@ public final class BucketRestore {
       var about = node.call(new NodeCall.Describe(), Description.class);
       var manifest = Restore.authentic(place, id, node, about, data);
       requireReady(node, about, request);
+      var attempt = String.join("/", id, request.bucket, request.as, request.prefix);
       try (var held = HeldGarbage.hold(node, job);
-          var groups = new SavedGroups(place, node, FrozenIndexes.folder(data, job))) {
-        var group = groups.holding(manifest, request.bucket);
-        var restore =
-            new BucketRestore(
-                node,
-                manifest,
-                request,
-                groups.index(manifest, Restore.REGION),
-                groups.index(manifest, group).bucket(request.bucket).orElseThrow(),
-                group,
-                new NewIds(clock.millis(), job),
-                report);
-        var result = restore.restore(about, new BlobRestore(place, node, report), held);
-        lock.requireHeld();
-        return result;
+          var scratch = Scratch.in(FrozenIndexes.folder(data, job));
+          var unused =
+              UnusedIds.take(
+                      FrozenIndexes.isOwn(data) ? data : scratch.folder(), attempt, clock.millis())
+                  .orElseThrow(() -> new IOException("another command restores these objects"))) {
+
+        var files = new PlaceFiles(place, scratch);
+        try (var groups = new SavedGroups(files, node)) {
+          var group = groups.holding(manifest, request.bucket);
+          var restore =
+              new BucketRestore(
+                  node,
+                  manifest,
+                  request,
+                  groups.index(manifest, Restore.REGION),
+                  groups.index(manifest, group).bucket(request.bucket).orElseThrow(),
+                  group,
+                  unused,
+                  scratch,
+                  report);
+          var result = restore.restore(about, new BlobRestore(files, node, report), held);
+          lock.requireHeld();
+          return result;
+        }
       }
     }
   }
@@ -184,8 +204,10 @@ public final class BucketRestore {
     }
     BlobRestore.OnDamage check = () -> requireWhole(blobs);
     check.check();
-    var lost = blobs.restore(found.group(), wanted, ids::blob, check);
+    boolean again = unused.resumed() && about.findsBlobs();
+    var lost = blobs.restore(found.group(), wanted, ids::blob, again, check);
     held.requireHeld();
+    unused.use();
     var bucket = open(about, true);
     if (found.id() != null && !found.id().equals(bucket.id())) {
       throw new IOException(request.as + " was deleted meanwhile: repeat the restore");
@@ -233,10 +255,10 @@ public final class BucketRestore {
       var version = page.get(at);
       count(version, placements.get(at));
       if (placements.get(at).isWritten() && hasKey(version)) {
-        planned.set(seen);
+        planned.put(key(seen), 0);
         version.blobs().forEach(wanted::add);
       }
-      seen = Math.incrementExact(seen);
+      seen++;
     }
   }
 
@@ -282,7 +304,7 @@ public final class BucketRestore {
   private void requireWhole(BlobRestore blobs) throws IOException {
     if (!request.skipDamaged) {
       var lost = blobs.lacking(wanted);
-      if (lost.without(manifest.neverCopied()).size() > 0) {
+      if (blobs.hasLost(manifest, lost)) {
         leftOut = 0;
         forEachPlanned(page -> without(page, lost, "lost in the backup: "));
         throw BlobRestore.refusal(manifest, leftOut);
@@ -305,14 +327,18 @@ public final class BucketRestore {
     return whole;
   }
 
+  private static byte[] key(long number) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+  }
+
   private void forEachPlanned(SavedBucket.Pages visitor) throws IOException {
-    var number = new int[1];
+    var number = new long[1];
     saved.forEachPage(
         request.prefix,
         page -> {
           var chosen = new ArrayList<SavedVersion>();
           for (var version : page) {
-            if (planned.get(number[0]++)) {
+            if (planned.contains(key(number[0]++))) {
               chosen.add(version);
             }
           }

@@ -2,6 +2,7 @@ package coffer.node.backup;
 
 import coffer.node.backup.place.BackupPlace.Content;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
@@ -14,11 +15,13 @@ final class DigestedContent implements Content {
     this.content = content;
   }
 
-  /** Reads a content to its end. */
-  static String sha256Of(Content content) throws IOException {
+  /** Copies a content; returns its digest. */
+  static String copy(Content content, OutputStream to) throws IOException {
     var digested = new DigestedContent(content);
     for (long at = 0; at < content.length(); ) {
-      at += digested.read(at, (int) Math.min(1 << 20, content.length() - at)).length;
+      var slice = digested.read(at, (int) Math.min(1 << 20, content.length() - at));
+      to.write(slice);
+      at += slice.length;
     }
     return digested.sha256();
   }

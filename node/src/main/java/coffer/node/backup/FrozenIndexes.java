@@ -1,6 +1,7 @@
 package coffer.node.backup;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.durable.ProcessUser;
 import coffer.node.backup.NodeCall.SavedFile;
 import coffer.node.config.DataFolder;
 import coffer.node.index.IndexBackup;
@@ -40,6 +41,11 @@ final class FrozenIndexes {
   /** A folder for a job's temporary files, which is deleted when its {@link GarbageHold} ends. */
   static Path folder(Path data, String job) {
     return data.resolve(FOLDER).resolve(checked(job));
+  }
+
+  /** Whether the node could delete what this process makes in its folder, and not as with sudo. */
+  static boolean isOwn(Path data) throws IOException {
+    return Files.isWritable(data) && Files.getOwner(data).getName().equals(ProcessUser.name());
   }
 
   List<SavedFile> freeze(String job, String group) throws IOException {

@@ -2,6 +2,8 @@ package coffer.node.backup;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.place.PlaceFiles;
+import coffer.node.backup.resume.PlaceNotes;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -33,9 +35,10 @@ import org.jspecify.annotations.Nullable;
  * @param sealed small files of the data folder, encrypted, by name
  * @param blobs number of the blobs copied for this backup
  * @param bytes length of all files written for this backup
- * @param missing blobs that no node had when they were copied
+ * @param missing blobs that no node had when they were copied; the first {@value #MISSING_MAX}
  * @param folder the data folder of the node that was asked, where a command on its machine can get
  *     the keys; null in backups of earlier releases
+ * @param allMissing the {@link BlobList} of all such blobs; null if {@code missing} has them all
  */
 public record Manifest(
     int version,
@@ -50,13 +53,15 @@ public record Manifest(
     long blobs,
     long bytes,
     List<String> missing,
-    @Nullable String folder) {
+    @Nullable String folder,
+    @Nullable StoredFile allMissing) {
   static final int VERSION = 1;
 
   /** Of a backup with rows under earlier root keys, which earlier releases would leave out. */
   static final int VERSION_ROTATING = 2;
 
   static final String FOLDER = "backups";
+  static final int MISSING_MAX = 1000;
 
   private static final ObjectMapper JSON =
       new ObjectMapper()
@@ -79,7 +84,7 @@ public record Manifest(
       List<String> missing) {
     this(
         version, id, created, cluster, zone, unbound, rootKey, sealed, groups, blobs, bytes,
-        missing, null);
+        missing, null, null);
   }
 
   /** The saved files of an index group. */
@@ -111,6 +116,16 @@ public record Manifest(
     }
   }
 
+  /**
+   * A file that a backup has copied before it has a manifest. The next backup builds on it, and a
+   * prune keeps it and the blobs of its list.
+   */
+  record Copied(String rootKey, String group, StoredFile file) {
+    static PlaceNotes<Copied> in(BackupPlace place) {
+      return new PlaceNotes<>(place, "unfinished", Copied.class);
+    }
+  }
+
   /** The name of the root key that the backup needs. */
   public String fingerprint() {
     return RootKey.fingerprint(rootKey);
@@ -121,9 +136,23 @@ public record Manifest(
     return Instant.parse(created);
   }
 
-  /** The {@link #missing} blobs. */
-  BlobIds neverCopied() {
-    var ids = new BlobIds();
+  /** The number of blobs that no node had. */
+  public long unreadable() {
+    return allMissing == null ? missing.size() : allMissing.bytes / BlobList.ENTRY_BYTES;
+  }
+
+  /** The blobs that no node had; if their list is lost, those that the manifest names. */
+  BlobIds neverCopied(PlaceFiles files) throws IOException {
+    var ids = new BlobIds(files.scratch());
+    if (allMissing != null) {
+      try {
+        BlobList.read(files.place(), allMissing, ids::add);
+        return ids;
+      } catch (IOException damaged) {
+        PlaceFiles.requireDamage(damaged);
+        ids = new BlobIds(files.scratch());
+      }
+    }
     missing.forEach(ids::add);
     return ids;
   }

@@ -23,6 +23,9 @@ sealed interface NodeCall {
   /** Limit of a call or an answer in bytes, with room for what surrounds the data. */
   int DATA_BYTES_MAX = 4 << 20;
 
+  /** Limit of the chunks or blobs that one call names. */
+  int CHUNKS_MAX = 2048;
+
   ObjectMapper JSON = mapper();
 
   /** Asks for the {@link Description}. */
@@ -141,6 +144,9 @@ sealed interface NodeCall {
    */
   record WriteChunks(String group, List<Chunk> chunks) implements NodeCall {}
 
+  /** Asks for each blob whether all nodes that should have it have it whole: 1 or 0. */
+  record FindBlobs(String group, List<String> blobs) implements NodeCall {}
+
   /**
    * A node and its cluster.
    *
@@ -152,6 +158,7 @@ sealed interface NodeCall {
    * @param restoresObjects whether it knows {@link WriteObjects}; absent from earlier releases
    * @param earlierRootKeys those that the root key has replaced; absent from earlier releases
    * @param rotating whether rows may still be under one of these
+   * @param findsBlobs whether it knows {@link FindBlobs}; absent from earlier releases
    */
   record Description(
       String cluster,
@@ -164,7 +171,8 @@ sealed interface NodeCall {
       Map<String, byte[]> sealed,
       boolean restoresObjects,
       @Nullable List<String> earlierRootKeys,
-      boolean rotating) {
+      boolean rotating,
+      boolean findsBlobs) {
     /** Whether the node has that root key, as the present one or an earlier one. */
     boolean has(String key) {
       return rootKey.equals(key) || (earlierRootKeys != null && earlierRootKeys.contains(key));

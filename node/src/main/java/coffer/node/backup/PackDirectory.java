@@ -4,14 +4,18 @@ import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.blob.disk.ChunkLayout;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Lists of packs, the files of the blobs' chunks, in {@code directories/<SHA-256 of the file>}. All
@@ -27,6 +31,7 @@ final class PackDirectory {
   static final String PACKS = "packs";
 
   private static final int MAGIC = 0x43504431;
+  private static final int SLICE_BYTES = 256 << 10;
 
   private PackDirectory() {}
 
@@ -70,8 +75,52 @@ final class PackDirectory {
     void chunk(int number, int offset, int length) throws IOException;
   }
 
-  /** Writes a list; returns its name. */
-  static String write(BackupPlace place, List<Pack> packs) throws IOException {
+  /** The writer of lists, which are short enough for memory. */
+  static final class Writer {
+    /** A list with this many pieces is full; it has 2.5 MiB, or 6 if each has a pack. */
+    static final int PIECES = 1 << 16;
+
+    private final BackupPlace place;
+    private final BackupPlace.Visitor written;
+    private final List<Pack> packs = new ArrayList<>();
+    private int pieces;
+
+    /**
+     * @param written receives each list
+     */
+    Writer(BackupPlace place, BackupPlace.Visitor written) {
+      this.place = place;
+      this.written = written;
+    }
+
+    /** Adds pieces of a pack. */
+    void add(Pack pack, List<Piece> of) {
+      if (packs.isEmpty() || !packs.getLast().name.equals(pack.name)) {
+        packs.add(new Pack(pack.name, pack.bytes, pack.sha256, new ArrayList<>()));
+      }
+      packs.getLast().pieces.addAll(of);
+      pieces += of.size();
+    }
+
+    boolean isFull() {
+      return pieces >= PIECES;
+    }
+
+    /** Writes what was added as one list. Only between blobs: a list has all of a blob. */
+    void end() throws IOException {
+      if (packs.isEmpty()) {
+        return;
+      }
+      var content = encode(packs);
+      var name = FOLDER + "/" + Manifest.sha256(content);
+      place.write(name, content);
+      written.file(name, content.length);
+      packs.clear();
+      pieces = 0;
+    }
+  }
+
+  private static byte[] encode(List<Pack> packs) throws IOException {
     var bytes = new ByteArrayOutputStream();
     var out = new DataOutputStream(bytes);
     out.writeInt(MAGIC);
@@ -89,88 +138,93 @@ final class PackDirectory {
         out.writeInt(piece.bytes);
       }
     }
-    var content = bytes.toByteArray();
-    var name = FOLDER + "/" + Manifest.sha256(content);
-    place.write(name, content);
-    return name;
+    return bytes.toByteArray();
   }
 
-  /**
-   * Reads a list.
-   *
-   * @throws IOException when it is damaged
-   */
-  static List<Pack> read(BackupPlace place, String name) throws IOException {
-    byte[] content;
-    try (var in = place.read(name)) {
-      content = in.readAllBytes();
-    }
-    if (!name.equals(FOLDER + "/" + Manifest.sha256(content))) {
-      throw new IOException(name + " in " + place + " is damaged");
-    }
-    var packs = new ArrayList<Pack>();
-    try (var in = new DataInputStream(new BufferedInputStream(new ByteArrayInputStream(content)))) {
-      if (in.readInt() != MAGIC) {
-        throw new IOException(name + " in " + place + " was written by a later release");
-      }
-      while (in.available() > 0) {
-        var id = HexFormat.of().formatHex(in.readNBytes(16));
-        long bytes = in.readLong();
-        var digest = HexFormat.of().formatHex(in.readNBytes(32));
-        var pieces = new ArrayList<Piece>();
-        for (int left = in.readInt(); left > 0; left--) {
-          pieces.add(
-              new Piece(
-                  in.readLong(),
-                  in.readLong(),
-                  in.readLong(),
-                  in.readInt(),
-                  in.readInt(),
-                  in.readInt()));
-        }
-        packs.add(new Pack(id, bytes, digest, pieces));
-      }
-    }
-    return packs;
-  }
-
-  /** A receiver of lists, or of the blobs in them. */
+  /** A receiver of packs, or of the blobs in them. */
   @FunctionalInterface
   interface Visitor<T> {
     void visit(T found) throws IOException;
   }
 
   /**
-   * Visits the lists of a place, one at a time. A list has every piece of its blobs, or the blob
-   * was lost while it was copied.
+   * Visits the packs of a list, after all of it was compared with its digest. It goes by way of the
+   * disk, since a prune of an earlier release has joined all lists into one.
    *
-   * @return a sentence for each list that is damaged, and was passed over
+   * @return a sentence if it is damaged; nothing was visited then
    */
-  static List<String> forEach(BackupPlace place, Visitor<List<Pack>> visitor) throws IOException {
-    var damage = new ArrayList<String>();
-    for (var name : place.list(FOLDER).keySet()) {
-      List<Pack> list;
-      try {
-        list = read(place, name);
-      } catch (IOException failed) {
-        PlaceFiles.requireDamage(failed);
-        damage.add(String.valueOf(failed.getMessage()));
-        continue;
+  static Optional<String> read(PlaceFiles files, String name, Visitor<Pack> visitor)
+      throws IOException {
+    var copy = Files.createTempFile(files.scratch().folder(), "directory-", "");
+    try {
+      try (var out = Files.newOutputStream(copy)) {
+        var damage = fetch(files, name, out);
+        if (damage.isPresent()) {
+          return damage;
+        }
       }
-      visitor.visit(list);
+      try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(copy)))) {
+        if (in.available() < Integer.BYTES || in.readInt() != MAGIC) {
+          return Optional.of(name + " in " + files.place() + " was written by a later release");
+        }
+        for (var id = in.readNBytes(16); id.length > 0; id = in.readNBytes(16)) {
+          visitor.visit(decode(HexFormat.of().formatHex(id), in));
+        }
+      }
+      return Optional.empty();
+    } finally {
+      Files.deleteIfExists(copy);
     }
-    return damage;
   }
 
-  /** As {@link #forEach}, for each whole copy of a blob. */
-  static List<String> forEachBlob(BackupPlace place, Visitor<PackedBlob> visitor)
+  private static Optional<String> fetch(PlaceFiles files, String name, OutputStream to)
       throws IOException {
-    return forEach(
-        place,
-        list -> {
-          for (var blob : PackedBlob.in(list)) {
-            visitor.visit(blob);
-          }
-        });
+    var digest = Manifest.digest();
+    try (var in = new DigestInputStream(files.place().read(name), digest)) {
+      for (var slice = in.readNBytes(SLICE_BYTES);
+          slice.length > 0;
+          slice = in.readNBytes(SLICE_BYTES)) {
+        try {
+          to.write(slice);
+        } catch (IOException full) {
+          throw files.scratch().failure(full);
+        }
+      }
+    } catch (IOException failed) {
+      PlaceFiles.requireDamage(failed);
+      return Optional.of(String.valueOf(failed.getMessage()));
+    }
+    return name.equals(FOLDER + "/" + HexFormat.of().formatHex(digest.digest()))
+        ? Optional.empty()
+        : Optional.of(name + " in " + files.place() + " is damaged");
+  }
+
+  private static Pack decode(String name, DataInputStream in) throws IOException {
+    long bytes = in.readLong();
+    var digest = HexFormat.of().formatHex(in.readNBytes(32));
+    var pieces = new ArrayList<Piece>();
+    for (int left = in.readInt(); left > 0; left--) {
+      pieces.add(
+          new Piece(
+              in.readLong(),
+              in.readLong(),
+              in.readLong(),
+              in.readInt(),
+              in.readInt(),
+              in.readInt()));
+    }
+    return new Pack(name, bytes, digest, pieces);
+  }
+
+  /**
+   * Visits each whole copy of a blob in a place.
+   *
+   * @param damage receives a sentence for each list that is damaged, and was passed over
+   */
+  static void forEachBlob(PlaceFiles files, Consumer<String> damage, Visitor<PackedBlob> visitor)
+      throws IOException {
+    files.forEach(
+        FOLDER,
+        (name, bytes) -> read(files, name, PackedBlob.assembled(visitor)).ifPresent(damage));
   }
 }

@@ -1,89 +1,137 @@
 package coffer.node.backup;
 
 import coffer.node.backup.PackDirectory.Pack;
-import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
+import coffer.node.blob.disk.ChunkLayout;
+import coffer.node.scratch.ScratchTable;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The reading of packs, each whole and verified. What it finds is noted in the place. */
 final class PackReader {
-  private static final byte[] NOTHING = {};
 
-  private final BackupPlace place;
+  private static final long WHOLE = 1;
+  private static final long DAMAGED = 0;
+
   private final PlaceFiles files;
+  private final Consumer<String> damage;
+  private final Consumer<Pack> whole;
+  private final byte[] slice = new byte[ChunkLayout.CHUNK_BYTES];
 
-  /** Whether a pack is whole, for those that were read. */
-  private final Map<String, Boolean> checked = new HashMap<>();
+  /** The state of the packs that were read. */
+  private final ScratchTable checked;
 
-  private final List<String> damage = new ArrayList<>();
   private long bytes;
 
-  /** The last pack that was read: the next blob often begins in it. */
+  /** The last pack whose content was read: the next blob often begins in it. */
   private String held = "";
 
-  private byte[] content = NOTHING;
+  /** Outside the heap, of which a pack would take a large part. */
+  private ByteBuffer content = ByteBuffer.allocate(0);
 
-  PackReader(BackupPlace place, PlaceFiles files) {
-    this.place = place;
-    this.files = files;
+  /** A receiver of chunks, which are valid during the call. */
+  @FunctionalInterface
+  interface Chunks {
+    void chunk(int number, byte[] bytes, int length) throws IOException;
   }
 
   /**
-   * Reads a pack; empty when it is missing or damaged.
+   * @param damage receives a sentence for each pack that is missing or damaged
+   * @param whole receives the others
+   */
+  PackReader(PlaceFiles files, Consumer<String> damage, Consumer<Pack> whole) {
+    this.files = files;
+    this.damage = damage;
+    this.whole = whole;
+    checked = files.scratch().table();
+  }
+
+  PackReader(PlaceFiles files, Consumer<String> damage) {
+    this(files, damage, pack -> {});
+  }
+
+  /**
+   * Visits the chunks of a piece; returns false if its pack is missing or damaged.
    *
    * @throws IOException when the place does not tell
    */
-  Optional<byte[]> content(Pack pack) throws IOException {
-    if (!held.equals(pack.name()) && checked.getOrDefault(pack.name(), true)) {
+  boolean read(PackedBlob.Part part, Chunks visitor) throws IOException {
+    var pack = part.pack();
+    if (!held.equals(pack.name())) {
+      if (checked.get(pack.name()).orElse(WHOLE) == DAMAGED) {
+        return false;
+      }
       held = "";
-      content = NOTHING;
-      try {
-        content = read(pack);
-        held = pack.name();
-        bytes += pack.bytes();
-        files.foundWhole(pack.file());
-      } catch (IOException failed) {
-        PlaceFiles.requireDamage(failed);
-        damage.add(files.foundDamaged(pack.file(), pack.bytes(), failed));
+      if (content.capacity() < pack.bytes()) {
+        content = ByteBuffer.allocateDirect((int) Math.max(pack.bytes(), PackWriter.PACK_BYTES));
       }
-      checked.put(pack.name(), !held.isEmpty());
+      if (!check(pack, Optional.of(content.clear()))) {
+        return false;
+      }
+      held = pack.name();
     }
-    return held.equals(pack.name()) ? Optional.of(content) : Optional.empty();
+    part.piece()
+        .forEachChunk(
+            (number, offset, length) -> {
+              content.get(offset, slice, 0, length);
+              visitor.chunk(number, slice, length);
+            });
+    return true;
   }
 
-  private byte[] read(Pack pack) throws IOException {
-    try (var in = place.read(pack.file())) {
-      var read = new byte[Math.toIntExact(pack.bytes())];
-      // In slices, since a channel takes a buffer outside the heap that is as long as the read.
-      int length = 0;
-      for (int got = 1; got > 0 && length < read.length; length += got) {
-        got = in.readNBytes(read, length, Math.min(1 << 20, read.length - length));
-      }
-      if (length < read.length || in.read() >= 0 || !Manifest.sha256(read).equals(pack.sha256())) {
-        throw new IOException(pack.file() + " in " + place + " is damaged");
-      }
-      return read;
-    }
+  /** Whether a pack matches its digest; reads it once. */
+  boolean isWhole(Pack pack) throws IOException {
+    var known = checked.get(pack.name());
+    return known.isPresent() ? known.getAsLong() == WHOLE : check(pack, Optional.empty());
   }
 
-  /** Whether all packs of a copy match their digests; reads each pack once. */
+  /** Whether all packs of a copy do. */
   boolean isWhole(PackedBlob blob) throws IOException {
-    boolean whole = true;
+    boolean all = true;
     for (var part : blob.parts()) {
-      var known = checked.get(part.pack().name());
-      whole &= known == null ? content(part.pack()).isPresent() : known;
+      all &= isWhole(part.pack());
     }
-    return whole;
+    return all;
   }
 
-  /** A sentence for each pack that was missing or damaged. */
-  List<String> damage() {
-    return List.copyOf(damage);
+  private boolean check(Pack pack, Optional<ByteBuffer> into) throws IOException {
+    try {
+      compare(pack, into);
+    } catch (IOException failed) {
+      PlaceFiles.requireDamage(failed);
+      checked.put(pack.name(), DAMAGED);
+      damage.accept(files.foundDamaged(pack.file(), pack.bytes(), failed));
+      return false;
+    }
+    checked.put(pack.name(), WHOLE);
+    bytes += pack.bytes();
+    files.foundWhole(pack.file());
+    whole.accept(pack);
+    return true;
+  }
+
+  private void compare(Pack pack, Optional<ByteBuffer> into) throws IOException {
+    var digest = Manifest.digest();
+    long length = 0;
+    try (var in = files.place().read(pack.file())) {
+      for (int got = in.read(slice); got >= 0; got = in.read(slice)) {
+        length += got;
+        if (length > pack.bytes()) {
+          break;
+        }
+        digest.update(slice, 0, got);
+        if (into.isPresent()) {
+          into.get().put(slice, 0, got);
+        }
+      }
+    }
+    if (length != pack.bytes()
+        || !HexFormat.of().formatHex(digest.digest()).equals(pack.sha256())) {
+      throw new IOException(pack.file() + " in " + files.place() + " is damaged");
+    }
   }
 
   /** Length of the whole packs that were read. */

@@ -4,53 +4,64 @@ import coffer.node.backup.PackDirectory.Pack;
 import coffer.node.backup.PackDirectory.Piece;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.BackupPlace.Content;
-import coffer.node.backup.place.PlaceFiles;
 import coffer.node.blob.disk.ChunkLayout;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The writer of packs. Chunks are collected in memory; full packs are written on threads of their
- * own, and listed every {@value #LISTED} packs, so that a backup that was interrupted is continued
- * from there. Used by one thread.
+ * The writer of packs. Chunks are collected outside the heap; full packs are written on threads of
+ * their own, and listed at the first end of a blob after {@value #LISTED} packs or a minute, so
+ * that a backup that was killed is continued from there. Used by one thread.
  */
 final class PackWriter implements AutoCloseable {
-  private static final int PACK_BYTES = 32 * ChunkLayout.CHUNK_BYTES;
+  static final int PACK_BYTES = 32 * ChunkLayout.CHUNK_BYTES;
+
+  /** Tiny blobs would fill the heap with their pieces before they fill a pack. */
+  private static final int PACK_PIECES = 1 << 14;
+
   private static final int PARALLEL = 2;
   private static final int LISTED = 32;
-  private static final byte[] NO_BUFFER = {};
+  private static final long LISTED_NS = TimeUnit.MINUTES.toNanos(1);
+  private static final ByteBuffer NO_BUFFER = ByteBuffer.allocate(0);
 
   private final BackupPlace place;
+  private final BackupPlace.Visitor written;
+  private final PackDirectory.Writer directory;
+
   private final ExecutorService threads =
       Executors.newFixedThreadPool(
           PARALLEL, Thread.ofPlatform().daemon().name("coffer-pack-", 0).factory());
 
-  /** The lengths of the packs that are written, by file. */
-  private final Map<String, Long> written = new ConcurrentHashMap<>();
-
   private final List<Future<Pack>> writing = new ArrayList<>();
-  private List<Pack> unlisted = new ArrayList<>();
 
-  /** Arrays of packs that are written. */
-  private final Queue<byte[]> free = new ConcurrentLinkedQueue<>();
+  /** Buffers of packs that are written. */
+  private final Queue<ByteBuffer> free = new ConcurrentLinkedQueue<>();
 
-  private byte[] buffer = NO_BUFFER;
+  private ByteBuffer buffer = NO_BUFFER;
   private int length;
   private List<Piece> pieces = new ArrayList<>();
+  private int unlisted;
+  private long listedAt = System.nanoTime();
+  private long packBytes;
 
-  PackWriter(BackupPlace place) {
+  /**
+   * @param written receives each pack and each list, once it is durable
+   */
+  PackWriter(BackupPlace place, BackupPlace.Visitor written) {
     this.place = place;
+    this.written = written;
+    directory = new PackDirectory.Writer(place, written);
   }
 
   /**
@@ -60,22 +71,23 @@ final class PackWriter implements AutoCloseable {
    */
   void add(String blob, long storedBytes, int chunk, byte[] bytes, int offset, int count)
       throws IOException {
-    if (length + count > PACK_BYTES) {
+    if (length + count > PACK_BYTES || pieces.size() >= PACK_PIECES) {
       writePack();
-      // Only whole blobs may be listed: a list must not have the beginning of one alone.
-      if (chunk == 0 && unlisted.size() + writing.size() >= LISTED) {
-        list();
-      }
     }
-    if (buffer.length == 0) {
+    if (chunk == 0
+        && (unlisted >= LISTED || directory.isFull() || System.nanoTime() - listedAt > LISTED_NS)) {
+      finish();
+    }
+    if (buffer.capacity() == 0) {
       var reused = free.poll();
-      buffer = reused == null ? new byte[PACK_BYTES] : reused;
+      buffer = reused == null ? ByteBuffer.allocateDirect(PACK_BYTES) : reused;
     }
-    System.arraycopy(bytes, offset, buffer, length, count);
+    buffer.put(length, bytes, offset, count);
+
     var last = pieces.isEmpty() ? null : pieces.getLast();
     long high = HexFormat.fromHexDigitsToLong(blob, 0, 16);
     long low = HexFormat.fromHexDigitsToLong(blob, 16, 32);
-    if (last != null && last.high() == high && last.low() == low) {
+    if (chunk > 0 && last != null && last.high() == high && last.low() == low) {
       pieces.set(
           pieces.size() - 1,
           new Piece(
@@ -91,8 +103,9 @@ final class PackWriter implements AutoCloseable {
       return;
     }
     while (writing.size() >= PARALLEL) {
-      unlisted.add(done(writing.removeFirst()));
+      awaitPack();
     }
+    unlisted++;
     var full = buffer;
     int bytes = length;
     var listed = List.copyOf(pieces);
@@ -102,19 +115,41 @@ final class PackWriter implements AutoCloseable {
     pieces = new ArrayList<>();
   }
 
-  private Pack write(byte[] bytes, int count, List<Piece> listed) throws IOException {
+  private Pack write(ByteBuffer bytes, int count, List<Piece> listed) throws IOException {
     var digest = Manifest.digest();
-    digest.update(bytes, 0, count);
+    digest.update(bytes.slice(0, count));
     var pack =
         new Pack(
             UUID.randomUUID().toString().replace("-", ""),
             count,
             HexFormat.of().formatHex(digest.digest()),
             listed);
-    place.write(pack.file(), Content.of(bytes, count));
-    written.put(pack.file(), pack.bytes());
+    place.write(pack.file(), contentOf(bytes.slice(0, count)));
     free.add(bytes);
     return pack;
+  }
+
+  private static Content contentOf(ByteBuffer bytes) {
+    return new Content() {
+      @Override
+      public long length() {
+        return bytes.capacity();
+      }
+
+      @Override
+      public byte[] read(long offset, int wanted) {
+        var slice = new byte[wanted];
+        bytes.get((int) offset, slice);
+        return slice;
+      }
+    };
+  }
+
+  private void awaitPack() throws IOException {
+    var pack = done(writing.removeFirst());
+    directory.add(pack, pack.pieces());
+    packBytes += pack.bytes();
+    written.file(pack.file(), pack.bytes());
   }
 
   private static Pack done(Future<Pack> writing) throws IOException {
@@ -131,30 +166,20 @@ final class PackWriter implements AutoCloseable {
     }
   }
 
-  private void list() throws IOException {
-    while (!writing.isEmpty()) {
-      unlisted.add(done(writing.removeFirst()));
-    }
-    if (!unlisted.isEmpty()) {
-      PackDirectory.write(place, unlisted);
-      unlisted = new ArrayList<>();
-    }
-  }
-
-  /** Returns when all chunks are durable and listed. */
+  /** Returns when all chunks are durable and listed. A blob that lacks its end counts for none. */
   void finish() throws IOException {
     writePack();
-    list();
+    while (!writing.isEmpty()) {
+      awaitPack();
+    }
+    directory.end();
+    unlisted = 0;
+    listedAt = System.nanoTime();
   }
 
   /** Length of the packs written so far. */
   long bytes() {
-    return written.values().stream().mapToLong(Long::longValue).sum();
-  }
-
-  /** Whether a later listing of the place has all packs that were written. */
-  boolean isStoredIn(PlaceFiles later) {
-    return written.entrySet().stream().allMatch(pack -> later.has(pack.getKey(), pack.getValue()));
+    return packBytes;
   }
 
   @Override

@@ -5,7 +5,6 @@ import coffer.node.backup.PackDirectory.Piece;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.blob.disk.ChunkLayout;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 
 /**
@@ -18,28 +17,27 @@ record PackedBlob(List<Part> parts) {
   /** A piece, and the pack that has it. */
   record Part(Pack pack, Piece piece) {}
 
-  /** The whole copies in a directory, in the order of its packs. */
-  static List<PackedBlob> in(List<Pack> directory) {
-    var whole = new ArrayList<PackedBlob>();
-    var begun = new HashMap<String, List<Part>>();
-    for (var pack : directory) {
+  /** Visits the whole copies in the packs of one directory, where a copy's pieces are adjacent. */
+  static PackDirectory.Visitor<Pack> assembled(PackDirectory.Visitor<PackedBlob> visitor) {
+    var parts = new ArrayList<Part>();
+    return pack -> {
       for (var piece : pack.pieces()) {
-        if (piece.bytes() == piece.storedBytes()) {
-          whole.add(new PackedBlob(List.of(new Part(pack, piece))));
-          continue;
+        if (!parts.isEmpty() && !follows(parts.getLast().piece, piece)) {
+          parts.clear();
         }
-        var parts = piece.firstChunk() == 0 ? new ArrayList<Part>() : begun.remove(piece.blob());
-        if (parts != null && (parts.isEmpty() || end(parts.getLast().piece) == start(piece))) {
+        if (piece.firstChunk() == 0 || !parts.isEmpty()) {
           parts.add(new Part(pack, piece));
           if (end(piece) == piece.storedBytes()) {
-            whole.add(new PackedBlob(parts));
-          } else {
-            begun.put(piece.blob(), parts);
+            visitor.visit(new PackedBlob(List.copyOf(parts)));
+            parts.clear();
           }
         }
       }
-    }
-    return whole;
+    };
+  }
+
+  private static boolean follows(Piece last, Piece next) {
+    return last.high() == next.high() && last.low() == next.low() && end(last) == start(next);
   }
 
   private static long start(Piece piece) {
@@ -55,14 +53,7 @@ record PackedBlob(List<Part> parts) {
     return parts.stream().allMatch(part -> files.isSound(part.pack.file(), part.pack.bytes()));
   }
 
-  boolean isIn(BlobIds ids) {
-    var first = parts.getFirst().piece;
-    return ids.contains(first.high(), first.low());
-  }
-
-  /** Returns whether it is new there. */
-  boolean addTo(BlobIds ids) {
-    var first = parts.getFirst().piece;
-    return ids.add(first.high(), first.low());
+  String id() {
+    return parts.getFirst().piece.blob();
   }
 }

@@ -1,38 +1,47 @@
 package coffer.node.backup;
 
+import coffer.node.backup.Manifest.StoredFile;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
+import coffer.node.scratch.Scratch;
+import coffer.node.scratch.ScratchTable;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The deletion of old backups, and of the files that no other needs. Interrupted, it leaves files
- * too many, which the next run deletes.
+ * The deletion of old backups, and of the files that no other needs, finished or not. Interrupted,
+ * it leaves files too many, which the next run deletes.
  */
 public final class Prune {
   private final BackupPlace place;
   private final PlaceFiles files;
-  private final BlobIds needed = new BlobIds();
+  private final BlobIds needed;
+
+  /** Those of them that a backup has never had. */
+  private final BlobIds never;
+
+  private final ScratchTable tables;
 
   private long deletedBytes;
 
   /** What was deleted. */
   public record Result(List<String> backups, int left, long bytes) {}
 
-  private Prune(BackupPlace place) throws IOException {
-    this.place = place;
-    files = new PlaceFiles(place);
+  private Prune(PlaceFiles files) {
+    this.place = files.place();
+    this.files = files;
+    needed = new BlobIds(files.scratch());
+    never = new BlobIds(files.scratch());
+    tables = files.scratch().table();
   }
 
   /**
@@ -71,7 +80,8 @@ public final class Prune {
       BackupPlace place, Optional<Integer> keep, Optional<Duration> older, Clock clock)
       throws IOException {
     PlaceOwner.owner(place);
-    try (var lock = PlaceLock.exclusive(place, clock)) {
+    try (var lock = PlaceLock.exclusive(place, clock);
+        var scratch = Scratch.temporary()) {
       var ids = Manifest.ids(place);
       if (ids.isEmpty()) {
         // The next backup goes on with what an interrupted one has copied.
@@ -80,54 +90,77 @@ public final class Prune {
       }
       // Not read, so that a damaged one can go.
       var due = new TreeSet<>(due(ids, keep, Optional.empty(), id -> Instant.MAX, clock.instant()));
-      var manifests = new TreeMap<String, Manifest>();
+      var made = new TreeMap<String, Instant>();
       for (var id : ids) {
         if (!due.contains(id)) {
-          manifests.put(id, Manifest.of(place, id));
+          made.put(id, Manifest.of(place, id).time());
         }
       }
-      Function<String, Instant> made = id -> Objects.requireNonNull(manifests.get(id)).time();
-      due.addAll(
-          due(List.copyOf(manifests.keySet()), Optional.empty(), older, made, clock.instant()));
-      manifests.keySet().removeAll(due);
-      var prune = new Prune(place);
-      var tables = prune.filesOf(manifests.values());
-      var packs = new PackPrune(place, prune.files, prune.needed);
-      if (!due.isEmpty()) {
-        prune.requireRestorable(manifests.lastEntry().getValue(), packs);
+      Function<String, Instant> time = id -> Objects.requireNonNull(made.get(id));
+      due.addAll(due(List.copyOf(made.keySet()), Optional.empty(), older, time, clock.instant()));
+      made.keySet().removeAll(due);
+      var prune = new Prune(new PlaceFiles(place, scratch));
+      for (var id : made.keySet()) {
+        prune.keep(Manifest.of(place, id));
       }
+      prune.keepUnfinished();
+      var packs = new PackPrune(prune.files, prune.needed);
+      if (!due.isEmpty()) {
+        prune.requireRestorable(Manifest.of(place, made.lastKey()), packs);
+      }
+      // Reading a large place takes long.
+      lock.requireHeld();
       for (var id : due) {
         place.delete(Manifest.FOLDER + "/" + id);
       }
-      prune.deleteTables(tables);
-      prune.deletedBytes += packs.delete(lock, manifests.values());
-      new PlaceFiles(place).dropStaleFindings();
+      prune.deleteTables();
+      prune.deletedBytes += packs.delete(lock, prune.never);
+      prune.files.now().dropStaleFindings();
       place.clean();
-      return new Result(List.copyOf(due), manifests.size(), prune.deletedBytes);
+      return new Result(List.copyOf(due), made.size(), prune.deletedBytes);
     }
   }
 
-  /** The files of the backups that stay; also notes their blobs. */
-  private Set<String> filesOf(Iterable<Manifest> manifests) throws IOException {
-    var names = new HashSet<String>();
-    for (var manifest : manifests) {
-      for (var file : manifest.files()) {
-        if (names.add(file.stored()) && file.isList()) {
-          try {
-            BlobList.read(place, file, (blob, storedBytes) -> needed.add(blob));
-          } catch (IOException damaged) {
-            PlaceFiles.requireDamage(damaged);
-            throw refusal(manifest, String.valueOf(damaged.getMessage()));
-          }
-        }
+  /** Notes the files and blobs of a backup that stays. */
+  private void keep(Manifest manifest) throws IOException {
+    for (var file : manifest.files()) {
+      try {
+        keep(file);
+      } catch (IOException damaged) {
+        PlaceFiles.requireDamage(damaged);
+        throw refusal(manifest, String.valueOf(damaged.getMessage()));
       }
     }
-    return names;
+    Optional.ofNullable(manifest.allMissing()).ifPresent(list -> tables.add(list.stored()));
+    manifest.neverCopied(files).forEach(never::add);
+  }
+
+  private void keep(StoredFile file) throws IOException {
+    if (tables.add(file.stored()) && file.isList()) {
+      BlobList.read(place, file, needed::add);
+    }
+  }
+
+  private void keepUnfinished() throws IOException {
+    Manifest.Copied.in(place)
+        .forEach(
+            note -> {
+              keep(note.file());
+              var list = note.file().blobs();
+              try {
+                if (list != null) {
+                  keep(list);
+                }
+              } catch (IOException damaged) {
+                // The next backup copies these blobs again.
+                PlaceFiles.requireDamage(damaged);
+              }
+            });
   }
 
   /** Older backups go only while the newest has all that it was made with. */
   private void requireRestorable(Manifest newest, PackPrune packs) throws IOException {
-    var never = newest.neverCopied();
+    var unread = newest.neverCopied(files);
     for (var file : newest.files()) {
       if (!files.isSound(file.stored(), file.bytes())) {
         throw refusal(newest, file.stored() + " is missing or damaged");
@@ -137,7 +170,7 @@ public final class Prune {
             place,
             file,
             (blob, storedBytes) -> {
-              if (!packs.hasSound(blob) && !never.contains(blob)) {
+              if (!packs.hasSound(blob) && !unread.contains(blob)) {
                 throw refusal(newest, "it lacks blobs");
               }
             });
@@ -151,12 +184,14 @@ public final class Prune {
             .formatted(damaged.id(), why));
   }
 
-  private void deleteTables(Set<String> needed) throws IOException {
-    for (var file : place.list("tables").entrySet()) {
-      if (!needed.contains(file.getKey())) {
-        place.delete(file.getKey());
-        deletedBytes += file.getValue();
-      }
-    }
+  private void deleteTables() throws IOException {
+    files.forEach(
+        "tables",
+        (file, bytes) -> {
+          if (!tables.contains(file)) {
+            place.delete(file);
+            deletedBytes += bytes;
+          }
+        });
   }
 }

@@ -2,15 +2,19 @@ package coffer.node.backup;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.NodeCall.Description;
+import coffer.node.backup.RestoreMark.Position;
 import coffer.node.backup.RestoreMark.Progress;
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.place.PlaceFiles;
 import coffer.node.index.SavedIndex;
+import coffer.node.scratch.Scratch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +25,17 @@ import java.util.function.Consumer;
 /**
  * The restore of a backup through a running node into its empty cluster: first the blobs, then the
  * rows, last the buckets. Everything is checked before anything is written. An interrupted restore
- * can be repeated.
+ * goes on when it is repeated: without the blobs that the cluster has, and after the last row that
+ * its {@link RestoreMark} names.
  */
 public final class Restore {
   static final String REGION = "region";
 
+  /** Batches of rows between two marks, each of about 1 MiB. */
+  private static final int MARKED = 16;
+
   private final NodeConnection node;
+  private final PlaceFiles files;
   private final Manifest manifest;
   private final BlobRestore blobs;
   private final boolean skipDamaged;
@@ -57,26 +66,27 @@ public final class Restore {
   }
 
   /** A saved group, and the group that gets its rows. */
-  private record Source(String from, String to, SavedIndex index) {
-    BlobIds blobs() throws IOException {
-      var ids = new BlobIds();
-      index.forEachBlob(blob -> ids.add(blob.blobId()));
-      return ids;
-    }
-  }
+  private record Source(String from, String to, SavedIndex index, BlobIds blobs) {}
 
   private Restore(
-      BackupPlace place,
+      PlaceFiles files,
       NodeConnection node,
       Manifest manifest,
       boolean skipDamaged,
-      Consumer<String> progress)
-      throws IOException {
+      Consumer<String> progress) {
+    this.files = files;
     this.node = node;
     this.manifest = manifest;
     this.skipDamaged = skipDamaged;
     this.progress = progress;
-    blobs = new BlobRestore(place, node, progress);
+    blobs = new BlobRestore(files, node, progress);
+  }
+
+  /** Whether a restore into the cluster of a running node has begun to write, and not ended. */
+  public static boolean isUnfinished(Path data) throws IOException {
+    try (var node = NodeConnection.open(data)) {
+      return findBegun(node).isPresent();
+    }
   }
 
   /** Whether a node serves the folder. */
@@ -138,12 +148,16 @@ public final class Restore {
                 + begun.get().backup()
                 + "; nothing was written");
       }
-      var restored =
-          new Restore(place, node, manifest, skipDamaged, progress)
-              .restore(place, targets, data, begun);
-      lock.requireHeld();
-      node.call(new NodeCall.EndRestore());
-      return restored;
+      var job = "restore-" + UUID.randomUUID();
+      try (var held = HeldGarbage.hold(node, job);
+          var scratch = Scratch.in(FrozenIndexes.folder(data, job))) {
+        var restored =
+            new Restore(new PlaceFiles(place, scratch), node, manifest, skipDamaged, progress)
+                .restore(targets, held, begun, about);
+        lock.requireHeld();
+        node.call(new NodeCall.EndRestore());
+        return restored;
+      }
     }
   }
 
@@ -220,23 +234,26 @@ public final class Restore {
    * @param begun the mark of an interrupted restore
    */
   private Result restore(
-      BackupPlace place, Map<String, String> targets, Path data, Optional<Progress> begun)
+      Map<String, String> targets, HeldGarbage held, Optional<Progress> begun, Description about)
       throws IOException {
-    var job = "restore-" + UUID.randomUUID();
-    try (var held = HeldGarbage.hold(node, job);
-        var saved = new SavedGroups(place, node, FrozenIndexes.folder(data, job))) {
+    try (var saved = new SavedGroups(files, node)) {
       for (var target : targets.entrySet()) {
         open(saved, target.getKey(), target.getValue());
       }
       if (begun.filter(Progress::dataWritten).isPresent()) {
         leftOut = Math.max(leftOut, begun.get().leftOut());
+        refused = begun.get().refused();
       } else {
+        for (var source : sources) {
+          source.index.forEachBlob(blob -> source.blobs.add(blob.blobId()));
+        }
         requireWhole();
-        node.call(new NodeCall.MarkRestore(new Progress(manifest.id(), false)));
-        restoreData(begun.isEmpty());
+        mark(begun.orElse(new Progress(manifest.id(), false)));
+        restoreData(begun, begun.isPresent() && about.findsBlobs());
         held.requireHeld();
-        node.call(new NodeCall.MarkRestore(new Progress(manifest.id(), true, leftOut)));
+        mark(new Progress(manifest.id(), true, leftOut, refused, null));
       }
+
       long buckets = 0;
       long objects = -objectsLeftOut;
       for (var source : sources) {
@@ -251,7 +268,7 @@ public final class Restore {
   /** Half an index would bring back what was deleted, so a group is restored whole or not. */
   private void open(SavedGroups saved, String from, String to) throws IOException {
     try {
-      sources.add(new Source(from, to, saved.index(manifest, from)));
+      sources.add(new Source(from, to, saved.index(manifest, from), new BlobIds(files.scratch())));
     } catch (SavedGroups.DamagedFileException lost) {
       if (from.equals(REGION) || !skipDamaged) {
         throw new IOException(
@@ -272,12 +289,12 @@ public final class Restore {
     }
     long objects = 0;
     for (var source : sources) {
-      var lost = blobs.lacking(source.blobs());
-      if (lost.without(manifest.neverCopied()).size() > 0) {
+      var lost = blobs.lacking(source.blobs);
+      if (blobs.hasLost(manifest, lost)) {
         objects +=
             source
                 .index
-                .damage(lost::contains)
+                .damage(lost::contains, files.scratch())
                 .forEachName(name -> progress.accept("lost in the backup: " + name));
       }
     }
@@ -286,31 +303,63 @@ public final class Restore {
     }
   }
 
+  private void mark(Progress reached) throws IOException {
+    node.call(new NodeCall.MarkRestore(reached));
+  }
+
   /**
-   * @param first whether no earlier attempt has written rows
+   * @param again see {@link BlobRestore#restore}
    */
-  private void restoreData(boolean first) throws IOException {
+  private void restoreData(Optional<Progress> begun, boolean again) throws IOException {
     var lost = new ArrayList<BlobIds>();
     try {
       for (var source : sources) {
-        lost.add(blobs.restore(source.to, source.blobs(), id -> id, this::requireWhole));
+        lost.add(blobs.restore(source.to, source.blobs, id -> id, again, this::requireWhole));
+        missing += lost.getLast().size();
       }
     } catch (SavedGroups.DamagedFileException damaged) {
-      if (first) {
+      if (begun.isEmpty()) {
         // The cluster is still empty, and may take another backup.
         node.call(new NodeCall.EndRestore());
       }
       throw damaged;
     }
     progress.accept(blobs.count() + " blobs restored, now the index");
+    if (missing + leftOut == 0) {
+      restoreAllRows(begun);
+      return;
+    }
+    // What is left out may differ between attempts, so these begin with the first row.
+    mark(new Progress(manifest.id(), false));
     for (int at = 0; at < sources.size(); at++) {
       restoreRows(sources.get(at), lost.get(at));
     }
   }
 
+  private void restoreAllRows(Optional<Progress> begun) throws IOException {
+    var written = begun.map(Progress::written);
+    refused = written.isPresent() ? begun.orElseThrow().refused() : 0;
+    for (var source : sources) {
+      if (written.isPresent() && !written.get().group().equals(source.from)) {
+        continue;
+      }
+      var batches = new long[1];
+      source.index.forEachDataBatchAfter(
+          HexFormat.of().parseHex(written.map(Position::key).orElse("")),
+          rows -> {
+            write(source, rows);
+            if (++batches[0] % MARKED == 0) {
+              var last =
+                  new Position(source.from, HexFormat.of().formatHex(SavedIndex.lastKey(rows)));
+              mark(new Progress(manifest.id(), false, 0, refused, last));
+            }
+          });
+      written = Optional.empty();
+    }
+  }
+
   private void restoreRows(Source source, BlobIds lost) throws IOException {
-    missing += lost.size();
-    var damage = lost.size() == 0 ? source.index.noDamage() : source.index.damage(lost::contains);
+    var damage = source.index.damage(lost::contains, files.scratch());
     leftOut += damage.forEachName(name -> progress.accept("left out, its data is lost: " + name));
     objectsLeftOut += damage.objects();
     source.index.forEachDataBatch(damage, rows -> write(source, rows));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The mark of a restore into a running cluster: the row {@value #ROW} of the region's key ring.
@@ -24,12 +25,22 @@ final class RestoreMark {
    *
    * @param dataWritten whether everything but KMS keys, identities and buckets is there
    * @param leftOut number of the damaged objects that are not, once the data is written
+   * @param refused number of the rows so far that had been changed on a disk
+   * @param written the last row that is there, if nothing was left out before it
    */
-  record Progress(String backup, boolean dataWritten, long leftOut) {
+  record Progress(
+      String backup, boolean dataWritten, long leftOut, long refused, @Nullable Position written) {
     Progress(String backup, boolean dataWritten) {
-      this(backup, dataWritten, 0);
+      this(backup, dataWritten, 0, 0, null);
     }
   }
+
+  /**
+   * A row of a saved group.
+   *
+   * @param key in hex
+   */
+  record Position(String group, String key) {}
 
   RestoreMark(KeyRing ring) {
     this.ring = ring;

@@ -7,7 +7,7 @@ import coffer.node.blob.disk.ChunkLayout;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.placement.Scope;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +19,9 @@ import java.util.concurrent.CompletableFuture;
  * interrupted, are kept. Blocks; not safe for use by several threads.
  */
 final class RestoredBlobs implements AutoCloseable {
+  /** Enough to share a flush, and a small part of a disk's queue. */
+  private static final int FINISHING_MAX = 256;
+
   private final BlobStore blobs;
   private final LocalBlobs disk;
 
@@ -35,7 +38,7 @@ final class RestoredBlobs implements AutoCloseable {
 
   /** Returns when all blobs that end with these chunks are durable. */
   void write(Scope scope, List<Chunk> chunks, ByteBuffer data) {
-    var finished = new ArrayList<CompletableFuture<Void>>();
+    var finished = new ArrayDeque<CompletableFuture<Void>>();
     var present = present(chunks);
     for (var chunk : chunks) {
       var bytes = new byte[ChunkReads.lengthOf(chunk)];
@@ -50,6 +53,9 @@ final class RestoredBlobs implements AutoCloseable {
       if (!skipped.equals(chunk.blob())) {
         var writer = open.filter(blob -> blob.blobId().equals(chunk.blob()));
         finished.addAll(append(writer.orElseThrow(), chunk, bytes));
+      }
+      if (finished.size() == FINISHING_MAX) {
+        finished.removeFirst().join();
       }
     }
     finished.forEach(CompletableFuture::join);

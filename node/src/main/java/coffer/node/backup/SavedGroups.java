@@ -2,13 +2,14 @@ package coffer.node.backup;
 
 import coffer.http.bucket.BucketKind;
 import coffer.http.bucket.BucketNames;
-import coffer.kms.durable.DurableFile;
 import coffer.node.backup.Manifest.Group;
 import coffer.node.backup.Manifest.StoredFile;
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.place.PlaceFiles;
 import coffer.node.config.DataFolder;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.SavedName;
+import coffer.node.scratch.Scratch;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -28,8 +30,9 @@ final class SavedGroups implements AutoCloseable {
 
   private final BackupPlace place;
   private final BackupKeys keys;
-  private final Path folder;
+  private final Scratch scratch;
   private final Map<String, SavedIndex> opened = new HashMap<>();
+  private final List<Path> folders = new ArrayList<>();
 
   /** A file of the backup is not as it was written, so that trying again is of no use. */
   static final class DamagedFileException extends IOException {
@@ -38,26 +41,17 @@ final class SavedGroups implements AutoCloseable {
     }
   }
 
-  /**
-   * @param folder made here, and deleted at the end
-   */
-  SavedGroups(BackupPlace place, BackupKeys keys, Path folder) throws IOException {
-    this.place = place;
+  SavedGroups(PlaceFiles files, BackupKeys keys) {
+    this.place = files.place();
+    this.scratch = files.scratch();
     this.keys = keys;
-    this.folder = folder;
-    DurableFile.createFolders(folder);
-  }
-
-  /** In a folder of the system's that only this user can read. */
-  static SavedGroups temporary(BackupPlace place, BackupKeys keys) throws IOException {
-    return new SavedGroups(place, keys, Files.createTempDirectory("coffer-index-"));
   }
 
   /** Visits the objects, versions and uploads that consist of any of these blobs. */
   void forEachAffected(List<Group> groups, BlobIds lost, Consumer<SavedName> visitor)
       throws IOException {
     for (var group : groups) {
-      index(group).damage(lost::contains).forEachName(visitor);
+      index(group).damage(lost::contains, scratch).forEachName(visitor);
     }
   }
 
@@ -96,7 +90,8 @@ final class SavedGroups implements AutoCloseable {
   }
 
   private SavedIndex open(Group group) throws IOException {
-    var database = Files.createTempDirectory(folder, "group-");
+    var database = Files.createTempDirectory(scratch.folder(), "group-");
+    folders.add(database);
     for (var file : group.files()) {
       var copy = database.resolve(file.name() + ".encrypted");
       try (var out = Files.newOutputStream(copy)) {
@@ -144,6 +139,6 @@ final class SavedGroups implements AutoCloseable {
   @Override
   public void close() {
     opened.values().forEach(SavedIndex::close);
-    DataFolder.delete(folder);
+    folders.forEach(DataFolder::delete);
   }
 }

@@ -3,6 +3,9 @@ package coffer.node.backup;
 import coffer.node.backup.Manifest.StoredFile;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
+import coffer.node.backup.resume.VerifiedFiles;
+import coffer.node.scratch.Scratch;
+import coffer.node.scratch.ScratchTable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Clock;
@@ -17,32 +20,44 @@ import java.util.function.Function;
 /**
  * The check of whole backups, without a node and without the root key: reads every file, compares
  * it with its digest, and looks for a blob of every object. Damage is noted in the place, so that
- * the next backup does not build on it. The seal of the manifest is verified by a restore.
+ * the next backup does not build on it. The seal of the manifest is verified by a restore. Files
+ * that an interrupted check has {@linkplain VerifiedFiles found whole} are not read again.
  */
 public final class Verification {
+  private static final int PROBLEMS_MAX = 1000;
+
   private final BackupPlace place;
   private final PlaceFiles files;
+  private final VerifiedFiles earlier;
   private final Consumer<String> report;
   private final List<String> problems = new ArrayList<>();
 
-  /** For each file of an index that was read, what is wrong with it. */
-  private final Map<String, Optional<String>> verified = new HashMap<>();
+  /** The files of indexes that are whole. */
+  private final ScratchTable whole;
 
-  private final BlobIds wanted = new BlobIds();
-  private final BlobIds found = new BlobIds();
+  /** What is wrong with the others. */
+  private final Map<String, String> damaged = new HashMap<>();
+
+  private final BlobIds wanted;
+  private final BlobIds found;
+
   private long bytes;
 
   /**
    * What was found.
    *
-   * @param problems a sentence for each
+   * @param problems a sentence for each, or for the first thousand
    */
   public record Result(int backups, long blobs, long bytes, List<String> problems) {}
 
-  private Verification(BackupPlace place, Consumer<String> report) throws IOException {
-    this.place = place;
+  private Verification(PlaceFiles files, Clock clock, Consumer<String> report) throws IOException {
+    this.place = files.place();
+    this.files = files;
     this.report = report;
-    files = new PlaceFiles(place);
+    earlier = new VerifiedFiles(place, files.scratch(), clock);
+    whole = files.scratch().table();
+    wanted = new BlobIds(files.scratch());
+    found = new BlobIds(files.scratch());
   }
 
   /**
@@ -68,25 +83,34 @@ public final class Verification {
       Function<Manifest, Optional<BackupKeys>> keys,
       Consumer<String> report)
       throws IOException {
-    try (var lock = PlaceLock.readOnly(place, clock)) {
-      var check = new Verification(place, report);
-      var manifests = new ArrayList<Manifest>();
+    try (var lock = PlaceLock.readOnly(place, clock);
+        var scratch = Scratch.temporary()) {
+      var check = new Verification(new PlaceFiles(place, scratch), clock, report);
+      if (check.earlier.count() > 0) {
+        report.accept(
+            "going on with a verify that was interrupted: %,d files are not read again"
+                .formatted(check.earlier.count()));
+      }
+      var readable = new ArrayList<String>();
       for (var id : ids) {
-        check.verifyIndex(id).ifPresent(manifests::add);
+        check.verifyIndex(id).ifPresent(manifest -> readable.add(id));
       }
       check.verifyPacks();
       if (check.found.size() < check.wanted.size()) {
-        for (var manifest : manifests) {
-          check.reportLost(manifest, keys);
+        for (var id : readable) {
+          check.reportLost(Manifest.of(place, id), keys);
         }
       }
       lock.requireHeld();
+      check.earlier.end();
       return new Result(ids.size(), check.wanted.size(), check.bytes, List.copyOf(check.problems));
     }
   }
 
   private void problem(String sentence) {
-    problems.add(sentence);
+    if (problems.size() < PROBLEMS_MAX) {
+      problems.add(sentence);
+    }
     report.accept(sentence);
   }
 
@@ -118,50 +142,63 @@ public final class Verification {
   }
 
   private Optional<String> verify(StoredFile file) throws IOException {
-    var damage = verified.get(file.stored());
-    if (damage == null) {
+    if (!isWhole(file) && !damaged.containsKey(file.stored())) {
       try {
-        SavedGroups.verify(place, file, OutputStream.nullOutputStream());
-        if (file.isList()) {
-          BlobList.read(place, file, (blob, storedBytes) -> wanted.add(blob));
+        if (file.isList() || !wasVerified(file.stored(), file.bytes(), file.sha256())) {
+          SavedGroups.verify(place, file, OutputStream.nullOutputStream());
+          bytes += file.bytes();
+          earlier.add(file.stored(), file.sha256());
         }
-        bytes += file.bytes();
+        if (file.isList()) {
+          BlobList.read(place, file, wanted::add);
+        }
         files.foundWhole(file.stored());
-        damage = Optional.empty();
+        whole.add(file.stored());
       } catch (IOException failed) {
         PlaceFiles.requireDamage(failed);
-        damage = Optional.of(files.foundDamaged(file.stored(), file.bytes(), failed));
+        damaged.put(file.stored(), files.foundDamaged(file.stored(), file.bytes(), failed));
       }
-      verified.put(file.stored(), damage);
     }
-    return damage;
+    return Optional.ofNullable(damaged.get(file.stored()));
+  }
+
+  private boolean wasVerified(String file, long length, String sha256) {
+    return earlier.has(file, sha256) && files.isSound(file, length);
   }
 
   private void verifyPacks() throws IOException {
-    var reader = new PackReader(place, files);
-    var damage =
-        new ArrayList<>(
-            PackDirectory.forEachBlob(
-                place,
-                blob -> {
-                  if (blob.isIn(wanted) && reader.isWhole(blob)) {
-                    blob.addTo(found);
-                  }
-                }));
-    damage.addAll(reader.damage());
+    var damage = files.scratch().table();
+    var reader =
+        new PackReader(files, damage::add, pack -> earlier.add(pack.file(), pack.sha256()));
+    PackDirectory.forEachBlob(
+        files,
+        damage::add,
+        blob -> {
+          if (wanted.contains(blob.id()) && isWhole(blob, reader)) {
+            found.add(blob.id());
+          }
+        });
     bytes += reader.bytes();
-    boolean harmless = found.size() == wanted.size();
-    damage.forEach(
-        why -> report.accept(harmless ? why + ", but all that is needed has another copy" : why));
+    var harm = found.size() == wanted.size() ? ", but all that is needed has another copy" : "";
+    damage.forEach("", (why, none) -> report.accept(why + harm));
+  }
+
+  private boolean isWhole(PackedBlob blob, PackReader reader) throws IOException {
+    boolean all = true;
+    for (var part : blob.parts()) {
+      var pack = part.pack();
+      all &= wasVerified(pack.file(), pack.bytes(), pack.sha256()) || reader.isWhole(pack);
+    }
+    return all;
   }
 
   private boolean isWhole(StoredFile file) {
-    return verified.getOrDefault(file.stored(), Optional.empty()).isEmpty();
+    return whole.contains(file.stored());
   }
 
   private void reportLost(Manifest manifest, Function<Manifest, Optional<BackupKeys>> keys)
       throws IOException {
-    var lost = new BlobIds();
+    var lost = new BlobIds(files.scratch());
     for (var file : manifest.files()) {
       if (file.isList() && isWhole(file)) {
         BlobList.read(
@@ -178,7 +215,7 @@ public final class Verification {
       return;
     }
     var backup = "backup " + manifest.id();
-    long never = manifest.missing().stream().filter(lost::contains).count();
+    long never = lost.size() - lost.without(manifest.neverCopied(files)).size();
     problem(
         "%s lacks %,d blobs of objects%s"
             .formatted(
@@ -191,7 +228,7 @@ public final class Verification {
           manifest.groups().stream()
               .filter(group -> group.files().stream().allMatch(this::isWhole));
       try (var open = opened.get();
-          var saved = SavedGroups.temporary(place, open)) {
+          var saved = new SavedGroups(files, open)) {
         saved.forEachAffected(
             readable.toList(), lost, name -> report.accept(backup + " has lost " + name));
       }

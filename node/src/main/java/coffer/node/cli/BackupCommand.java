@@ -12,12 +12,14 @@ import coffer.node.config.OptionNumber;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -99,6 +101,8 @@ final class BackupCommand implements Runnable {
       }
     } catch (IOException failed) {
       throw FileFailure.of(failed);
+    } catch (UncheckedIOException failed) {
+      throw FileFailure.of(Objects.requireNonNull(failed.getCause()));
     }
   }
 
@@ -121,7 +125,7 @@ final class BackupCommand implements Runnable {
           ("the backup is incomplete: no node can read %,d blobs. All other objects are in it."
                   + " Start the nodes that are down and back up again; coffer check shows what is"
                   + " lost")
-              .formatted(made.missing().size()));
+              .formatted(made.unreadable()));
     }
   }
 
@@ -167,7 +171,7 @@ final class BackupCommand implements Runnable {
                     size(manifest.bytes()),
                     manifest.missing().isEmpty()
                         ? ""
-                        : ", without %,d unreadable blobs".formatted(manifest.missing().size())));
+                        : ", without %,d unreadable blobs".formatted(manifest.unreadable())));
       } catch (IOException damaged) {
         System.out.println(each + "  " + damaged.getMessage());
       }

@@ -11,7 +11,9 @@ import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.start.FolderRestore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -110,6 +112,8 @@ final class RestoreCommand implements Runnable {
       requireComplete(restored.leftOut(), restored.refused());
     } catch (IOException failed) {
       throw FileFailure.of(failed);
+    } catch (UncheckedIOException failed) {
+      throw FileFailure.of(Objects.requireNonNull(failed.getCause()));
     }
   }
 

@@ -6,23 +6,21 @@ import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
+import coffer.node.scratch.Scratch;
+import coffer.node.scratch.ScratchTable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 /**
  * The objects, versions and uploads in a saved group that consist of lost blobs. Found by scans in
- * key order, with 8 bytes of memory for each lost blob.
+ * key order.
  */
 public final class SavedDamage {
   private static final int BUCKET_END = 1 + RowKeys.ID_BYTES;
@@ -31,29 +29,27 @@ public final class SavedDamage {
   private final SavedRows rows;
   private final Map<String, Bucket> buckets = new HashMap<>();
 
-  /** The {@link #digest}s of the extent groups with a lost blob, sorted. */
-  private final long[] groups;
+  /** The {@link #group}s with a lost blob. */
+  private final ScratchTable groups;
 
   /** The keys of the rows that point to a damaged version {@code null}. */
-  private final Set<ByteBuffer> pointers = new HashSet<>();
+  private final ScratchTable pointers;
 
-  /**
-   * @param lost empty if no blob is, which saves a scan
-   */
-  SavedDamage(SavedRows rows, Optional<Predicate<String>> lost) throws IOException {
+  private boolean any;
+
+  SavedDamage(SavedRows rows, Predicate<String> lost, Scratch scratch) throws IOException {
     this.rows = rows;
-    var found = LongStream.builder();
-    if (lost.isPresent()) {
-      rows.forEach(RowKeys.kind(RowKeys.BUCKET), this::addBucket);
-      rows.forEach(
-          RowKeys.kind(RowKeys.EXTENT),
-          (key, stored) -> {
-            if (ExtentCodec.blobId(RowBinding.unchecked(stored)).filter(lost.get()).isPresent()) {
-              found.add(digest(key));
-            }
-          });
-    }
-    groups = found.build().sorted().toArray();
+    groups = scratch.table();
+    pointers = scratch.table();
+    rows.forEach(RowKeys.kind(RowKeys.BUCKET), this::addBucket);
+    rows.forEach(
+        RowKeys.kind(RowKeys.EXTENT),
+        (key, stored) -> {
+          if (ExtentCodec.blobId(RowBinding.unchecked(stored)).filter(lost).isPresent()) {
+            groups.put(group(key), 0);
+            any = true;
+          }
+        });
   }
 
   private void addBucket(byte[] key, byte[] stored) {
@@ -62,24 +58,19 @@ public final class SavedDamage {
     buckets.put(bucket.id(), bucket);
   }
 
-  /** Of the random ids of bucket and group at the beginning of an extent's key. */
-  private static long digest(byte[] extentKey) {
-    var ids = ByteBuffer.wrap(extentKey, 1, 2 * RowKeys.ID_BYTES);
-    long digest = 0;
-    while (ids.hasRemaining()) {
-      digest = 31 * digest + ids.getLong();
-    }
-    return digest;
+  /** The ids of bucket and group at the beginning of an extent's key. */
+  private static byte[] group(byte[] extentKey) {
+    return Arrays.copyOfRange(extentKey, 1, BUCKET_END + RowKeys.ID_BYTES);
   }
 
   private boolean isDamaged(byte[] extentKey) {
-    return Arrays.binarySearch(groups, digest(extentKey)) >= 0;
+    return groups.contains(group(extentKey));
   }
 
   /** Visits the damaged objects, then older versions, then uploads; returns their number. */
   public long forEachName(Consumer<SavedName> visitor) throws IOException {
     var count = new long[1];
-    if (groups.length > 0) {
+    if (any) {
       for (byte kind : new byte[] {RowKeys.OBJECT, RowKeys.VERSION, UPLOAD}) {
         rows.forEach(
             RowKeys.kind(kind),
@@ -98,7 +89,7 @@ public final class SavedDamage {
   /** Number of the damaged objects, without older versions. */
   public long objects() throws IOException {
     var count = new long[1];
-    if (groups.length > 0) {
+    if (any) {
       rows.forEach(RowKeys.kind(RowKeys.OBJECT), (key, row) -> count[0] += has(key, row) ? 1 : 0);
     }
     return count[0];
@@ -106,12 +97,12 @@ public final class SavedDamage {
 
   /** Whether a row belongs to something damaged. To be asked in key order. */
   boolean has(byte[] key, byte[] stored) {
-    if (groups.length == 0) {
+    if (!any) {
       return false;
     }
     return key[0] == RowKeys.EXTENT
         ? isDamaged(key)
-        : damaged(key, stored).isPresent() || pointers.contains(ByteBuffer.wrap(key));
+        : damaged(key, stored).isPresent() || pointers.contains(key);
   }
 
   private Optional<SavedName> damaged(byte[] key, byte[] stored) {
@@ -131,7 +122,7 @@ public final class SavedDamage {
             .filter(object -> isDamaged(RowKeys.extents(bucket.id(), object.group())))
             .map(object -> version.name());
     if (damaged.isPresent() && !version.isCurrent() && version.row().version().isNull()) {
-      pointers.add(ByteBuffer.wrap(RowKeys.nullVersion(bucket.id(), damaged.get().key())));
+      pointers.put(RowKeys.nullVersion(bucket.id(), damaged.get().key()), 0);
     }
     return damaged;
   }
@@ -152,7 +143,7 @@ public final class SavedDamage {
   public void forEachHiddenBatch(SavedIndex.Batches visitor) throws IOException {
     var batch = new RowBatch(visitor);
     for (var bucket : buckets.values()) {
-      if (bucket.versioning().isPresent()) {
+      if (any && bucket.versioning().isPresent()) {
         rows.forEach(
             RowKeys.objects(bucket.id()),
             (key, stored) -> {

@@ -6,11 +6,13 @@ import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.scratch.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -21,7 +23,8 @@ import java.util.function.Predicate;
 public final class SavedIndex implements AutoCloseable {
   /**
    * The kinds that belong to the group that was saved, and not to its data: the position in its
-   * log, garbage, members, and calls.
+   * log, garbage, members, and calls. So do all after the last of these, which the group that gets
+   * the data derives from it.
    */
   private static final List<Byte> LEFT_OUT =
       List.of(
@@ -84,23 +87,40 @@ public final class SavedIndex implements AutoCloseable {
 
   /** Visits the rows of objects, versions and uploads, for {@link IndexBackup#restore}. */
   public void forEachDataBatch(Batches visitor) throws IOException {
-    forEachDataBatch(noDamage(), visitor);
+    forEachDataBatchAfter(new byte[0], visitor);
+  }
+
+  /** As {@link #forEachDataBatch(Batches)}, for the rows after a {@link #lastKey}. */
+  public void forEachDataBatchAfter(byte[] key, Batches visitor) throws IOException {
+    forEachDataBatch(key, (any, stored) -> false, visitor);
   }
 
   /** As {@link #forEachDataBatch(Batches)}, without what is damaged. */
   public void forEachDataBatch(SavedDamage leftOut, Batches visitor) throws IOException {
+    forEachDataBatch(new byte[0], leftOut::has, visitor);
+  }
+
+  private void forEachDataBatch(byte[] after, BiPredicate<byte[], byte[]> leftOut, Batches visitor)
+      throws IOException {
     var batch = new RowBatch(visitor);
-    rows.forEach(
-        new byte[0],
-        (key, stored) -> {
-          if (key[0] != RowKeys.BUCKET
-              && key[0] != RowKeys.KEY_RING
-              && !LEFT_OUT.contains(key[0])
-              && !leftOut.has(key, stored)) {
-            batch.add(key, stored);
-          }
-        });
+    for (byte kind = after.length == 0 ? 0 : after[0]; kind <= RowKeys.PROOF; kind++) {
+      if (kind != RowKeys.BUCKET && kind != RowKeys.KEY_RING && !LEFT_OUT.contains(kind)) {
+        rows.forEach(
+            RowKeys.kind(kind),
+            after,
+            (key, stored) -> {
+              if (!leftOut.test(key, stored)) {
+                batch.add(key, stored);
+              }
+            });
+      }
+    }
     batch.end();
+  }
+
+  /** The key of the last row in a batch. */
+  public static byte[] lastKey(byte[] batch) {
+    return RowChanges.decode(batch).rows().lastKey();
   }
 
   /**
@@ -125,13 +145,8 @@ public final class SavedIndex implements AutoCloseable {
   }
 
   /** The objects, versions and uploads that consist of any of these blobs. */
-  public SavedDamage damage(Predicate<String> lost) throws IOException {
-    return new SavedDamage(rows, Optional.of(lost));
-  }
-
-  /** The damage where no blob is lost. */
-  public SavedDamage noDamage() throws IOException {
-    return new SavedDamage(rows, Optional.empty());
+  public SavedDamage damage(Predicate<String> lost, Scratch scratch) throws IOException {
+    return new SavedDamage(rows, lost, scratch);
   }
 
   /** The bucket of this name, if the group has it. */

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,7 +25,8 @@ import java.util.function.Supplier;
 /**
  * The restore of a backup into an empty data folder: a node serves the folder on loopback while it
  * is filled. The file {@code restoring} is there from the first change to the last; no node starts
- * on a folder that has it, and the next restore begins anew.
+ * on a folder that has it. Once the folder is that of a node, the file names backup and zone: the
+ * next restore of these goes on, and any other begins anew.
  */
 public final class FolderRestore {
   private static final String MARK = "restoring";
@@ -52,8 +54,7 @@ public final class FolderRestore {
       throw new StartException(
           "the restore into "
               + data
-              + " was interrupted: run coffer restore again, which begins anew, or delete the"
-              + " folder");
+              + " was interrupted: run coffer restore again, or delete the folder");
     }
   }
 
@@ -62,7 +63,8 @@ public final class FolderRestore {
    *
    * @param settings of the node that will serve the folder; asked again once the folder has a zone
    * @param keyFile the operator's copy of the root key's file, if data folders have one
-   * @throws IOException with a sentence; the folder is as empty as before
+   * @throws IOException with a sentence; the folder is as empty as before, unless it has data that
+   *     the next attempt goes on with
    */
   public static Restore.Result run(
       Supplier<NodeSettings> settings,
@@ -94,32 +96,85 @@ public final class FolderRestore {
     var first = settings.get();
     var data = first.data();
     requireEmpty(data);
+    if (Files.exists(data.resolve(MARK)) && DataFolder.inUse(data)) {
+      throw new StartException("another command restores into " + data);
+    }
     var restore = new FolderRestore(data, Manifest.of(place, id), first.rootKey(), keyFile);
     restore.key.open().close();
     boolean existed = Files.exists(data);
+    var chosenZone = zone.orElse(restore.manifest.zone());
+    var mark = "see coffer restore\n%s\n%s\n".formatted(id, chosenZone);
+    boolean resumable = false;
     try {
-      DurableFile.createFolders(data);
-      DurableFile.replace(
-          data.resolve(MARK), "see coffer restore\n".getBytes(StandardCharsets.UTF_8));
-      restore.empty();
-      restore.prepare(zone.orElse(restore.manifest.zone()));
+      var node = restore.resume(mark, settings, clock, progress);
+      if (node.isEmpty()) {
+        DurableFile.createFolders(data);
+        restore.mark("see coffer restore\n");
+        restore.empty();
+        restore.prepare(chosenZone);
+        node = Optional.of(start(settings, clock));
+      }
       Restore.Result result;
-      var started = Node.start(onLoopback(settings.get()), clock, () -> {});
       try {
+        restore.mark(mark);
         result = Restore.run(data, place, id, skipDamaged, clock, progress);
+      } catch (IOException | RuntimeException failed) {
+        resumable = restore.isUnfinished();
+        throw failed;
       } finally {
-        started.node().close();
+        node.get().close();
       }
       Files.delete(data.resolve(MARK));
       DurableFile.forceFolder(data);
       return result;
     } catch (IOException | RuntimeException failed) {
+      if (resumable) {
+        progress.accept(data + " keeps what is restored: the same command goes on from there");
+        throw failed;
+      }
       restore.empty();
       Files.deleteIfExists(data.resolve(MARK));
       if (!existed) {
         Files.deleteIfExists(data);
       }
       throw failed;
+    }
+  }
+
+  private static Node start(Supplier<NodeSettings> settings, Clock clock) {
+    return Node.start(onLoopback(settings.get()), clock, () -> {}).node();
+  }
+
+  private void mark(String text) throws IOException {
+    DurableFile.replace(data.resolve(MARK), text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Starts the node of an interrupted restore with this mark, if that has written something. */
+  private Optional<Node> resume(
+      String mark, Supplier<NodeSettings> settings, Clock clock, Consumer<String> progress)
+      throws IOException {
+    var file = data.resolve(MARK);
+    if (!Files.exists(file)
+        || !Arrays.equals(Files.readAllBytes(file), mark.getBytes(StandardCharsets.UTF_8))) {
+      return Optional.empty();
+    }
+    try {
+      var node = start(settings, clock);
+      if (isUnfinished()) {
+        return Optional.of(node);
+      }
+      node.close();
+    } catch (StartException refused) {
+      progress.accept("beginning anew, since " + refused.getMessage());
+    }
+    return Optional.empty();
+  }
+
+  private boolean isUnfinished() {
+    try {
+      return Restore.isUnfinished(data);
+    } catch (IOException | StartException silent) {
+      return false;
     }
   }
 

@@ -9,13 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.blob.disk.ChunkLayout;
+import coffer.node.scratch.Scratch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,29 +62,44 @@ final class PacksTest {
   @Test
   void truncatedBlobIsNotListed() throws Exception {
     var place = new FolderPlace(folder);
-    try (var writer = new PackWriter(place)) {
+    try (var writer = new PackWriter(place, (file, bytes) -> {})) {
       var chunk = bytes(ChunkLayout.CHUNK_BYTES);
       writer.add(LONG, 2L * chunk.length, 0, chunk, 0, chunk.length);
       writer.add(SHORT, 5, 0, chunk, 0, 5);
       writer.finish();
     }
-    var whole = new BlobIds();
-    PackDirectory.forEachBlob(place, blob -> blob.addTo(whole));
-    assertTrue(whole.contains(SHORT));
-    assertFalse(whole.contains(LONG));
-    assertEquals(1, read().size());
+    assertEquals(Set.of(SHORT), read().keySet());
   }
 
   @Test
-  void idsAreASet() {
-    var ids = new BlobIds();
-    for (long id = 1; id <= 10_000; id++) {
-      assertTrue(ids.add(id, -id));
-      assertFalse(ids.add(id, -id));
+  void idsAreASortedSet() throws Exception {
+    try (var scratch = Scratch.in(folder)) {
+      var ids = new BlobIds(scratch);
+      for (var id : List.of(LAST, SHORT, LONG)) {
+        assertTrue(ids.add(id));
+        assertFalse(ids.add(id));
+      }
+      var some = new BlobIds(scratch);
+      some.add(LONG);
+
+      var rest = new ArrayList<String>();
+      ids.without(some).forEach((id, storedBytes) -> rest.add(id));
+      assertEquals(List.of(SHORT, LAST), rest);
+      assertEquals(3, ids.size());
     }
-    assertEquals(10_000, ids.size());
-    assertTrue(ids.contains(5, -5));
-    assertFalse(ids.contains(5, -6));
+  }
+
+  /** A kill loses what is not listed, and the heap holds it. */
+  @Test
+  void tinyBlobsAreListedBeforeTheEnd() throws Exception {
+    var place = new FolderPlace(folder);
+    try (var writer = new PackWriter(place, (file, bytes) -> {})) {
+      for (int number = 1; number <= 2 * PackDirectory.Writer.PIECES; number++) {
+        writer.add("0".repeat(24) + HexFormat.of().toHexDigits(number), 1, 0, new byte[1], 0, 1);
+      }
+    }
+
+    assertEquals(1, place.list("directories").size());
   }
 
   private byte[] bytes(int length) {
@@ -89,7 +109,7 @@ final class PacksTest {
   }
 
   private void write(Map<String, byte[]> blobs) throws IOException {
-    try (var writer = new PackWriter(new FolderPlace(folder))) {
+    try (var writer = new PackWriter(new FolderPlace(folder), (file, bytes) -> {})) {
       for (var blob : blobs.entrySet()) {
         var content = blob.getValue();
         int number = 0;
@@ -105,18 +125,22 @@ final class PacksTest {
 
   private Map<String, byte[]> read() throws IOException {
     var found = new HashMap<String, ByteArrayOutputStream>();
-    var place = new FolderPlace(folder);
-    var reader = new PackReader(place, new PlaceFiles(place));
-    PackDirectory.forEachBlob(
-        place,
-        blob -> {
-          for (var part : blob.parts()) {
-            var pack = reader.content(part.pack()).orElseThrow(() -> new IOException("damaged"));
-            found
-                .computeIfAbsent(part.piece().blob(), id -> new ByteArrayOutputStream())
-                .write(pack, part.piece().offset(), part.piece().bytes());
-          }
-        });
+    try (var scratch = Scratch.in(folder)) {
+      var files = new PlaceFiles(new FolderPlace(folder), scratch);
+      var reader = new PackReader(files, sentence -> {});
+      PackDirectory.forEachBlob(
+          files,
+          sentence -> {},
+          blob -> {
+            var content = found.computeIfAbsent(blob.id(), id -> new ByteArrayOutputStream());
+            for (var part : blob.parts()) {
+              if (!reader.read(part, (number, bytes, length) -> content.write(bytes, 0, length))) {
+                throw new IOException("damaged");
+              }
+            }
+          });
+    }
+
     var blobs = new HashMap<String, byte[]>();
     found.forEach((blob, content) -> blobs.put(blob, content.toByteArray()));
     return blobs;

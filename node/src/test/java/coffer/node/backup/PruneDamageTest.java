@@ -8,12 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.backup.Manifest.Group;
 import coffer.node.backup.Manifest.StoredFile;
 import coffer.node.backup.place.FolderPlace;
+import coffer.node.backup.resume.VerifiedFiles;
 import coffer.node.blob.disk.ChunkLayout;
+import coffer.node.scratch.Scratch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -21,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +51,7 @@ final class PruneDamageTest {
   private Set<String> copy(String blob, int chunks) throws IOException {
     var before = files("packs");
     var chunk = new byte[ChunkLayout.CHUNK_BYTES];
-    try (var writer = new PackWriter(place)) {
+    try (var writer = new PackWriter(place, (file, bytes) -> {})) {
       for (int number = 0; number < chunks; number++) {
         writer.add(blob, (long) chunks * chunk.length, number, chunk, 0, chunk.length);
       }
@@ -115,6 +122,90 @@ final class PruneDamageTest {
     var whole = copy(ONE, 1);
     prune(1);
     assertEquals(whole, files("packs"));
+  }
+
+  @Test
+  void sparsePackIsWrittenAnewAndShortListsAreJoined() throws Exception {
+    var ids = IntStream.rangeClosed(10, 29).mapToObj(number -> ("" + number).repeat(16)).toList();
+    for (var id : ids) {
+      try (var writer = new PackWriter(place, (file, bytes) -> {})) {
+        writer.add(id, 10, 0, new byte[10], 0, 10);
+        if (id.equals(ids.getFirst())) {
+          writer.add(ONE, 100, 0, new byte[100], 0, 100);
+        }
+        writer.finish();
+      }
+    }
+    backup("a", ids.toArray(String[]::new));
+
+    assertEquals(110, prune(1).bytes());
+
+    assertEquals(Set.of(10L), Set.copyOf(place.list("packs").values()));
+    assertEquals(2, files("directories").size());
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void blobsThatNoNodeHadAreKnownBeyondThoseInTheManifest() throws Exception {
+    var list = ByteBuffer.allocate(2 * BlobList.ENTRY_BYTES);
+    List.of(ONE, TWO).forEach(blob -> list.put(HexFormat.of().parseHex(blob)).putLong(1));
+    var all = stored("tables/missing", "", list.array());
+    backup("a");
+    backup("b", ONE, TWO);
+    var made = Manifest.of(place, "b");
+    new Manifest(
+            1,
+            "b",
+            made.created(),
+            "c",
+            "z",
+            false,
+            "",
+            Map.of(),
+            made.groups(),
+            0,
+            0,
+            List.of(ONE),
+            null,
+            all)
+        .write(place, digest -> "seal");
+
+    assertEquals(List.of("a"), prune(1).backups());
+
+    assertEquals(2, Manifest.of(place, "b").unreadable());
+    assertTrue(problems().getFirst().endsWith("2 of which no node had when it was made"));
+  }
+
+  @Test
+  void interruptedVerifyGoesOnOnceAndForAWeek() throws Exception {
+    var pack = copy(ONE, 1).iterator().next();
+    backup("a", ONE);
+    var whole = Verification.run(place, List.of("a"), CLOCK).bytes();
+    var sha256 = Manifest.sha256(Files.readAllBytes(folder.resolve(pack)));
+
+    interruptVerify(pack, sha256, Duration.ofDays(6));
+    var rest = Verification.run(place, List.of("a"), CLOCK);
+    assertEquals(List.of(), rest.problems());
+    assertEquals(whole - ChunkLayout.CHUNK_BYTES, rest.bytes());
+    assertEquals(whole, Verification.run(place, List.of("a"), CLOCK).bytes());
+
+    interruptVerify(pack, sha256, Duration.ofDays(8));
+    assertEquals(whole, Verification.run(place, List.of("a"), CLOCK).bytes());
+
+    interruptVerify(pack, sha256, Duration.ofDays(1));
+    place.delete(pack);
+    assertFalse(problems().isEmpty());
+  }
+
+  /** Leaves what a verify leaves that has taken a minute for a file, and was killed. */
+  private void interruptVerify(String file, String sha256, Duration ago) throws IOException {
+    var now = new Instant[] {CLOCK.instant().minus(ago)};
+    InstantSource clock = () -> now[0];
+    try (var scratch = Scratch.in(folder)) {
+      var verified = new VerifiedFiles(place, scratch, clock.withZone(ZoneOffset.UTC));
+      now[0] = now[0].plusSeconds(60);
+      verified.add(file, sha256);
+    }
   }
 
   @Test

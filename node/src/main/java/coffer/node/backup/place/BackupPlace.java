@@ -56,8 +56,24 @@ public interface BackupPlace extends AutoCloseable {
    */
   InputStream read(String name) throws IOException;
 
-  /** The files in a folder with their lengths; empty when there is no such folder. */
+  /**
+   * The files in a folder with their lengths; empty when there is no such folder. For folders that
+   * do not grow with the store.
+   */
   SortedMap<String, Long> list(String folder) throws IOException;
+
+  /** A receiver of files. */
+  @FunctionalInterface
+  interface Visitor {
+    void file(String name, long bytes) throws IOException;
+  }
+
+  /** As {@link #list}, in any order and without holding them. The visitor may delete its file. */
+  default void forEach(String folder, Visitor visitor) throws IOException {
+    for (var file : list(folder).entrySet()) {
+      visitor.file(file.getKey(), file.getValue());
+    }
+  }
 
   /** Deletes a file, if there is one. */
   void delete(String name) throws IOException;

@@ -76,22 +76,31 @@ public record FolderPlace(Path root) implements BackupPlace {
   @Override
   public SortedMap<String, Long> list(String folder) throws IOException {
     var found = new TreeMap<String, Long>();
+    forEach(folder, found::put);
+    return found;
+  }
+
+  @Override
+  public void forEach(String folder, Visitor visitor) throws IOException {
     var path = root.resolve(folder);
-    if (Files.isDirectory(path)) {
-      try (var files = Files.newDirectoryStream(path)) {
-        for (var file : files) {
-          var name = file.getFileName().toString();
-          if (!name.contains(PARTIAL)) {
-            try {
-              found.put(folder + "/" + name, Files.size(file));
-            } catch (NoSuchFileException deleted) {
-              // By another command, since the folder was listed.
-            }
-          }
+    if (!Files.isDirectory(path)) {
+      return;
+    }
+    try (var files = Files.newDirectoryStream(path)) {
+      for (var file : files) {
+        var name = file.getFileName().toString();
+        long bytes;
+        try {
+          bytes = Files.size(file);
+        } catch (NoSuchFileException deleted) {
+          // By another command, since the folder was listed.
+          continue;
+        }
+        if (!isPartial(file)) {
+          visitor.file(folder + "/" + name, bytes);
         }
       }
     }
-    return found;
   }
 
   @Override
@@ -105,12 +114,14 @@ public record FolderPlace(Path root) implements BackupPlace {
       return;
     }
     try (var files = Files.walk(root, 2)) {
-      for (var file : files.toList()) {
-        if (file.getFileName().toString().contains(PARTIAL)) {
-          Files.deleteIfExists(file);
-        }
+      for (var file : files.filter(FolderPlace::isPartial).toList()) {
+        Files.deleteIfExists(file);
       }
     }
+  }
+
+  private static boolean isPartial(Path file) {
+    return String.valueOf(file.getFileName()).contains(PARTIAL);
   }
 
   @Override

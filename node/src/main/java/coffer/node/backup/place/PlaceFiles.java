@@ -1,13 +1,11 @@
 package coffer.node.backup.place;
 
+import coffer.node.scratch.Scratch;
+import coffer.node.scratch.ScratchTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /**
  * What is known about the files of a place without reading them: their lengths at one moment, and
@@ -20,16 +18,44 @@ public final class PlaceFiles {
   private static final List<String> FOLDERS = List.of("directories", "packs", TABLES);
 
   private final BackupPlace place;
-  private final Map<String, Long> lengths = new HashMap<>();
-  private final Set<String> findings;
+  private final Scratch scratch;
+  private final ScratchTable lengths;
+  private final ScratchTable findings;
 
   /** Lists the place. */
-  public PlaceFiles(BackupPlace place) throws IOException {
+  public PlaceFiles(BackupPlace place, Scratch scratch) throws IOException {
     this.place = place;
+    this.scratch = scratch;
+    lengths = scratch.table();
+    findings = scratch.table();
     for (var folder : FOLDERS) {
-      lengths.putAll(place.list(folder));
+      place.forEach(folder, lengths::put);
     }
-    findings = new HashSet<>(place.list(FINDINGS).keySet());
+    place.forEach(FINDINGS, findings::put);
+  }
+
+  public BackupPlace place() {
+    return place;
+  }
+
+  /** Where the listing is kept. */
+  public Scratch scratch() {
+    return scratch;
+  }
+
+  /** Lists the place again. */
+  public PlaceFiles now() throws IOException {
+    return new PlaceFiles(place, scratch);
+  }
+
+  /** Visits the files that a folder had, in the order of their names. */
+  public void forEach(String folder, BackupPlace.Visitor visitor) throws IOException {
+    lengths.forEach(folder + "/", visitor::file);
+  }
+
+  /** Adds a file that was written since the listing. */
+  public void add(String file, long bytes) {
+    lengths.put(file, bytes);
   }
 
   /**
@@ -45,7 +71,7 @@ public final class PlaceFiles {
 
   /** Whether the file is there, and has this length. */
   public boolean has(String file, long bytes) {
-    return lengths.getOrDefault(file, -1L) == bytes;
+    return lengths.get(file).orElse(-1) == bytes;
   }
 
   /** As {@link #has}, and nobody has found it damaged. */
@@ -54,11 +80,14 @@ public final class PlaceFiles {
   }
 
   /** Whether the packs and their directories are in a later listing as they are here. */
-  public boolean packsAreIn(PlaceFiles later) {
-    return lengths.entrySet().stream()
-        .filter(file -> !file.getKey().startsWith(TABLES))
-        .filter(file -> isSound(file.getKey(), file.getValue()))
-        .allMatch(file -> later.isSound(file.getKey(), file.getValue()));
+  public boolean packsAreIn(PlaceFiles later) throws IOException {
+    var all = new boolean[] {true};
+    lengths.forEach(
+        "",
+        (file, bytes) ->
+            all[0] &=
+                file.startsWith(TABLES) || !isSound(file, bytes) || later.isSound(file, bytes));
+    return all[0];
   }
 
   /**
@@ -85,7 +114,8 @@ public final class PlaceFiles {
 
   /** Withdraws the finding about a file that matches its digest again, if there is one. */
   public void foundWhole(String file) {
-    if (findings.remove(finding(file))) {
+    if (findings.contains(finding(file))) {
+      findings.remove(finding(file));
       try {
         place.delete(finding(file));
       } catch (IOException readOnly) {
@@ -96,11 +126,13 @@ public final class PlaceFiles {
 
   /** Deletes the findings about files that are gone. */
   public void dropStaleFindings() throws IOException {
-    var stale = new HashSet<>(findings);
-    lengths.keySet().forEach(file -> stale.remove(finding(file)));
-    for (var finding : stale) {
-      place.delete(finding);
-    }
+    findings.forEach(
+        "",
+        (finding, bytes) -> {
+          if (!lengths.contains(finding.substring(FINDINGS.length() + 1).replaceFirst("-", "/"))) {
+            place.delete(finding);
+          }
+        });
   }
 
   private static String finding(String file) {

@@ -159,22 +159,30 @@ public final class S3Place implements BackupPlace {
   @Override
   public SortedMap<String, Long> list(String folder) throws IOException {
     var found = new TreeMap<String, Long>();
+    forEach(folder, found::put);
+    return found;
+  }
+
+  @Override
+  public void forEach(String folder, Visitor visitor) throws IOException {
     try {
-      client
-          .listObjectsV2Paginator(
+      var pages =
+          client.listObjectsV2Paginator(
               list ->
                   list.bucket(bucket)
                       .prefix(prefix + folder + "/")
                       .delimiter("/")
-                      .encodingType(EncodingType.URL))
-          .contents()
-          .forEach(object -> found.put(object.key().substring(prefix.length()), object.size()));
+                      .encodingType(EncodingType.URL));
+      for (var object : pages.contents()) {
+        var file = object.key().substring(prefix.length());
+        // Not the object by which consoles stand in for a folder.
+        if (!file.equals(folder + "/")) {
+          visitor.file(file, object.size());
+        }
+      }
     } catch (SdkException failed) {
       throw unreachable("list " + folder, failed);
     }
-    // The object by which consoles stand in for a folder.
-    found.remove(folder + "/");
-    return found;
   }
 
   @Override

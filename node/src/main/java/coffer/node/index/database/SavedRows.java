@@ -9,6 +9,7 @@ import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 import org.rocksdb.SstFileReader;
 
 /**
@@ -18,11 +19,17 @@ import org.rocksdb.SstFileReader;
 public final class SavedRows implements AutoCloseable {
   private static final long READAHEAD_BYTES = 2L << 20;
 
+  /** So many rows are passed one by one before a seek is cheaper. */
+  private static final int STEPS_MAX = 16;
+
   static {
     RocksDB.loadLibrary();
   }
 
-  private final Options options = new Options();
+  /** Each open table has its index in memory, and an opening that reads all would take long. */
+  private final Options options =
+      new Options().setMaxOpenFiles(64).setSkipStatsUpdateOnDbOpen(true);
+
   private final ReadOptions reading =
       new ReadOptions().setFillCache(false).setReadaheadSize(READAHEAD_BYTES);
   private final RocksDB rocks;
@@ -60,8 +67,16 @@ public final class SavedRows implements AutoCloseable {
 
   /** Visits the rows whose keys begin with a prefix; an empty one visits all. */
   public void forEach(byte[] prefix, Visitor visitor) throws IOException {
+    forEach(prefix, new byte[0], visitor);
+  }
+
+  /** As {@link #forEach(byte[], Visitor)}, for the rows after a key. */
+  public void forEach(byte[] prefix, byte[] after, Visitor visitor) throws IOException {
+    var next = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
     try (var rows = rocks.newIterator(reading)) {
-      for (rows.seek(prefix); rows.isValid(); rows.next()) {
+      for (rows.seek(Arrays.compareUnsigned(prefix, next) > 0 ? prefix : next);
+          rows.isValid();
+          rows.next()) {
         var key = rows.key();
         if (!RowKeys.startsWith(key, prefix)) {
           break;
@@ -75,29 +90,49 @@ public final class SavedRows implements AutoCloseable {
   }
 
   /**
-   * Visits those rows of one table file that no newer table replaces or deletes.
+   * Visits the rows whose keys are in one table file, unless they are deleted. The values come from
+   * the database: for a long one the table has only its place in another file.
    *
    * @param table of this folder
    */
   public void forEachOf(Path table, byte[] prefix, Visitor visitor) throws IOException {
     try (var reader = new SstFileReader(options)) {
       reader.open(table.toString());
-      try (var found = reader.newIterator(reading)) {
+      try (var found = reader.newIterator(reading);
+          var plain = new ReadOptions().setFillCache(false);
+          var live = rocks.newIterator(plain)) {
+        live.seek(prefix);
         for (found.seek(prefix); found.isValid(); found.next()) {
           var key = found.key();
           if (!RowKeys.startsWith(key, prefix)) {
             break;
           }
-          var stored = found.value();
-          if (Arrays.equals(stored, rocks.get(reading, key))) {
-            visitor.row(key, stored);
+          if (advance(live, key)) {
+            visitor.row(key, live.value());
           }
         }
         found.status();
+        live.status();
       }
     } catch (RocksDBException damaged) {
       throw new IOException("the table " + table + " cannot be read", damaged);
     }
+  }
+
+  /** Moves to the first row that is not before a key; returns whether it has that key. */
+  private static boolean advance(RocksIterator rows, byte[] key) {
+    for (int steps = 0; rows.isValid(); steps++) {
+      int order = Arrays.compareUnsigned(rows.key(), key);
+      if (order >= 0) {
+        return order == 0;
+      }
+      if (steps < STEPS_MAX) {
+        rows.next();
+      } else {
+        rows.seek(key);
+      }
+    }
+    return false;
   }
 
   @Override

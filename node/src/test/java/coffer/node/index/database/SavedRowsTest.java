@@ -1,0 +1,59 @@
+package coffer.node.index.database;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+
+final class SavedRowsTest {
+  private static final byte[] KIND = {3};
+
+  /** A row that is passed over here is a blob that no backup has. */
+  @Test
+  void rowsOfTableAreFoundWhenTheirValuesAreInBlobFiles(@TempDir Path folder) throws Exception {
+    RocksDB.loadLibrary();
+    try (var options = new Options().setCreateIfMissing(true).setEnableBlobFiles(true);
+        var flush = new FlushOptions();
+        var rocks = RocksDB.open(options, folder.toString())) {
+      for (byte number = 0; number < 100; number++) {
+        rocks.put(new byte[] {3, number}, new byte[] {number});
+      }
+      rocks.flush(flush);
+      rocks.delete(new byte[] {3, 0});
+      rocks.put(new byte[] {3, 90}, new byte[] {90});
+      rocks.put(new byte[] {4, 1}, new byte[] {1});
+      rocks.flush(flush);
+    }
+
+    assertEquals(2, files(folder, ".blob").size());
+    var tables = files(folder, ".sst");
+    try (var rows = new SavedRows(folder)) {
+      assertEquals(IntStream.range(1, 100).boxed().toList(), values(rows, tables.getFirst()));
+      assertEquals(List.of(90), values(rows, tables.getLast()));
+
+      var after = new ArrayList<Integer>();
+      rows.forEach(KIND, new byte[] {3, 97}, (key, stored) -> after.add((int) stored[0]));
+      assertEquals(List.of(98, 99), after);
+    }
+  }
+
+  private static List<Integer> values(SavedRows rows, Path table) throws Exception {
+    var values = new ArrayList<Integer>();
+    rows.forEachOf(table, KIND, (key, stored) -> values.add((int) stored[0]));
+    return values;
+  }
+
+  private static List<Path> files(Path folder, String ending) throws Exception {
+    try (var files = Files.list(folder)) {
+      return files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+    }
+  }
+}
