@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.node.index.checkpoint.RowKeyring;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowGuard;
 import coffer.node.index.row.ForgedRowException;
@@ -64,6 +65,11 @@ final class BoundRows implements AutoCloseable {
           keys.addAll(known.deriveEarlier(purpose, RowBinding.KEY_BYTES));
         });
     return keys.stream().map(RowBinding::new).toList();
+  }
+
+  /** The keys by which a group's rows are verified when another node sends their files. */
+  RowKeyring keyring(String group) {
+    return new RowKeyring(bindings(group), () -> !unfinished());
   }
 
   /** The value of a row, with no secret left under a root key that the cluster has given up. */

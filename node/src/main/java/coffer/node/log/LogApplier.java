@@ -39,8 +39,8 @@ public interface LogApplier {
 
   /**
    * Replaces the whole state by a snapshot, which is complete and durable when this returns. After
-   * a crash in between, {@link #durable} is {@link LogPosition#NONE}. Never called concurrently
-   * with {@link #apply}.
+   * a crash in between, {@link #durable} is as before, or {@link LogPosition#NONE}. Never called
+   * concurrently with {@link #apply}.
    *
    * @return the snapshot's position
    * @throws IOException when the snapshot is truncated or damaged

@@ -10,9 +10,19 @@ import java.io.InputStream;
  *     formed here; other replicas wait until the leader adds them
  * @param snapshots for a replica that lacks entries which the leader has purged
  * @param terms for read barriers at a leader
+ * @param catchUp tried before {@code snapshots}
  */
 public record LogGroup(
-    LogApplier applier, boolean founder, SnapshotSource snapshots, VoterTerms terms) {
+    LogApplier applier,
+    boolean founder,
+    SnapshotSource snapshots,
+    VoterTerms terms,
+    CatchUp catchUp) {
+
+  /** A group whose replicas catch up by snapshots alone. */
+  public LogGroup(LogApplier applier, boolean founder, SnapshotSource snapshots, VoterTerms terms) {
+    this(applier, founder, snapshots, terms, CatchUp.NONE);
+  }
 
   /** The source of snapshots. */
   @FunctionalInterface

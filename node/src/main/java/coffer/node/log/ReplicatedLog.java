@@ -86,6 +86,11 @@ public interface ReplicatedLog {
     return 0;
   }
 
+  /** The index of the last entry that this replica has, and knows to be committed; 0 if unknown. */
+  default long committed() {
+    return 0;
+  }
+
   /** The id of the leading {@link LogPeer}, as far as this replica knows. */
   Optional<String> leader();
 

@@ -51,6 +51,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private final GroupBlobs blobs;
   private final EntryWriter entries;
   private final RowReads reads;
+  private final RowInstallation streams;
 
   private final List<Consumer<RowChanges>> listeners = new CopyOnWriteArrayList<>();
   private final List<Runnable> reloads = new CopyOnWriteArrayList<>();
@@ -84,6 +85,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private IndexRows(Path directory, RowCache cache, boolean ownsCache, RowGuard guard) {
     this.directory = directory;
     this.guard = guard;
+    streams = new RowInstallation(guard);
     counters = new BucketCounters(guard, write);
     list = new BlobListWriter(guard, write, health);
     entries = new EntryWriter(write, guard, buckets, counters, list);
@@ -123,6 +125,11 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       database.close();
       throw unread;
     }
+  }
+
+  /** The folder of the database. */
+  public Path directory() {
+    return directory;
   }
 
   /** The state of damage and repair of these rows. */
@@ -214,6 +221,9 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     try {
       return writes.alone(
           rocks -> {
+            if (health.frozen()) {
+              return false;
+            }
             if (at.index() > applied.index()) {
               entries.write(rocks, at, changes);
               applied = at;
@@ -288,7 +298,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
 
   @Override
   public LogPosition installSnapshot(InputStream from) throws IOException {
-    return install(from, false);
+    return replace(from);
   }
 
   /**
@@ -298,40 +308,30 @@ public final class IndexRows implements LogApplier, AutoCloseable {
    *     here; nothing has changed then
    */
   public LogPosition replace(InputStream from) throws IOException {
-    return install(from, true);
+    return streams.install(from, this);
   }
 
-  private LogPosition install(InputStream from, boolean keepsApplied) throws IOException {
-    try (var snapshot = SpooledSnapshot.of(from, directory)) {
-      install(snapshot, keepsApplied);
-      reloads.forEach(Runnable::run);
-      return snapshot.position();
-    }
-  }
-
-  private void install(SpooledSnapshot snapshot, boolean keepsApplied) throws IOException {
-    var position = snapshot.position();
-    try (var use = database.useAlone();
-        var rows = snapshot.open()) {
-      if (keepsApplied && position.index() < applied.index()) {
+  /**
+   * Replaces all rows by a closed database on the same file system, atomically under a crash.
+   *
+   * @param at its position; nothing changes if later entries were applied here
+   */
+  public void adopt(Path staged, LogPosition at) throws IOException {
+    try (var use = database.useAlone()) {
+      if (at.index() < applied.index()) {
         throw new IOException("the snapshot is older than the applied entries");
       }
-      durable = LogPosition.NONE;
-      applied = LogPosition.NONE;
+      database.replaceBy(staged);
       buckets.changing();
-      if (keepsApplied) {
-        database.recreate();
-      }
-      list.discard(use.rocks());
-      RowInstallation.fill(use.rocks(), write, guard, counters, rows, position);
-      list.load(use.rocks(), position);
       buckets.changed(use.rocks().getLatestSequenceNumber());
-      durable = position;
-      applied = position;
+      counters.replace();
+      durable = opened();
+      applied = durable;
       health.whole();
     } catch (RocksDBException e) {
       throw failed("cannot install a snapshot of the index", e);
     }
+    reloads.forEach(Runnable::run);
   }
 
   /** The state of the database; empty while all rows are being replaced. */

@@ -14,6 +14,7 @@ public final class RowHealth {
   private Predicate<Throwable> repair = failure -> false;
   private boolean damaged;
   private boolean stopping;
+  private volatile boolean frozen;
 
   /**
    * Sets the repair.
@@ -46,7 +47,20 @@ public final class RowHealth {
     return damaged;
   }
 
+  /**
+   * Lets damaged rows take no more entries until they are replaced, so that the replacement can
+   * overtake them. An entry that is being written still is.
+   */
+  public synchronized void freeze() {
+    frozen = damaged;
+  }
+
+  boolean frozen() {
+    return frozen;
+  }
+
   synchronized void whole() {
+    frozen = false;
     if (damaged) {
       damaged = false;
       replacements.incrementAndGet();

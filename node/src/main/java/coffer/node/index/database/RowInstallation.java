@@ -1,86 +1,91 @@
 package coffer.node.index.database;
 
+import coffer.kms.durable.DurableFile;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowKeys;
 import coffer.node.log.LogPosition;
+import coffer.node.log.file.Folders;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/**
- * The installation of a snapshot in place of all rows. A marker is made durable before the first
- * row is deleted, and removed durably at the end, so that a half-installed snapshot is recognized
- * after a crash.
- */
+/** The installation of a {@link RowSnapshot}: it fills a new database, which the rows adopt. */
 final class RowInstallation {
-  private static final int VERSION = 1;
-  private static final long BATCH_BYTES = 1 << 20;
+  /** The file in which earlier releases received a snapshot. */
+  static final String SPOOL = "snapshot.incoming";
 
-  /** Key of the marker row. */
+  private static final long BATCH_BYTES = 1 << 20;
+  private static final long CACHE_BYTES = 1 << 20;
+
+  /** Key of the row by which earlier releases marked rows that they were replacing in place. */
   private static final byte[] MARKER = {RowKeys.META, 1};
 
-  private RowInstallation() {}
+  private final RowGuard guard;
 
-  /** Replaces all rows; durable when it returns. */
-  static void fill(
-      RocksDB rocks,
-      WriteOptions write,
-      RowGuard guard,
-      BucketCounters counters,
-      InputStream snapshot,
-      LogPosition position)
-      throws IOException, RocksDBException {
-    counters.replace();
-    try (var flush = new FlushOptions().setWaitForFlush(true);
-        var batch = new WriteBatch()) {
-      rocks.put(write, MARKER, new byte[] {VERSION});
-      rocks.delete(write, RowKeys.meta());
-      rocks.flush(flush);
-      clear(rocks, write);
-      RowSnapshot.read(
-          snapshot,
-          (key, value) -> {
-            try {
-              counters.replaced(key, value);
-              batch.put(key, guard.toDisk(key, value));
-              if (batch.getDataSize() > BATCH_BYTES) {
-                rocks.write(write, batch);
-                batch.clear();
-              }
-            } catch (RocksDBException e) {
-              throw new IOException("cannot write the index", e);
-            }
-          });
-      rocks.write(write, batch);
-      rocks.flush(flush);
-      batch.clear();
-      batch.put(RowKeys.meta(), guard.toDisk(RowKeys.meta(), PositionCodec.encode(position)));
-      batch.delete(MARKER);
-      counters.replaced(batch, position);
-      rocks.write(write, batch);
-      counters.endReplacement();
-      rocks.flush(flush);
+  RowInstallation(RowGuard guard) {
+    this.guard = guard;
+  }
+
+  /** Replaces all rows, or none; returns their position. */
+  synchronized LogPosition install(InputStream snapshot, IndexRows rows) throws IOException {
+    var staged = FolderSwap.transfers(rows.directory()).resolve("streamed");
+    Folders.delete(staged);
+    try {
+      var at = fill(staged, snapshot);
+      rows.adopt(staged, at);
+      return at;
+    } finally {
+      Folders.delete(staged);
     }
   }
 
-  private static void clear(RocksDB rocks, WriteOptions write) throws RocksDBException {
-    rocks.deleteRange(write, RowKeys.kind(RowKeys.BUCKET), new byte[] {(byte) 0xff});
+  private LogPosition fill(Path folder, InputStream snapshot) throws IOException {
+    DurableFile.createFolders(folder);
+    try (var cache = new RowCache(CACHE_BYTES);
+        var database = RowDatabase.open(folder, cache.blocks);
+        var write = new WriteOptions().setDisableWAL(true);
+        var batch = new WriteBatch()) {
+      var counters = new BucketCounters(guard, write);
+      var position =
+          RowSnapshot.read(
+              snapshot,
+              (key, value) -> {
+                try {
+                  counters.replaced(key, value);
+                  batch.put(key, guard.toDisk(key, value));
+                  if (batch.getDataSize() > BATCH_BYTES) {
+                    database.rocks.write(write, batch);
+                    batch.clear();
+                  }
+                } catch (RocksDBException e) {
+                  throw new IOException("cannot write the index", e);
+                }
+              });
+      batch.put(RowKeys.meta(), guard.toDisk(RowKeys.meta(), PositionCodec.encode(position)));
+      counters.replaced(batch, position);
+      database.rocks.write(write, batch);
+      database.flush();
+      return position;
+    } catch (RocksDBException e) {
+      throw new IOException("cannot write the index", e);
+    }
   }
 
   /**
-   * Removes a partly installed snapshot after a crash: without rows and position, the leader sends
-   * another.
+   * Removes a snapshot that an earlier release had partly installed when it crashed: without rows
+   * and position, the leader sends another.
    */
   static void dropHalf(RocksDB rocks, WriteOptions write) throws RocksDBException {
     if (rocks.get(MARKER) == null) {
       return;
     }
     try (var flush = new FlushOptions().setWaitForFlush(true)) {
-      clear(rocks, write);
+      rocks.deleteRange(write, RowKeys.kind(RowKeys.BUCKET), new byte[] {(byte) 0xff});
       rocks.delete(write, RowKeys.meta());
       rocks.flush(flush);
       rocks.delete(write, MARKER);

@@ -1,6 +1,7 @@
 package coffer.node.index.database;
 
 import coffer.node.rocksdb.DatabaseState;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -22,14 +23,15 @@ final class SharedDatabase implements AutoCloseable {
   private final Path directory;
   private final Cache cache;
 
-  /** Replaced together with damaged rows. */
+  /** Replaced by that of another replica. */
   private RowDatabase database;
 
   private boolean closed;
 
-  SharedDatabase(Path directory, Cache cache) throws RocksDBException {
+  SharedDatabase(Path directory, Cache cache) throws IOException, RocksDBException {
     this.directory = directory;
     this.cache = cache;
+    FolderSwap.finish(directory);
     database = RowDatabase.open(directory, cache);
   }
 
@@ -96,13 +98,14 @@ final class SharedDatabase implements AutoCloseable {
   }
 
   /**
-   * Replaces a damaged database by an empty one; needs exclusive use. Deleting the rows is not
-   * enough, since a compaction would read the damaged files.
+   * Replaces the database by the closed one in a folder; needs exclusive use. If that fails half
+   * way, the database stays closed, and the next start completes it.
    */
-  void recreate() throws RocksDBException {
+  void replaceBy(Path staged) throws IOException, RocksDBException {
+    FolderSwap.decide(directory, staged);
     closed = true;
     database.close();
-    RowDatabase.destroy(directory);
+    FolderSwap.finish(directory);
     database = RowDatabase.open(directory, cache);
     closed = false;
   }

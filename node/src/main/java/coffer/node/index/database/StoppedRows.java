@@ -4,6 +4,7 @@ import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
 import coffer.node.log.DamagedLogException;
+import coffer.node.log.file.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +36,9 @@ public final class StoppedRows implements AutoCloseable {
   public StoppedRows(Path directory) throws IOException {
     this.directory = directory;
     try {
+      FolderSwap.finish(directory);
       database = RowDatabase.open(directory, cache.blocks);
-    } catch (RocksDBException e) {
+    } catch (IOException | RocksDBException e) {
       write.close();
       cache.close();
       throw failed(e);
@@ -121,7 +123,8 @@ public final class StoppedRows implements AutoCloseable {
       database.flush();
       database.rocks.compactRange(
           database.rocks.getDefaultColumnFamily(), prefix, RowKeys.prefixEnd(prefix), compaction);
-      Files.deleteIfExists(directory.resolve(SpooledSnapshot.FILE));
+      Files.deleteIfExists(directory.resolve(RowInstallation.SPOOL));
+      Folders.delete(FolderSwap.transfers(directory));
     } catch (RocksDBException | CorruptRowException e) {
       throw failed(e);
     }

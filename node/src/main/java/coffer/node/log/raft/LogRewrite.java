@@ -1,5 +1,6 @@
 package coffer.node.log.raft;
 
+import coffer.node.log.file.Folders;
 import coffer.node.log.file.LogSegment;
 import coffer.node.log.file.SegmentFile;
 import coffer.node.log.file.SegmentWriter;
@@ -20,7 +21,10 @@ public final class LogRewrite {
    */
   public static void run(Path directory, String group, UnaryOperator<byte[]> change)
       throws IOException {
-    var files = new RaftFolder(directory).log(RaftFolder.groupId(group));
+    var folder = new RaftFolder(directory);
+    // It has the earlier payloads, and other replicas can do without it.
+    Folders.delete(folder.kept(RaftFolder.groupId(group)));
+    var files = folder.log(RaftFolder.groupId(group));
     SegmentWriter.deleteSpares(files);
     for (var segment : SegmentFile.in(files)) {
       LogSegment.rewrite(segment, entry -> changed(entry, change));

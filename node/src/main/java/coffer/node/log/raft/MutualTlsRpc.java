@@ -78,7 +78,18 @@ public final class MutualTlsRpc implements RpcType {
         }
         lastAsked = System.nanoTime();
       }
-      return first;
+      return first != null && lacksEntryBefore(first)
+          ? TermIndex.valueOf(first.getTerm(), first.getIndex() + 1)
+          : first;
+    }
+
+    /**
+     * Whether the follower needs the first entry, which cannot be sent without the term of the one
+     * before. Told that the log begins there, it would answer for ever that it needs no snapshot.
+     */
+    private boolean lacksEntryBefore(TermIndex first) {
+      long next = getFollower().getNextIndex();
+      return next > 0 && next == first.getIndex() && getPrevious(next) == null;
     }
   }
 }

@@ -3,6 +3,7 @@ package coffer.node.log.raft;
 import coffer.kms.durable.DurableFile;
 import coffer.node.log.DamagedLogException;
 import coffer.node.log.LogApplier;
+import coffer.node.log.file.Folders;
 import coffer.node.log.file.LogFiles;
 import coffer.node.log.file.LogWatermark;
 import coffer.node.log.file.SegmentWriter;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -83,6 +83,11 @@ public record RaftFolder(Path directory) {
     return group(id).resolve("current");
   }
 
+  /** The folder of a group's {@link KeptLog}. */
+  Path kept(RaftGroupId id) {
+    return group(id).resolve("kept");
+  }
+
   /** The file of a group's watermark. */
   public Path mark(RaftGroupId id) {
     return directory.resolve(id.getUuid() + ".mark");
@@ -119,7 +124,7 @@ public record RaftFolder(Path directory) {
         throw new DamagedLogException(
             "the log in " + group(id) + " is missing, or was never formed");
       }
-      deleteTree(group(id));
+      Folders.delete(group(id));
       Files.deleteIfExists(markFile);
     }
     var mark = LogWatermark.open(markFile);
@@ -154,21 +159,10 @@ public record RaftFolder(Path directory) {
       for (var file : files) {
         // The folder may be the root of a file system.
         if (!file.endsWith("lost+found")) {
-          deleteTree(file);
+          Folders.delete(file);
         }
       }
     }
     DurableFile.forceFolder(directory);
-  }
-
-  private static void deleteTree(Path root) throws IOException {
-    if (!Files.exists(root)) {
-      return;
-    }
-    try (var paths = Files.walk(root)) {
-      for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
-    }
   }
 }

@@ -341,6 +341,11 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
+  public long committed() {
+    return membership().committed();
+  }
+
+  @Override
   public LogTail tail(LogPosition applied) {
     return membership().tail(applied);
   }

@@ -107,6 +107,15 @@ final class RatisMembers {
     }
   }
 
+  /** As {@link RatisLog#committed}. */
+  long committed() {
+    try {
+      return Math.max(0, server.getDivision(group).getRaftLog().getLastCommittedIndex());
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
   /**
    * As {@link RatisLog#tail}.
    *

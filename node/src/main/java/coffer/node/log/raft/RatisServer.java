@@ -47,7 +47,7 @@ public final class RatisServer implements ReplicatedLogs {
       SnapshotInstall snapshots) {
 
     RatisStateMachine machine() {
-      return new RatisStateMachine(group.applier(), mark, log, snapshots);
+      return new RatisStateMachine(group, mark, log, snapshots);
     }
   }
 

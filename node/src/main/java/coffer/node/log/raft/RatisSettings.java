@@ -81,7 +81,7 @@ public final class RatisSettings {
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, shortest);
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, longest);
     RaftServerConfigKeys.Rpc.setSleepTime(properties, shortest);
-    // Snapshots are fetched by LogGroup.SnapshotSource instead.
+    // Snapshots are fetched by the replica that needs them, see SnapshotInstall.
     Log.Appender.setInstallSnapshotEnabled(properties, false);
     // Allows a follower that was briefly away to continue from the log.
     Log.setPurgePreservationLogNum(properties, PRESERVED_ENTRIES);

@@ -1,7 +1,9 @@
 package coffer.node.log.raft;
 
+import coffer.node.log.CatchUp;
 import coffer.node.log.DiskFull;
 import coffer.node.log.LogApplier;
+import coffer.node.log.LogGroup;
 import coffer.node.log.LogPosition;
 import coffer.node.log.ReplicatedLog.Leadership;
 import coffer.node.log.file.LogWatermark;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * skipped, on every replica alike.
  *
  * <p>When a replica lacks entries that its leader has purged, the leader notifies it, and it
- * installs a snapshot ({@link SnapshotInstall}) and reports its position.
+ * catches up by other means ({@link SnapshotInstall}) and reports its position.
  */
 final class RatisStateMachine extends BaseStateMachine {
   static final Message APPLIED = Message.valueOf(ByteString.copyFrom(new byte[] {1}));
@@ -43,6 +45,16 @@ final class RatisStateMachine extends BaseStateMachine {
   private static final long SNAPSHOT_PAUSE_NS = 10_000_000_000L;
 
   private final LogApplier applier;
+  private final CatchUp catchUp;
+  private final Object reporting = new Object();
+
+  /**
+   * The snapshot that Ratis knows of. The state is ahead of it, and of the log, once it has come
+   * from another replica. Ratis would then ask its leader for the entries after the state, and fail
+   * at the gap in its log: it may learn of such a state only as the answer to a notification.
+   */
+  private volatile LogPosition reported;
+
   private final LogWatermark mark;
   private final RatisLog log;
   private final SnapshotInstall snapshots;
@@ -60,9 +72,10 @@ final class RatisStateMachine extends BaseStateMachine {
    */
   private long snapshotsFrom = System.nanoTime();
 
-  RatisStateMachine(
-      LogApplier applier, LogWatermark mark, RatisLog log, SnapshotInstall snapshots) {
-    this.applier = applier;
+  RatisStateMachine(LogGroup of, LogWatermark mark, RatisLog log, SnapshotInstall snapshots) {
+    applier = of.applier();
+    catchUp = of.catchUp();
+    reported = applier.durable();
     this.mark = mark;
     this.log = log;
     this.snapshots = snapshots;
@@ -79,7 +92,7 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   private void startAtDurable() {
-    var durable = applier.durable();
+    var durable = reported;
     if (durable.index() > 0) {
       setLastAppliedTermIndex(TermIndex.valueOf(durable.term(), durable.index()));
     }
@@ -107,10 +120,20 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   @SuppressWarnings("NullAway") // the library's contract: null for none
   public SnapshotInfo getLatestSnapshot() {
-    var durable = applier.durable();
+    var durable = report(false);
     return durable.index() == 0
         ? null
         : new FileListSnapshotInfo(List.of(), durable.term(), durable.index());
+  }
+
+  private LogPosition report(boolean installed) {
+    synchronized (reporting) {
+      var durable = applier.durable();
+      if (installed || durable.index() <= getLastAppliedTermIndex().getIndex()) {
+        reported = durable;
+      }
+      return reported;
+    }
   }
 
   /**
@@ -125,7 +148,9 @@ final class RatisStateMachine extends BaseStateMachine {
     try {
       var durable = snapshots.exclusively(applier::persist).index();
       // After a snapshot was installed, the state may be ahead of the local log.
-      return Math.min(durable, getLastAppliedTermIndex().getIndex());
+      long purged = Math.min(durable, getLastAppliedTermIndex().getIndex());
+      catchUp.beforePurge(purged);
+      return purged;
     } catch (RuntimeException e) {
       snapshotsFrom = System.nanoTime() + SNAPSHOT_PAUSE_NS;
       LOG.error("cannot flush the state of {}; its log keeps growing", getId(), e);
@@ -141,21 +166,30 @@ final class RatisStateMachine extends BaseStateMachine {
     }
   }
 
+  /**
+   * Answers at once, with no snapshot until one is installed; the leader keeps asking. While an
+   * answer is pending, Ratis refuses every later leader whose log begins earlier.
+   */
   @Override
-  @SuppressWarnings("NullAway") // the library's contract: null when no snapshot is needed
+  @SuppressWarnings("NullAway") // the library's contract: null for no snapshot
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex firstInLeadersLog) {
-    if (firstInLeadersLog.getIndex() <= applier.applied().index() + 1) {
+    if (snapshots.running()) {
       return CompletableFuture.completedFuture(null);
     }
-    var leader = RaftPeerId.valueOf(role.getFollowerInfo().getLeaderInfo().getId().getId());
-    return snapshots
-        .from(leader.toString())
-        .thenApply(
-            at -> {
-              mark.acknowledged(at);
-              return TermIndex.valueOf(at.term(), at.index());
-            });
+    long needed = firstInLeadersLog.getIndex() - 1;
+    long known = Math.max(reported.index(), getLastAppliedTermIndex().getIndex());
+    var durable = applier.durable();
+    if (durable.index() >= needed && durable.index() > known) {
+      var at = report(true);
+      mark.acknowledged(at);
+      return CompletableFuture.completedFuture(TermIndex.valueOf(at.term(), at.index()));
+    }
+    if (Math.min(known, applier.applied().index()) < needed) {
+      var leader = RaftPeerId.valueOf(role.getFollowerInfo().getLeaderInfo().getId().getId());
+      snapshots.start(leader.toString(), needed);
+    }
+    return CompletableFuture.completedFuture(null);
   }
 
   @Override

@@ -4,14 +4,13 @@ import coffer.node.log.LogGroup;
 import coffer.node.log.LogPosition;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The installation of a leader's snapshot in place of a group's state, with exclusive access:
- * entries are applied again only once the state is complete.
+ * The catching up of a replica that lacks purged entries, on a thread of its own. A snapshot is
+ * installed with exclusive access: entries are applied again only once the state is complete.
  */
 final class SnapshotInstall implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstall.class);
@@ -25,6 +24,11 @@ final class SnapshotInstall implements AutoCloseable {
   /** Longest wait for another attempt to complete a partly installed state. */
   private static final long TORN_MS_MAX = 60_000;
 
+  /** The pause after a failed attempt doubles between these. */
+  private static final long PAUSE_MS_MIN = 100;
+
+  private static final long PAUSE_MS_MAX = 5_000;
+
   private final String group;
   private final LogGroup of;
   private final Object lock = new Object();
@@ -33,6 +37,9 @@ final class SnapshotInstall implements AutoCloseable {
   private boolean torn;
 
   private @Nullable InputStream installing;
+  private volatile @Nullable Thread attempt;
+  private long pauseMs = PAUSE_MS_MIN;
+  private String lastFailure = "";
   private boolean using;
   private boolean closed;
 
@@ -85,40 +92,93 @@ final class SnapshotInstall implements AutoCloseable {
     }
   }
 
-  /** Installs a snapshot; returns its position, or fails, to be retried. */
-  CompletableFuture<LogPosition> from(String leader) {
-    var done = new CompletableFuture<LogPosition>();
-    Thread.ofVirtual()
-        .name("snapshot-" + group)
-        .start(
-            () -> {
-              try {
-                done.complete(install(leader));
-              } catch (IOException | RuntimeException e) {
-                LOG.warn(
-                    "cannot install a snapshot of {} from {}: {}", group, leader, e.toString());
-                done.completeExceptionally(e);
-              }
-            });
-    return done;
+  /** Whether an attempt, or the pause after a failed one, is under way. */
+  boolean running() {
+    var last = attempt;
+    return last != null && last.isAlive();
   }
 
-  private LogPosition install(String leader) throws IOException {
+  /** Begins an attempt to make the state durable at the entry {@code needed} or a later one. */
+  void start(String leader, long needed) {
+    synchronized (lock) {
+      if (!closed && !running()) {
+        // Not virtual: it spends much of its time in native code.
+        attempt =
+            Thread.ofPlatform()
+                .daemon()
+                .name("coffer-catch-up-" + group)
+                .start(() -> attempt(leader, needed));
+      }
+    }
+  }
+
+  private void attempt(String leader, long needed) {
+    try {
+      if (of.applier().applied().index() < needed
+          && !of.catchUp().run(leader, needed, this::apply)) {
+        install(leader);
+      }
+      var at = persist();
+      LOG.info("{}: caught up to entry {}, and goes on with the leader's log", group, at.index());
+      pauseMs = PAUSE_MS_MIN;
+      lastFailure = "";
+    } catch (IOException | RuntimeException e) {
+      pauseAfter(e.toString());
+    }
+  }
+
+  private void pauseAfter(String failure) {
+    if (!Thread.currentThread().isInterrupted() && !failure.equals(lastFailure)) {
+      LOG.warn("{}: cannot catch up yet, and keeps trying: {}", group, failure);
+    }
+    lastFailure = failure;
+    try {
+      Thread.sleep(pauseMs);
+      pauseMs = Math.min(PAUSE_MS_MAX, 2 * pauseMs);
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void apply(LogPosition at, byte[] entry) throws IOException {
+    await(false);
+    try {
+      if (at.index() > of.applier().applied().index()) {
+        of.applier().apply(at, entry);
+      }
+    } finally {
+      release();
+    }
+  }
+
+  private LogPosition persist() throws IOException {
+    await(false);
+    try {
+      synchronized (lock) {
+        torn = false;
+      }
+      return of.applier().persist();
+    } finally {
+      release();
+    }
+  }
+
+  private void install(String leader) throws IOException {
     try (var snapshot = of.snapshots().fetch(group, leader)) {
       await(false);
+      var before = of.applier().applied();
       try {
         synchronized (lock) {
-          torn = true;
           installing = snapshot;
         }
         var at = of.applier().installSnapshot(snapshot);
+        LOG.info("{}: installed a snapshot at entry {}", group, at.index());
+      } finally {
         synchronized (lock) {
-          torn = false;
+          // Until it is known to be durable.
+          torn |= !of.applier().applied().equals(before);
           installing = null;
         }
-        LOG.info("{}: installed a snapshot at entry {}", group, at.index());
-        return at;
-      } finally {
         release();
       }
     }
@@ -136,11 +196,11 @@ final class SnapshotInstall implements AutoCloseable {
     if (cut != null) {
       cut.close();
     }
-    synchronized (lock) {
+    var last = attempt;
+    if (last != null) {
+      last.interrupt();
       try {
-        while (using) {
-          lock.wait();
-        }
+        last.join();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

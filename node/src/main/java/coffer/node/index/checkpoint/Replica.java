@@ -1,0 +1,21 @@
+package coffer.node.index.checkpoint;
+
+import coffer.node.index.database.FolderSwap;
+import coffer.node.index.database.IndexRows;
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+
+/**
+ * This node's replica of a group, as sender and receiver of checkpoints see it.
+ *
+ * @param committed the last entry of its log that is known to be committed
+ * @param freeBytes of the disk of its rows
+ */
+record Replica(
+    String group, IndexRows rows, RowKeyring keys, LongSupplier committed, LongSupplier freeBytes) {
+
+  /** A folder for checkpoints, on the file system of the rows. */
+  Path folder(String name) {
+    return FolderSwap.transfers(rows.directory()).resolve(name);
+  }
+}

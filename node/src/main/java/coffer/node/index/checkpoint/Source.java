@@ -1,0 +1,83 @@
+package coffer.node.index.checkpoint;
+
+import coffer.node.index.database.SnapshotHandler;
+import coffer.node.log.CatchUp;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.Serial;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/** Another node's {@link Sender}, as a receiver calls it. Blocks. */
+record Source(Member member, String group, PeerCalls calls) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int OFFER_BYTES_MAX = 32 << 20;
+  private static final int NOT_FOUND = 404;
+
+  /** Thrown for a node of an earlier release, or whose rows could not be verified here. */
+  static final class SendsNoFiles extends IOException {
+    @Serial private static final long serialVersionUID = 1L;
+
+    SendsNoFiles(String node) {
+      super("node " + node + " sends no checkpoint files");
+    }
+  }
+
+  String node() {
+    return member.nodeId();
+  }
+
+  Offer offer(long after, List<String> keys) throws IOException {
+    try (var answer = open(new Request.Checkpoint(after, keys))) {
+      var bytes = answer.readNBytes(OFFER_BYTES_MAX);
+      if (bytes.length == 0) {
+        throw new SendsNoFiles(node());
+      }
+      return Offer.decode(bytes);
+    }
+  }
+
+  /** Returns whether they reach to the last one that the node knew to be committed. */
+  boolean entries(long after, CatchUp.Entries into) throws IOException {
+    try (var answer = open(new Request.Entries(after))) {
+      return EntryStream.read(answer, into);
+    }
+  }
+
+  /** Returns whether this replica has caught up; see {@link Request.Renewal}. */
+  boolean renew(long committed) throws IOException {
+    try (var answer = open(new Request.Renewal(committed))) {
+      return Arrays.equals(answer.readNBytes(2), new byte[] {1});
+    }
+  }
+
+  void doubt() throws IOException {
+    try (var answer = open(new Request.Doubt())) {
+      answer.read();
+    }
+  }
+
+  InputStream open(Request request) throws IOException {
+    requireRunning();
+    var path = SnapshotHandler.PATH + Request.VERSION + request.encode() + "/" + group;
+    try {
+      return calls.open(member, path, TIMEOUT);
+    } catch (PeerException failed) {
+      throw failed.status() == NOT_FOUND
+          ? new SendsNoFiles(node())
+          : new IOException("node " + node() + ": " + failed.getMessage(), failed);
+    }
+  }
+
+  /** Ends the work of a thread that was interrupted, which its reads and writes do not notice. */
+  static void requireRunning() throws InterruptedIOException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedIOException("the node is stopping");
+    }
+  }
+}
