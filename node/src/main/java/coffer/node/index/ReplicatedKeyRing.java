@@ -6,26 +6,23 @@ import coffer.node.index.call.IndexCall.RingWrite;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.database.IndexRows;
+import coffer.node.index.row.IndexView;
 import coffer.node.index.row.KeyRingCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The KMS key ring in the region's group. Reads are served from a copy of its rows in memory,
- * replaced as a whole with each applied entry: they never block, and see all writes of one call or
- * none.
+ * The KMS key ring in the region's group. Reads are served from a copy of its rows in memory, an
+ * immutable map that each applied entry replaces: they never block, and see all writes of one call
+ * or none.
  */
 final class ReplicatedKeyRing implements KeyRing {
 
@@ -34,7 +31,7 @@ final class ReplicatedKeyRing implements KeyRing {
 
   private final IndexRows stored;
   private final List<CatchUp> catchingUp = new ArrayList<>();
-  private volatile NavigableMap<byte[], Row> rows = new TreeMap<>(Arrays::compareUnsigned);
+  private volatile RingRows rows = RingRows.EMPTY;
   private volatile Optional<IndexCalls> calls = Optional.empty();
   private volatile boolean complete;
   private volatile long revision;
@@ -83,19 +80,19 @@ final class ReplicatedKeyRing implements KeyRing {
 
   private synchronized void reload() {
     long index = stored.applied().index();
-    var loaded = new TreeMap<byte[], Row>(Arrays::compareUnsigned);
+    become(stored.read(ReplicatedKeyRing::load), index);
+  }
+
+  private static RingRows load(IndexView view) {
+    var loaded = RingRows.EMPTY;
     var prefix = RowKeys.kind(RowKeys.KEY_RING);
-    stored.read(
-        view -> {
-          try (var cursor = view.cursor()) {
-            for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
-              var key = cursor.key();
-              loaded.put(key, KeyRingCodec.decode(key, cursor.value()));
-            }
-          }
-          return loaded.size();
-        });
-    become(loaded, index);
+    try (var cursor = view.cursor()) {
+      for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
+        var key = cursor.key();
+        loaded = loaded.with(key, KeyRingCodec.decode(key, cursor.value()));
+      }
+    }
+    return loaded;
   }
 
   private synchronized void applied(RowChanges changes) {
@@ -106,16 +103,20 @@ final class ReplicatedKeyRing implements KeyRing {
       position = index;
       return;
     }
-    var next = new TreeMap<>(rows);
-    ours.forEach(
-        (key, value) ->
-            value.ifPresentOrElse(
-                row -> next.put(key, KeyRingCodec.decode(key, row)), () -> next.remove(key)));
+    var next = rows;
+    for (var change : ours.entrySet()) {
+      var key = change.getKey();
+      var value = change.getValue();
+      next =
+          value.isPresent()
+              ? next.with(key, KeyRingCodec.decode(key, value.get()))
+              : next.without(key);
+    }
     become(next, index);
   }
 
-  private synchronized void become(NavigableMap<byte[], Row> next, long index) {
-    rows = Collections.unmodifiableNavigableMap(next);
+  private synchronized void become(RingRows next, long index) {
+    rows = next;
     // After the rows, so that whoever has read the position finds all changes up to it.
     position = index;
     revision = revision + 1;
@@ -131,13 +132,13 @@ final class ReplicatedKeyRing implements KeyRing {
 
   @Override
   public Optional<Row> read(String id) {
-    return Optional.ofNullable(rows.get(RowKeys.keyRing(id)));
+    return rows.find(RowKeys.keyRing(id));
   }
 
   @Override
   public List<Row> scan(String prefix) {
     var from = RowKeys.keyRing(prefix);
-    return List.copyOf(rows.subMap(from, true, RowKeys.prefixEnd(from), false).values());
+    return rows.range(from, RowKeys.prefixEnd(from));
   }
 
   /**
