@@ -45,6 +45,7 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("coffer-root-key").daemon().factory());
+  private final PeerRounds rounds = new PeerRounds();
   private boolean closed;
 
   public RotationWatch(DataFolder folder, RootKey rootKey, PeerCalls calls, InstantSource clock) {
@@ -75,7 +76,17 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
    */
   public void start(IndexNode index, Runnable restart) {
     every(PAUSE_S, () -> advance(index));
-    every(ADMISSION_PAUSE_S, () -> peers(index).refusal(rootKey).ifPresent(why -> restart.run()));
+    every(
+        ADMISSION_PAUSE_S, () -> somePeers(index).refusal(rootKey).ifPresent(why -> restart.run()));
+  }
+
+  private PeerKeys somePeers(IndexNode index) {
+    var self = folder.nodeId();
+    var all = index.members().orElseThrow().all();
+    var asked = rounds.next(all.stream().filter(node -> !node.nodeId().equals(self)).toList());
+    var answers = PeerKeys.ask(asked, self, calls).get();
+    rounds.record(asked, answers);
+    return answers;
   }
 
   private void every(long seconds, Runnable task) {

@@ -9,6 +9,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyRotation;
 import coffer.kms.rootkey.Rotation.Stage;
 import coffer.node.config.StartException;
+import coffer.node.index.FakeCluster;
 import coffer.node.rotation.PeerKeys.Known;
 import coffer.node.rotation.PeerKeys.Older;
 import coffer.node.rotation.PeerKeys.Peer;
@@ -46,6 +47,16 @@ final class KeyAgreementTest {
   void nodeThatMissedTheRotationIsRefusedOnceOthersWrapUnderTheNewKey() {
     assertEquals(Optional.empty(), peers(waiting, new Older("node 2")).refusal(old));
     assertTrue(peers(rewrapping).refusal(old).orElseThrow().contains("--new-key"));
+  }
+
+  @Test
+  void nodesThatHaveAnsweredAreAskedInTurnAndSilentOnesAlways() {
+    var others = List.of(FakeCluster.member(1), FakeCluster.member(2), FakeCluster.member(3));
+    var rounds = new PeerRounds();
+    assertEquals(others, rounds.next(others));
+    rounds.record(others, peers(unrotated, new Silent("node 2"), new Older("node 3")));
+    assertEquals(List.of(others.get(1), others.get(0)), rounds.next(others));
+    assertEquals(List.of(others.get(1), others.get(2)), rounds.next(others));
   }
 
   @Test
