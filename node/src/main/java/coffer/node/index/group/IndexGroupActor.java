@@ -2,13 +2,11 @@ package coffer.node.index.group;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.node.clock.ClockStability;
 import coffer.node.index.call.CallId;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.call.NotLeadingException;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.decision.Decision;
-import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.group.BatchDecision.Batch;
 import coffer.node.index.group.BatchDecision.Outcome;
 import coffer.node.index.group.BatchDecision.Request;
@@ -49,11 +47,6 @@ final class IndexGroupActor {
 
   private static final Duration RECOVERY_PAUSE = Duration.ofMillis(100);
   private static final Duration PRUNE_PAUSE = Duration.ofSeconds(10);
-  private static final int PRUNE_ROWS = 256;
-  private static final int PRUNE_CALL_ROWS = 20_000;
-
-  /** Much longer than any call is retried, since the clocks of nodes differ. */
-  private static final Duration CALLS_KEPT = Duration.ofMinutes(2);
 
   sealed interface Command {}
 
@@ -67,6 +60,8 @@ final class IndexGroupActor {
   private record Recover() implements Command {}
 
   private record Prune() implements Command {}
+
+  private record Pruned(boolean succeeded) implements Command {}
 
   /**
    * The actor's dependencies.
@@ -90,11 +85,12 @@ final class IndexGroupActor {
   private final ReplicatedLog log;
   private final SecureRandom random = new SecureRandom();
   private final RecentCalls recent = new RecentCalls();
-  private final ClockStability steady;
+  private final RowExpiry expiry;
   private final ArrayDeque<Request> waiting = new ArrayDeque<>();
   private Optional<Batch> inFlight = Optional.empty();
   private boolean recovering;
   private int recoveryTries;
+  private boolean pruning;
 
   static Behavior<Command> create(Parts parts) {
     return Behaviors.setup(
@@ -113,7 +109,7 @@ final class IndexGroupActor {
     this.parts = parts;
     this.rows = parts.rows();
     this.log = parts.log();
-    this.steady = new ClockStability(parts.clock(), System::nanoTime);
+    this.expiry = new RowExpiry(parts.clock(), System::nanoTime);
   }
 
   private Behavior<Command> running() {
@@ -132,36 +128,34 @@ final class IndexGroupActor {
       case Recovered(var succeeded) -> onRecovered(succeeded);
       case Recover() -> tryToRecover();
       case Prune() -> prune();
+      case Pruned(var succeeded) -> onPruned(succeeded);
     }
     proposeNext();
     return Behaviors.same();
   }
 
   private void prune() {
-    if (log.leadership().leader()) {
-      waiting.add(new Request(Optional.empty(), this::expired, new CompletableFuture<>()));
+    if (pruning || !log.leadership().leader()) {
+      return;
     }
+    pruning = true;
+    var answer = new CompletableFuture<IndexReply>();
+    context.pipeToSelf(answer, (done, failure) -> new Pruned(failure == null));
+    waiting.add(new Request(Optional.empty(), this::expired, answer));
   }
 
-  /**
-   * Expires the rows that detect retried writes, but only once this replica has led for their whole
-   * lifetime by a clock that did not jump, since another node's clock may have dated them.
-   */
   private Decision<IndexReply> expired(IndexView view) {
-    var changes = new RowChanges();
-    long term = log.leadership().term();
-    steady
-        .steadyFor(CALLS_KEPT, term)
-        .map(
-            now ->
-                RecentCalls.expired(
-                    view, now.minus(CALLS_KEPT), now.plus(CALLS_KEPT), PRUNE_CALL_ROWS))
-        .ifPresent(changes::addAll);
-    steady
-        .steadyFor(GarbageDecisions.REMEMBERED, term)
-        .map(now -> GarbageDecisions.expired(view, now, PRUNE_ROWS).changes())
-        .ifPresent(changes::addAll);
-    return new Decision<>(changes, new IndexReply.Done());
+    return new Decision<>(expiry.next(view, log.leadership().term()), new IndexReply.Done());
+  }
+
+  /** The next batch queues up behind the writes that have arrived meanwhile. */
+  private void onPruned(boolean succeeded) {
+    pruning = false;
+    if (!succeeded) {
+      expiry.forget();
+    } else if (expiry.isBehind()) {
+      prune();
+    }
   }
 
   private void proposeNext() {

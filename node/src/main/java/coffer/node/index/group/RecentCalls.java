@@ -107,12 +107,15 @@ final class RecentCalls {
   /**
    * Deletes up to {@code limit} rows dated before {@code oldest}, or after {@code newest} by
    * another node's clock.
+   *
+   * @param from no row is dated before it
    */
-  static RowChanges expired(IndexView view, Instant oldest, Instant newest, int limit) {
+  static RowChanges expired(
+      IndexView view, Instant from, Instant oldest, Instant newest, int limit) {
     var changes = new RowChanges();
     var prefix = RowKeys.kind(RowKeys.CALLS);
     try (var cursor = view.cursor()) {
-      cursor.seek(prefix);
+      cursor.seek(RowKeys.calls(from, new byte[0]));
       for (var left = limit; left > 0 && cursor.on(prefix); left--) {
         var key = cursor.key();
         long dated = ByteBuffer.wrap(key).getLong(1);

@@ -17,6 +17,7 @@ import coffer.node.index.group.BatchDecision.Outcome;
 import coffer.node.index.group.BatchDecision.Request;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.RowKeys;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -73,9 +74,12 @@ final class BatchDecisionTest {
   void oldCallRecordsAreDeleted() {
     view.apply(new Decision<>(decide(create(Optional.of(ID))).changes(), true));
     var now = Samples.NOW;
-    assertTrue(RecentCalls.expired(view, now, now, 10).isEmpty());
-    assertFalse(RecentCalls.expired(view, now.minusMillis(9), now.minusMillis(1), 10).isEmpty());
-    view.apply(new Decision<>(RecentCalls.expired(view, now.plusMillis(1), now, 10), true));
+    assertTrue(RecentCalls.expired(view, Instant.EPOCH, now, now, 10).isEmpty());
+    assertFalse(
+        RecentCalls.expired(view, Instant.EPOCH, now.minusMillis(9), now.minusMillis(1), 10)
+            .isEmpty());
+    view.apply(
+        new Decision<>(RecentCalls.expired(view, Instant.EPOCH, now.plusMillis(1), now, 10), true));
     assertEquals(0, view.count(RowKeys.CALLS));
   }
 
