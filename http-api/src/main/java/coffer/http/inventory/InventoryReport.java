@@ -6,7 +6,10 @@ import coffer.http.bucket.InventoryConfiguration;
 import coffer.http.bucket.InventoryConfiguration.Encryption;
 import coffer.http.delivery.DeliveredObjects;
 import coffer.http.delivery.DeliveredObjects.Origin;
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
 import coffer.http.object.Body;
+import coffer.http.object.ObjectInfo;
 import coffer.http.object.Objects;
 import coffer.http.operation.GeneratedBody;
 import coffer.http.sse.EncryptionHeaders;
@@ -14,16 +17,16 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.apache.pekko.NotUsed;
@@ -37,20 +40,29 @@ import org.apache.pekko.util.ByteString;
  * written last. Names and content are those of the AWS page "Locating your inventory list".
  */
 final class InventoryReport {
-  private static final long FILE_PAGES_MAX = 1000;
+  private static final int REPORTS_MAX = 1000;
   private static final String GZIP = "application/gzip";
   private static final String TEXT = "text/plain";
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final DateTimeFormatter STARTED = format("uuuu-MM-dd'T'HH-mm'Z'");
   private static final DateTimeFormatter HIVE = format("uuuu-MM-dd-HH-mm");
 
+  private final Objects objects;
   private final DeliveredObjects delivered;
   private final Bucket source;
   private final Bucket target;
   private final InventoryConfiguration configuration;
-  private final InventoryRows rows;
-  private final Instant start;
-  private final List<Map<String, Object>> files = new ArrayList<>();
+  private final Limits limits;
+
+  /**
+   * The size of a report. A file ends with the page that reaches either of its limits.
+   *
+   * @param fileBytes before compression
+   * @param files in the manifest; their draft has to fit into one entry of the index's log
+   */
+  record Limits(int filePages, long fileBytes, int files) {
+    static final Limits USUAL = new Limits(1000, 256L << 20, 5000);
+  }
 
   InventoryReport(
       Objects objects,
@@ -58,13 +70,13 @@ final class InventoryReport {
       Bucket source,
       Bucket target,
       InventoryConfiguration configuration,
-      Instant start) {
+      Limits limits) {
+    this.objects = objects;
     this.delivered = delivered;
     this.source = source;
     this.target = target;
     this.configuration = configuration;
-    this.rows = new InventoryRows(objects, source, configuration);
-    this.start = start;
+    this.limits = limits;
   }
 
   private static DateTimeFormatter format(String pattern) {
@@ -72,7 +84,7 @@ final class InventoryReport {
   }
 
   /** The common beginning of the keys of all reports of a configuration. */
-  static String folder(Bucket source, InventoryConfiguration configuration) {
+  private static String folder(Bucket source, InventoryConfiguration configuration) {
     var prefix = configuration.target().prefix();
     return (prefix.isEmpty() || prefix.endsWith("/") ? prefix : prefix + "/")
         + source.name()
@@ -81,29 +93,76 @@ final class InventoryReport {
         + "/";
   }
 
-  /** Writes the report; fails with AccessDenied if the policy of the target forbids it. */
-  CompletionStage<Void> write() {
-    var key = folder(source, configuration) + "data/" + UUID.randomUUID() + ".csv.gz";
-    var body = GeneratedBody.of(file().via(Compression.gzip()));
-    return store(key, GZIP, body)
-        .thenCompose(
-            digests -> {
-              var file = new LinkedHashMap<String, Object>();
-              file.put("key", key);
-              file.put("size", digests.length());
-              file.put("MD5checksum", digests.md5Hex().orElseThrow());
-              files.add(file);
-              return rows.hasMore() ? write() : finish();
-            });
+  /** Identifies what a draft was written for; it is of no use for anything else. */
+  String order() {
+    var text = source.id() + target.id() + configuration;
+    return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
-  private Source<ByteString, NotUsed> file() {
+  /**
+   * Stores the next rows of a draft; fails with AccessDenied if the policy of the target forbids
+   * it.
+   */
+  CompletionStage<ReportDraft> addFile(ReportDraft draft) {
+    if (draft.files().size() >= limits.files()) {
+      throw new IllegalStateException(
+          "the report needs more than " + limits.files() + " files; divide it by prefixes");
+    }
+    var rows = new InventoryRows(objects, source, configuration, draft);
+    var name = UUID.randomUUID() + ".csv.gz";
+    return store(data(name), GZIP, GeneratedBody.of(file(rows).via(Compression.gzip())))
+        .thenApply(
+            digests ->
+                rows.addTo(
+                    draft,
+                    new ReportDraft.File(name, digests.length(), digests.md5Hex().orElseThrow())));
+  }
+
+  private Source<ByteString, NotUsed> file(InventoryRows rows) {
+    record Written(int pages, long bytes) {}
     return Source.unfoldAsync(
-        0L,
-        pages ->
-            rows.hasMore() && pages < FILE_PAGES_MAX
-                ? rows.next().thenApply(page -> Optional.of(Pair.create(pages + 1, page)))
+        new Written(0, 0),
+        so ->
+            rows.hasMore() && so.pages() < limits.filePages() && so.bytes() < limits.fileBytes()
+                ? rows.next()
+                    .thenApply(
+                        page ->
+                            Optional.of(
+                                Pair.create(
+                                    new Written(so.pages() + 1, so.bytes() + page.size()), page)))
                 : CompletableFuture.completedFuture(Optional.empty()));
+  }
+
+  private String data(String name) {
+    return folder(source, configuration) + "data/" + name;
+  }
+
+  /** Whether the target still has the files of a draft, which may be days old. Blocks. */
+  boolean hasFiles(ReportDraft draft) {
+    return draft.files().stream()
+        .allMatch(
+            file ->
+                find(data(file.name())).filter(found -> found.size() == file.size()).isPresent());
+  }
+
+  /** Whether the target has a complete report of the period, which its manifest shows. Blocks. */
+  boolean existsSince(LocalDate period) {
+    var folder = folder(source, configuration);
+    var query = new Objects.ListQuery(target, folder, "/", folder + period, REPORTS_MAX, false);
+    return objects.list(query).toCompletableFuture().join().commonPrefixes().stream()
+        .filter(report -> Character.isDigit(report.charAt(folder.length())))
+        .anyMatch(report -> find(report + "manifest.json").isPresent());
+  }
+
+  private Optional<ObjectInfo> find(String key) {
+    try {
+      return objects.info(target, key, Optional.empty()).toCompletableFuture().join();
+    } catch (CompletionException failed) {
+      if (failed.getCause() instanceof S3Exception hidden && hidden.error() == S3Error.NoSuchKey) {
+        return Optional.empty();
+      }
+      throw failed;
+    }
   }
 
   private CompletionStage<Body.Digests> store(String key, String type, GeneratedBody body) {
@@ -127,13 +186,15 @@ final class InventoryReport {
     };
   }
 
-  private CompletionStage<Void> finish() {
+  /** Announces a draft that has all rows, by its manifest. */
+  CompletionStage<Void> finish(ReportDraft draft) {
+    var start = Instant.ofEpochMilli(draft.startMillis());
     var folder = folder(source, configuration);
     var started = folder + STARTED.format(start) + "/";
-    var manifest = body(manifest());
+    var manifest = body(manifest(draft));
     var links =
-        files.stream()
-            .map(file -> "s3://" + target.name() + "/" + file.get("key"))
+        draft.files().stream()
+            .map(file -> "s3://" + target.name() + "/" + data(file.name()))
             .collect(Collectors.joining("\n"));
     return store(folder + "hive/dt=" + HIVE.format(start) + "/symlink.txt", TEXT, body(links))
         .thenCompose(done -> manifest.digests())
@@ -148,15 +209,23 @@ final class InventoryReport {
     return GeneratedBody.of(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private String manifest() {
+  private Map<String, Object> entry(ReportDraft.File file) {
+    var entry = new LinkedHashMap<String, Object>();
+    entry.put("key", data(file.name()));
+    entry.put("size", file.size());
+    entry.put("MD5checksum", file.md5());
+    return entry;
+  }
+
+  private String manifest(ReportDraft draft) {
     var manifest = new LinkedHashMap<String, Object>();
     manifest.put("sourceBucket", source.name());
     manifest.put("destinationBucket", target.arn());
     manifest.put("version", "2016-11-30");
-    manifest.put("creationTimestamp", Long.toString(start.toEpochMilli()));
+    manifest.put("creationTimestamp", Long.toString(draft.startMillis()));
     manifest.put("fileFormat", "CSV");
-    manifest.put("fileSchema", rows.schema());
-    manifest.put("files", files);
+    manifest.put("fileSchema", new InventoryRows(objects, source, configuration, draft).schema());
+    manifest.put("files", draft.files().stream().map(this::entry).toList());
     try {
       return JSON.writeValueAsString(manifest);
     } catch (JsonProcessingException impossible) {

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 
@@ -23,15 +25,20 @@ import org.apache.pekko.util.ByteString;
  */
 final class InventoryRows {
   private static final int PAGE = 1000;
+  private static final int LOOKUPS_MAX = 32;
 
   private final Objects objects;
   private final Bucket bucket;
   private final InventoryConfiguration configuration;
   private final List<InventoryField> fields;
-  private Optional<String> after = Optional.of("");
-  private Optional<String> afterVersion = Optional.empty();
+  private Optional<String> after;
+  private Optional<String> afterVersion;
 
-  InventoryRows(Objects objects, Bucket bucket, InventoryConfiguration configuration) {
+  /** The rows that the draft lacks. */
+  InventoryRows(
+      Objects objects, Bucket bucket, InventoryConfiguration configuration, ReportDraft draft) {
+    this.after = Optional.ofNullable(draft.after());
+    this.afterVersion = Optional.ofNullable(draft.afterVersion());
     this.objects = objects;
     this.bucket = bucket;
     this.configuration = configuration;
@@ -53,6 +60,11 @@ final class InventoryRows {
     return after.isPresent();
   }
 
+  /** The draft with a file that ends with the last page that was read. */
+  ReportDraft addTo(ReportDraft draft, ReportDraft.File file) {
+    return draft.with(file, after, afterVersion);
+  }
+
   /** Returns the rows of the next page; may be empty. */
   CompletionStage<ByteString> next() {
     return configuration.allVersions() ? versions() : current();
@@ -66,18 +78,8 @@ final class InventoryRows {
         .thenCompose(
             page -> {
               after = page.next();
-              CompletionStage<StringBuilder> rows =
-                  CompletableFuture.completedFuture(new StringBuilder());
-              for (var object : page.objects()) {
-                rows =
-                    rows.thenCombine(
-                        whole(object, Optional.empty()),
-                        (text, info) -> {
-                          start(text, info.key());
-                          return end(text, Optional.of(info), info.lastModified());
-                        });
-              }
-              return rows.thenApply(InventoryRows::bytes);
+              return rows(
+                  page.objects(), object -> whole(object, Optional.empty()).thenApply(this::row));
             });
   }
 
@@ -91,17 +93,37 @@ final class InventoryRows {
             page -> {
               after = page.next();
               afterVersion = page.nextVersionId();
-              CompletionStage<StringBuilder> rows =
-                  CompletableFuture.completedFuture(new StringBuilder());
-              for (var version : page.versions()) {
-                rows = rows.thenCombine(whole(version), (text, info) -> row(text, version, info));
-              }
-              return rows.thenApply(InventoryRows::bytes);
+              return rows(
+                  page.versions(), version -> whole(version).thenApply(info -> row(version, info)));
             });
   }
 
-  private StringBuilder row(
-      StringBuilder text, ListedVersion version, Optional<ObjectInfo> object) {
+  /** A row may need a look-up; only a few are under way, and only their rows are kept. */
+  private static <T> CompletionStage<ByteString> rows(
+      List<T> listed, Function<T, CompletionStage<StringBuilder>> row) {
+    CompletionStage<StringBuilder> rows = CompletableFuture.completedFuture(new StringBuilder());
+    for (var some : listed.stream().gather(Gatherers.windowFixed(LOOKUPS_MAX)).toList()) {
+      rows =
+          rows.thenCompose(
+              before -> {
+                CompletionStage<StringBuilder> text = CompletableFuture.completedFuture(before);
+                for (var each : some) {
+                  text = text.thenCombine(row.apply(each), StringBuilder::append);
+                }
+                return text;
+              });
+    }
+    return rows.thenApply(InventoryRows::bytes);
+  }
+
+  private StringBuilder row(ObjectInfo object) {
+    var text = new StringBuilder();
+    start(text, object.key());
+    return end(text, Optional.of(object), object.lastModified());
+  }
+
+  private StringBuilder row(ListedVersion version, Optional<ObjectInfo> object) {
+    var text = new StringBuilder();
     start(text, version.key());
     value(text, version.versionId());
     value(text, Boolean.toString(version.latest()));

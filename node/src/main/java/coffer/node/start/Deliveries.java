@@ -73,7 +73,12 @@ record Deliveries(
     var index = base.index().index();
     var run =
         new InventoryRun(
-            buckets, objects, delivered, accounts, bucket -> index.leads(Scope.of(bucket).id()));
+            buckets,
+            objects,
+            delivered,
+            accounts,
+            bucket -> index.leads(Scope.of(bucket).id()),
+            base.index().keyRing());
     var thread =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("coffer-inventory").daemon().factory());
