@@ -106,9 +106,9 @@ final class BucketDecisions {
       for (; found.size() < limit && cursor.on(prefix); cursor.next()) {
         var key = cursor.key();
         var name = new String(key, 1, key.length - 1, StandardCharsets.UTF_8);
-        var bucket = BucketCodec.decode(name, cursor.value());
-        if (bucket.account().equals(account)) {
-          found.add(bucket);
+        var row = cursor.value();
+        if (BucketCodec.account(row).equals(account)) {
+          found.add(BucketCodec.decode(name, row));
         }
       }
     }

@@ -55,6 +55,14 @@ public final class BucketCodec {
     return writer.toBytes();
   }
 
+  /** Reads only the owner, and none of the configuration. */
+  public static String account(byte[] row) {
+    var reader = new RowReader(row, VERSION);
+    reader.id();
+    reader.oneOf(KINDS);
+    return reader.string();
+  }
+
   /** Fails with {@link CorruptRowException}. */
   public static Bucket decode(String name, byte[] row) {
     var reader = new RowReader(row, VERSION);
