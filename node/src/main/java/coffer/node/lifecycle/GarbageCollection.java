@@ -4,14 +4,16 @@ import coffer.node.blob.BlobStore;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.clock.ClockStability;
 import coffer.node.index.ObjectIndex;
+import coffer.node.index.group.QueueHead;
 import coffer.node.index.record.Garbage;
 import coffer.node.placement.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -36,7 +38,11 @@ final class GarbageCollection {
   private final Duration grace;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
-  private final Map<String, ClockStability> leading = new HashMap<>();
+  private final Map<String, Led> leading = new HashMap<>();
+  private final LongAdder collected = new LongAdder();
+
+  /** What this node knows of a group since it began to lead it. */
+  private record Led(ClockStability steady, QueueHead head) {}
 
   /**
    * @param held whether garbage must stay, for a backup or restore
@@ -59,13 +65,29 @@ final class GarbageCollection {
   }
 
   /**
-   * Deletes blobs that have been garbage for longer than the grace period.
+   * Deletes blobs that have been garbage for longer than the grace period. Groups take turns, a
+   * batch each.
    *
    * @return their number
    */
   synchronized int collect() {
-    leading.keySet().removeIf(group -> !index.leads(group));
-    return index.groups().stream().filter(index::leads).mapToInt(this::collect).sum();
+    int total = 0;
+    boolean more = true;
+    while (more && !Thread.currentThread().isInterrupted()) {
+      more = false;
+      leading.keySet().removeIf(group -> !index.leads(group));
+      for (var group : index.groups()) {
+        int batch = index.leads(group) ? collect(group) : 0;
+        total += batch;
+        more |= batch == BATCH;
+      }
+    }
+    return total;
+  }
+
+  /** The number of blobs that were deleted since the start. */
+  long collected() {
+    return collected.sum();
   }
 
   /** As {@link #collect} if room is scarce; otherwise does nothing. */
@@ -79,30 +101,35 @@ final class GarbageCollection {
     return grace.compareTo(SHORT_GRACE) > 0 && local.isRoomScarce() ? SHORT_GRACE : grace;
   }
 
+  /** Deletes one batch of a group; returns its size. */
   private int collect(String group) {
-    int collected = 0;
-    List<String> due;
-    do {
-      due = held.getAsBoolean() ? List.of() : due(group);
-      if (!due.isEmpty()) {
-        blobs.delete(Scope.parse(group), due).toCompletableFuture().join();
-        index.collected(group, due).toCompletableFuture().join();
-      }
-      collected += due.size();
-    } while (due.size() == BATCH);
-    return collected;
-  }
-
-  private List<String> due(String group) {
-    var listed = index.garbage(group, BATCH).toCompletableFuture().join();
+    if (held.getAsBoolean()) {
+      return 0;
+    }
+    var led =
+        leading.computeIfAbsent(
+            group, name -> new Led(new ClockStability(clock, nanoTime), new QueueHead(nanoTime)));
+    var listed = index.garbage(group, led.head().date(), BATCH).toCompletableFuture().join();
     var kept = graceNow();
-    return leading
-        .computeIfAbsent(group, led -> new ClockStability(clock, nanoTime))
-        .steadyFor(kept, 0)
-        .map(
-            now ->
-                listed.stream().filter(blob -> isDue(blob, now, kept)).map(Garbage::runId).toList())
-        .orElse(List.of());
+    var now = led.steady().steadyFor(kept, 0);
+    if (now.isEmpty()) {
+      led.head().forget();
+      return 0;
+    }
+    var due = listed.stream().filter(blob -> isDue(blob, now.get(), kept)).toList();
+    if (!due.isEmpty()) {
+      var ids = due.stream().map(Garbage::runId).toList();
+      blobs.delete(Scope.parse(group), ids).toCompletableFuture().join();
+      index.collected(group, ids).toCompletableFuture().join();
+      // Not to a date in the future, since new garbage would come before it.
+      due.stream()
+          .map(Garbage::since)
+          .filter(since -> !since.isAfter(now.get()))
+          .max(Comparator.naturalOrder())
+          .ifPresent(led.head()::advanceTo);
+      collected.add(due.size());
+    }
+    return due.size();
   }
 
   /** A date in the future comes from another node's clock, before this node led. */

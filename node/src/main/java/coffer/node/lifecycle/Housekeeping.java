@@ -1,6 +1,9 @@
 package coffer.node.lifecycle;
 
 import coffer.http.bucket.Bucket;
+import coffer.http.metrics.Metrics;
+import coffer.kms.ring.Bookmarks;
+import coffer.kms.ring.KeyRing;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.clock.DurationText;
@@ -56,6 +59,7 @@ public final class Housekeeping implements AutoCloseable {
    * @param ours the buckets whose rules this node carries out now
    * @param held whether garbage must stay, for a backup or restore
    * @param sweep where to put unreferenced blobs; empty in a cluster, where the repair finds them
+   * @param ring keeps the positions of lifecycle rules; without it a restart begins them anew
    */
   public Housekeeping(
       ObjectIndex index,
@@ -66,7 +70,9 @@ public final class Housekeeping implements AutoCloseable {
       BooleanSupplier held,
       Optional<Quarantine> sweep,
       NodeSettings.Lifecycle settings,
-      NodeClock time) {
+      NodeClock time,
+      Optional<KeyRing> ring,
+      Metrics metrics) {
     if (settings.dayIsShortened()) {
       LOG.warn(
           "lifecycle.day is {}, not 24 h: lifecycle rules delete objects sooner than their days"
@@ -83,18 +89,50 @@ public final class Housekeeping implements AutoCloseable {
         .ifPresent(search -> every(SOON, "sweep", search::run));
     every(settings.garbageInterval(), "garbage", garbage::collect);
     every(SCARCE_INTERVAL, "garbage while room is scarce", garbage::collectIfScarce);
-    every(
-        settings.interval(),
-        "lifecycle",
-        () ->
-            time.agreed()
-                .ifPresent(
-                    now -> new LifecycleRun(index, accounts, ours, settings.day(), now).run()));
+    metrics.counter(
+        "coffer_garbage_collected_total",
+        "Blobs of deleted objects that this node has had removed from the disks.",
+        garbage::collected);
+    var rules =
+        new LifecycleRun(
+            new AccountBuckets(index, accounts),
+            ours,
+            settings,
+            time::agreed,
+            System::nanoTime,
+            new Bookmarks<>(ring, "lifecycle", Position.class),
+            new LifecycleProgress(metrics));
+    every(rules.pause(), "lifecycle", rules::run);
     once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts));
   }
 
+  /** Without saved positions and metrics. */
+  public Housekeeping(
+      ObjectIndex index,
+      BlobStore blobs,
+      LocalBlobs local,
+      Set<String> accounts,
+      Predicate<Bucket> ours,
+      BooleanSupplier held,
+      Optional<Quarantine> sweep,
+      NodeSettings.Lifecycle settings,
+      NodeClock time) {
+    this(
+        index,
+        blobs,
+        local,
+        accounts,
+        ours,
+        held,
+        sweep,
+        settings,
+        time,
+        Optional.empty(),
+        new Metrics());
+  }
+
   /**
-   * As the other constructor, with a quarantine that begins anew with the process.
+   * As the other constructor, with a quarantine and positions that begin anew with the process.
    *
    * @param sweep whether to look for unreferenced blobs
    */
@@ -117,7 +155,9 @@ public final class Housekeeping implements AutoCloseable {
         held,
         sweep ? Optional.of(quarantine(index, local, time)) : Optional.empty(),
         settings,
-        time);
+        time,
+        Optional.empty(),
+        new Metrics());
   }
 
   private static String text(Duration day) {

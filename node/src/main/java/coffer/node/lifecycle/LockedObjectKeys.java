@@ -9,11 +9,11 @@ import coffer.http.object.Objects.ListedVersion;
 import coffer.kms.key.KmsCallListener;
 import coffer.node.index.ObjectIndex;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +25,7 @@ public final class LockedObjectKeys implements KmsCallListener {
   private static final Logger LOG = LoggerFactory.getLogger(LockedObjectKeys.class);
   private static final int PAGE = 1000;
 
-  private final Queue<String> scheduled = new ConcurrentLinkedQueue<>();
+  private final Set<String> scheduled = ConcurrentHashMap.newKeySet();
 
   @Override
   public void onCall(Call call) {
@@ -34,49 +34,47 @@ public final class LockedObjectKeys implements KmsCallListener {
     }
   }
 
-  /** Looks for objects under the keys that were scheduled since the last check. Blocks. */
+  /**
+   * Looks for objects under the keys that were scheduled since the last check, in one listing for
+   * all of them. Blocks.
+   */
   public void check(ObjectIndex index, Set<String> accounts, Instant now) {
-    var buckets = new AccountBuckets(index, accounts);
-    for (var key = scheduled.peek(); key != null; key = scheduled.peek()) {
-      check(buckets, key, now);
-      // Only now: after a failure the next check looks again.
-      scheduled.remove();
+    var keys = Set.copyOf(scheduled);
+    if (keys.isEmpty()) {
+      return;
     }
+    new AccountBuckets(index, accounts)
+        .forEach(
+            List.of(BucketKind.GENERAL_PURPOSE),
+            bucket -> {
+              if (ObjectLockConfiguration.isOn(bucket)) {
+                check(index, bucket, new HashSet<>(keys), now);
+              }
+            });
+    // Only now: after a failure the next check looks again.
+    scheduled.removeAll(keys);
   }
 
-  private static void check(AccountBuckets buckets, String key, Instant now) {
-    buckets.forEach(
-        List.of(BucketKind.GENERAL_PURPOSE),
-        bucket -> {
-          if (ObjectLockConfiguration.isOn(bucket)) {
-            find(buckets.index(), bucket, key, now).ifPresent(found -> warn(key, bucket, found));
-          }
-        });
-  }
-
-  private static Optional<ListedVersion> find(
-      ObjectIndex index, Bucket bucket, String key, Instant now) {
+  /** Warns once for each key, and takes it out of {@code open}. */
+  private static void check(ObjectIndex index, Bucket bucket, Set<String> open, Instant now) {
     var after = Optional.of("");
     var version = Optional.<String>empty();
-    while (after.isPresent()) {
+    while (after.isPresent() && !open.isEmpty()) {
       var query = new Objects.VersionQuery(bucket, "", "", after.get(), version, PAGE);
       var page = index.listVersions(query).toCompletableFuture().join();
-      var found = page.versions().stream().filter(each -> depends(each, key, now)).findFirst();
-      if (found.isPresent()) {
-        return found;
+      for (var each : page.versions()) {
+        keyIfLocked(each, now).filter(open::remove).ifPresent(key -> warn(key, bucket, each));
       }
       after = page.next();
       version = page.nextVersionId();
     }
-    return Optional.empty();
   }
 
-  private static boolean depends(ListedVersion version, String key, Instant now) {
+  private static Optional<String> keyIfLocked(ListedVersion version, Instant now) {
     return version
         .object()
-        .filter(object -> object.encryption().kmsKeyArn().equals(Optional.of(key)))
         .filter(object -> ObjectLock.of(object.headers()).isInForce(now))
-        .isPresent();
+        .flatMap(object -> object.encryption().kmsKeyArn());
   }
 
   private static void warn(String key, Bucket bucket, ListedVersion found) {

@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,6 +26,8 @@ final class GarbageCollectionTest {
           List.of(
               new Garbage("old", NOW.minusSeconds(600)),
               new Garbage("young", NOW.minusSeconds(599))));
+  private final List<Instant> tombstones = new ArrayList<>();
+  private long tombstonesPassed;
   private Instant now = NOW;
   private long nanos;
   private boolean held;
@@ -100,6 +103,35 @@ final class GarbageCollectionTest {
     assertEquals(List.of("young"), garbage.stream().map(Garbage::runId).toList());
   }
 
+  @Test
+  void batchesDoNotPassOverWhatEarlierOnesDeleted() {
+    for (int i = 0; i < 10_000; i++) {
+      garbage.add(new Garbage("blob" + i, NOW.minusSeconds(700).minusMillis(i)));
+    }
+    settle();
+    assertEquals(10_001, blob.collect());
+    // The last one of each batch; from the start of the queue they would be 105,000.
+    assertEquals(20, tombstonesPassed);
+  }
+
+  @Test
+  void garbageThatIsDatedBeforeCollectedOneIsFoundWithinAnHour() {
+    settle();
+    assertEquals(1, blob.collect());
+    garbage.add(new Garbage("lost", NOW.minus(Duration.ofDays(1))));
+    pass(Duration.ofHours(1));
+    assertEquals(2, blob.collect());
+  }
+
+  @Test
+  void futureTimestampDoesNotHideLaterGarbage() {
+    garbage.add(new Garbage("lost", NOW.plus(Duration.ofDays(8))));
+    settle();
+    blob.collect();
+    pass(Duration.ofSeconds(1));
+    assertEquals(1, blob.collect());
+  }
+
   private ObjectIndex index() {
     return (ObjectIndex)
         Proxy.newProxyInstance(
@@ -109,14 +141,27 @@ final class GarbageCollectionTest {
                 switch (method.getName()) {
                   case "groups" -> List.of("region", "zone/elsewhere");
                   case "leads" -> arguments[0].equals("region");
-                  case "garbage" -> CompletableFuture.completedFuture(List.copyOf(garbage));
+                  case "garbage" -> listed((Instant) arguments[1], (int) arguments[2]);
                   case "collected" -> {
-                    var done = (List<?>) arguments[1];
+                    var done = Set.copyOf((List<?>) arguments[1]);
+                    garbage.stream()
+                        .filter(one -> done.contains(one.runId()))
+                        .forEach(one -> tombstones.add(one.since()));
                     garbage.removeIf(one -> done.contains(one.runId()));
                     yield CompletableFuture.completedFuture(null);
                   }
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
+  }
+
+  private CompletableFuture<List<Garbage>> listed(Instant from, int limit) {
+    tombstonesPassed += tombstones.stream().filter(date -> !date.isBefore(from)).count();
+    return CompletableFuture.completedFuture(
+        garbage.stream()
+            .filter(one -> !one.since().isBefore(from))
+            .sorted(Comparator.comparing(Garbage::since))
+            .limit(limit)
+            .toList());
   }
 
   private BlobStore everywhere() {

@@ -28,7 +28,9 @@ final class JudgedDecisions {
     var latest =
         versionId.isEmpty()
             ? Optional.<VersionRow>empty()
-            : VersionDecisions.latest(view, bucket, key);
+            : there
+                .flatMap(row -> stillAbove(view, bucket, key, row, judged))
+                .or(() -> VersionDecisions.latest(view, bucket, key));
     var same =
         there.map(
             row ->
@@ -43,6 +45,18 @@ final class JudgedDecisions {
     if (same.filter(now -> !now.equals(judged)).isPresent()) {
       throw new S3Exception(S3Error.PreconditionFailed);
     }
+  }
+
+  /**
+   * The version that was the latest, if it is still there and newer than the row. Further versions
+   * above it make the row no less due; else a key that is written all the time would lose none.
+   */
+  private static Optional<VersionRow> stillAbove(
+      IndexView view, Bucket bucket, String key, VersionRow row, Judged judged) {
+    return judged
+        .latestId()
+        .flatMap(id -> VersionDecisions.version(view, bucket, key, id))
+        .filter(above -> above.version().order() > row.version().order());
   }
 
   private static String tags(ObjectRow object) {

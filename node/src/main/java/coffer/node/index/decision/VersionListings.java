@@ -54,7 +54,12 @@ final class VersionListings implements AutoCloseable {
             .afterVersionId()
             .flatMap(id -> VersionDecisions.orderOf(view, query.bucket(), query.after(), id));
     for (var names : List.of(objects, older)) {
-      names.start(after);
+      if (names == older && after.length > 0 && Arrays.equals(keyBefore, after) && isPlain()) {
+        // Not from the key's first row: the database would pass over all that were deleted.
+        older.seek(nextVersion(version));
+      } else {
+        names.start(after);
+      }
       if (after.length > 0 && names.valid() && !isAfter(names, after, version)) {
         keyBefore = names.name();
         if (names == older) {
@@ -65,6 +70,10 @@ final class VersionListings implements AutoCloseable {
         names.next();
       }
     }
+  }
+
+  private boolean isPlain() {
+    return query.delimiter().isEmpty();
   }
 
   /** The row of the last version of the page before, or the end of its key's rows. */

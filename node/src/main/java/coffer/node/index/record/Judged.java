@@ -1,6 +1,7 @@
 package coffer.node.index.record;
 
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The identity of an object, version or delete marker that a lifecycle rule matched. If any of it
@@ -11,7 +12,7 @@ import java.time.Instant;
  * @param tags as stored; empty for none
  * @param stream the id of its first stream, unique to the write; empty for none
  * @param latest the key's latest version at that time, see {@link #latest}; empty when the deletion
- *     names no version id
+ *     names no version id. Versions may have been added above it, unless it is the one to delete
  */
 public record Judged(long bucketVersion, Instant made, String tags, String stream, String latest) {
 
@@ -21,5 +22,11 @@ public record Judged(long bucketVersion, Instant made, String tags, String strea
    */
   public static String latest(String versionId, Instant made) {
     return versionId + " " + made.toEpochMilli();
+  }
+
+  /** The version id in {@link #latest()}. */
+  public Optional<String> latestId() {
+    int end = latest.indexOf(' ');
+    return end < 0 ? Optional.empty() : Optional.of(latest.substring(0, end));
   }
 }

@@ -102,6 +102,26 @@ final class JudgedDecisionsTest {
   }
 
   @Test
+  void furtherVersionsDoNotSaveAnOldOne() {
+    var old = put(VERSIONED, 1);
+    var judged = judged(1, "", Judged.latest(put(VERSIONED, 2).orElseThrow(), NOW));
+    put(VERSIONED, 3);
+    deleteVersion(old, judged);
+    assertEquals(
+        Optional.empty(), VersionDecisions.version(view, VERSIONED, "k", old.orElseThrow()));
+  }
+
+  @Test
+  void versionNullThatWasWrittenAgainIsNotExpired() {
+    put(BUCKET, 1);
+    var latest = Judged.latest(put(VERSIONED, 2).orElseThrow(), NOW);
+    put(BUCKET.withVersioning(Versioning.SUSPENDED), 3);
+    assertRefused(
+        S3Error.PreconditionFailed,
+        () -> deleteVersion(Optional.of("null"), judged(3, "", latest)));
+  }
+
+  @Test
   void onlyEvaluatedObjectIsExpired() {
     put(VERSIONED, 1);
     put(VERSIONED, 2);
