@@ -1,6 +1,7 @@
 package coffer.node.index;
 
 import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.RingRows;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCall.RingWrite;
 import coffer.node.index.call.IndexCalls;

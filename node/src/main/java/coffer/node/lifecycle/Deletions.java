@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,45 +65,40 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
   int carryOut(List<Due> all) {
     var window = new Semaphore(IN_FLIGHT_MAX);
     var deleted = new AtomicInteger();
-    var failed = new AtomicReference<Optional<Throwable>>(Optional.empty());
-    var outage = new AtomicReference<Optional<Throwable>>(Optional.empty());
-    for (var due : all) {
-      if (outage.get().isPresent()) {
-        break;
-      }
+    var failures = new ConcurrentLinkedQueue<Throwable>();
+    var outages = new ConcurrentLinkedQueue<Throwable>();
+    for (int next = 0; next < all.size() && outages.isEmpty(); next++) {
       window.acquireUninterruptibly();
-      completedStage(due)
+      completedStage(all.get(next))
           .thenCompose(this::delete)
-          .thenAccept(
-              done ->
-                  done.ifPresent(
-                      expiry -> {
-                        deleted.incrementAndGet();
-                        progress.deleted();
-                        index.expiries().tell(expiry);
-                      }))
+          .thenAccept(done -> done.ifPresent(expiry -> report(expiry, deleted)))
           .whenComplete(
               (done, failure) -> {
-                if (failure != null && isOutage(failure)) {
-                  outage.set(Optional.of(failure));
-                } else if (failure != null && !isChanged(failure)) {
-                  progress.failed();
-                  failed.set(Optional.of(StageFailure.cause(failure)));
+                if (failure != null && !isChanged(failure)) {
+                  (isOutage(failure) ? outages : failures).add(StageFailure.cause(failure));
                 }
                 window.release();
               });
     }
     window.acquireUninterruptibly(IN_FLIGHT_MAX);
-    failed
-        .get()
-        .ifPresent(
-            why ->
-                LOG.warn(
-                    "lifecycle of bucket {} cannot delete: {}", bucket.name(), why.toString()));
-    if (outage.get().isPresent()) {
-      throw (S3Exception) StageFailure.cause(outage.get().get());
+    if (!failures.isEmpty()) {
+      progress.failed(failures.size());
+      LOG.warn(
+          "lifecycle of bucket {}: {} deletions have failed, the first with {}",
+          bucket.name(),
+          failures.size(),
+          failures.element().toString());
+    }
+    if (!outages.isEmpty()) {
+      throw (S3Exception) outages.element();
     }
     return deleted.get();
+  }
+
+  private void report(Expiry expiry, AtomicInteger deleted) {
+    deleted.incrementAndGet();
+    progress.deleted();
+    index.expiries().tell(expiry);
   }
 
   private static boolean isChanged(Throwable failure) {

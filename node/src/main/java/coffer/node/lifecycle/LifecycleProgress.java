@@ -37,8 +37,8 @@ final class LifecycleProgress {
     deleted.increment();
   }
 
-  void failed() {
-    failed.increment();
+  void failed(int deletions) {
+    failed.add(deletions);
   }
 
   void unfinished(int buckets) {

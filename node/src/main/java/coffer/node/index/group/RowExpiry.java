@@ -1,6 +1,7 @@
 package coffer.node.index.group;
 
 import coffer.node.clock.ClockStability;
+import coffer.node.clock.QueueHead;
 import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;

@@ -1,4 +1,4 @@
-package coffer.node.index.group;
+package coffer.node.clock;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
-package coffer.node.index;
+package coffer.kms.ring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.ring.KeyRing.Row;
-import coffer.node.index.row.RowKeys;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -14,6 +14,10 @@ import org.junit.jupiter.api.Test;
 final class RingRowsTest {
   private static final byte[] VALUE = {};
 
+  private static byte[] bytes(String id) {
+    return id.getBytes(StandardCharsets.UTF_8);
+  }
+
   @Test
   void agreesWithASortedMapAndLeavesEarlierVersionsAlone() {
     var random = new Random(1);
@@ -21,7 +25,7 @@ final class RingRowsTest {
     var rows = RingRows.EMPTY;
     for (int step = 0; step < 5_000; step++) {
       var id = Integer.toString(random.nextInt(300));
-      var key = RowKeys.keyRing(id);
+      var key = bytes(id);
       var before = rows;
       var row = new Row(id, step, VALUE);
       boolean put = random.nextInt(3) > 0;
@@ -30,10 +34,10 @@ final class RingRowsTest {
       assertEquals(Optional.ofNullable(old), before.find(key));
       assertEquals(Optional.ofNullable(model.get(id)), rows.find(key));
       var prefix = id.substring(0, 1);
-      var from = RowKeys.keyRing(prefix);
+      var from = bytes(prefix);
       assertEquals(
           List.copyOf(model.subMap(prefix, prefix + "~").values()),
-          rows.range(from, RowKeys.prefixEnd(from)));
+          rows.range(from, bytes(prefix + "~")));
     }
   }
 
@@ -42,7 +46,7 @@ final class RingRowsTest {
   void rowsInKeyOrderMakeNoLongPath() {
     var rows = RingRows.EMPTY;
     for (int i = 100_000; i < 150_000; i++) {
-      rows = rows.with(RowKeys.keyRing("user/" + i), new Row("user/" + i, 1, VALUE));
+      rows = rows.with(bytes("user/" + i), new Row("user/" + i, 1, VALUE));
     }
     assertTrue(rows.depth() < 100, "depth " + rows.depth());
   }

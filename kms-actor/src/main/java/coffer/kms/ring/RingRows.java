@@ -1,4 +1,4 @@
-package coffer.node.index;
+package coffer.kms.ring;
 
 import coffer.kms.ring.KeyRing.Row;
 import java.util.ArrayList;
@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * map that shares all but one path with this one, so its cost is logarithmic. It is a treap (Seidel
  * and Aragon, "Randomized Search Trees", 1996).
  */
-final class RingRows {
-  static final RingRows EMPTY = new RingRows(null);
+public final class RingRows {
+  public static final RingRows EMPTY = new RingRows(null);
 
   private final @Nullable Node root;
 
@@ -29,7 +29,7 @@ final class RingRows {
     this.root = root;
   }
 
-  Optional<Row> find(byte[] key) {
+  public Optional<Row> find(byte[] key) {
     var node = root;
     while (node != null) {
       int order = Arrays.compareUnsigned(key, node.key);
@@ -42,18 +42,18 @@ final class RingRows {
   }
 
   /** The rows from one key up to another, which is left out. */
-  List<Row> range(byte[] from, byte[] end) {
+  public List<Row> range(byte[] from, byte[] end) {
     var found = new ArrayList<Row>();
     collect(root, from, end, found);
     return List.copyOf(found);
   }
 
-  RingRows with(byte[] key, Row row) {
+  public RingRows with(byte[] key, Row row) {
     var leaf = new Node(key, row, ThreadLocalRandom.current().nextInt(), null, null);
     return new RingRows(join(join(below(root, key), leaf), above(root, key)));
   }
 
-  RingRows without(byte[] key) {
+  public RingRows without(byte[] key) {
     return new RingRows(join(below(root, key), above(root, key)));
   }
 
