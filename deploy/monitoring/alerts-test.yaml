@@ -162,3 +162,19 @@ tests:
               summary: coffer cannot use a renewed certificate
               description: >-
                 The earlier one stays in use, but a start would fail. "coffer status" names the nodes, and their logs have the cause.
+
+  - name: The scrub of one cluster stays behind; that of another catches up.
+    interval: 1m
+    input_series:
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="SCRUB_BEHIND", severity="info"}', values: '1x90' }
+      - { series: 'coffer_health_condition{job="coffer", instance="b", condition="SCRUB_BEHIND", severity="info"}', values: '1x90' }
+      - { series: 'coffer_health_condition{job="coffer-2", instance="z", condition="SCRUB_BEHIND", severity="info"}', values: '1x40 0x50' }
+    alert_rule_test:
+      - { eval_time: 50m, alertname: CofferScrubBehind }
+      - eval_time: 80m
+        alertname: CofferScrubBehind
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: coffer }
+            exp_annotations:
+              summary: The scrub of coffer does not keep its period
+              description: Damage may stay unnoticed. "coffer status" names the nodes, and "coffer pace" shows and changes their limits.

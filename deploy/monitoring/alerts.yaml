@@ -74,6 +74,14 @@ groups:
             That is too many for interrupted writes, so none is deleted. Make sure that the index is the right one; "coffer status"
             names the node, and "coffer quarantine list" the blobs.
 
+      - alert: CofferScrubBehind
+        expr: max by (job) (coffer_health_condition{condition="SCRUB_BEHIND"}) > 0
+        for: 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: The scrub of {{ $labels.job }} does not keep its period
+          description: Damage may stay unnoticed. "coffer status" names the nodes, and "coffer pace" shows and changes their limits.
+
       - alert: CofferNotReady
         expr: coffer_ready == 0
         for: 10m

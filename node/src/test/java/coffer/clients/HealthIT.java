@@ -51,7 +51,9 @@ final class HealthIT {
           deep);
       pages.await(status -> status.blobs().equals(new BlobCounts(0L, 0L, 2L)));
 
+      assertPaceChanges(data);
       server.restart();
+      assertTrue(StoredData.coffer("pace", "--data", data).contains("cap 512 MiB/s, period 30 d"));
       assertEquals(Map.of("BLOBS_LOST", 2L), HealthPages.conditions(pages.status()));
       assertEquals(Optional.of(2L), pages.metric("coffer_blobs{state=\"lost\"}"));
       assertEquals(Optional.of(0L), pages.metric("coffer_healthy"));
@@ -110,6 +112,16 @@ final class HealthIT {
       server.startAgain();
       assertEquals(Map.of("BLOBS_LOST", 2L), HealthPages.conditions(pages.status()));
     }
+  }
+
+  private static void assertPaceChanges(String data) throws Exception {
+    var changed =
+        StoredData.coffer("pace", "--data", data, "--scrub-cap", "2MiB", "--scrub-period", "1w");
+    assertTrue(changed.contains("floor 2 MiB/s, cap 2 MiB/s, period 7 d"), changed);
+    assertTrue(changed.contains("a restart undoes") && changed.endsWith("exit 0"), changed);
+    assertEquals(
+        "coffer: --repair-floor must not be above --repair-cap\nexit 1",
+        StoredData.coffer("pace", "--data", data, "--repair-floor", "2G", "--repair-cap", "1G"));
   }
 
   private static String put(S3Client s3, String key, int size) {

@@ -17,6 +17,18 @@
  * @property {boolean} expiryPaused
  * @property {boolean} sealLost
  * @property {{freeBytes: number, bytes: number}} [disk]
+ * @property {Activity[]} [activities]
+ */
+
+/**
+ * Background work that is under way on a node; what is not known is null.
+ *
+ * @typedef {object} Activity
+ * @property {string} work such as repair or scrub
+ * @property {number | null} percent
+ * @property {number | null} secondsLeft
+ * @property {number | null} bytesPerSecond
+ * @property {number | null} blobsDone
  */
 
 /** @typedef {{name: string, leader: string, applied: number, voters: string[], listeners: string[]}} Group */

@@ -1,11 +1,11 @@
-/** The cluster: its health in words, zones and nodes, healing, and what this node does right now. */
+/** The cluster: its health in words, zones, nodes and their background work, and what this node does right now. */
 
 import {html, nothing} from 'lit';
 import {clusterStatus, quantile, requests} from '../api/status.js';
-import {bytes, duration, number} from '../ui/format.js';
+import {bytes, number} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
 import {View} from '../ui/view.js';
-import {conditionsOf, groupTitle, lastCheck, nameOf, stateOf} from './cluster/health.js';
+import {activityText, conditionsOf, groupTitle, lastCheck, nameOf, stateOf} from './cluster/health.js';
 import './cluster/plot.js';
 
 /** @typedef {import('../api/status.js').Status} Status */
@@ -29,8 +29,6 @@ class ClusterView extends View {
     this.times = [[], [], []];
     /** @type {import('../api/status.js').Requests | undefined} */
     this.last = undefined;
-    /** When healing was first seen, and how much was missing then. */
-    this.healing = {since: 0, missing: 0};
     /** @type {ReturnType<typeof setTimeout> | undefined} */
     this.timer = undefined;
   }
@@ -63,12 +61,7 @@ class ClusterView extends View {
   }
 
   async loadStatus() {
-    const status = await clusterStatus();
-    const missing = copiesToMake(status);
-    if (missing === 0 || missing > this.healing.missing) {
-      this.healing = {since: Date.now(), missing};
-    }
-    this.status = status;
+    this.status = await clusterStatus();
   }
 
   async loadRequests() {
@@ -97,8 +90,7 @@ class ClusterView extends View {
     const all = conditionsOf(status);
     const of = (/** @type {string[]} */ ...severities) => all.filter(({severity}) => severities.includes(severity));
     return html`${status.healthy ? this.allWell(status) : nothing} ${this.conditions(of('ERROR'), 'error')}
-    ${this.conditions(of('WARNING', 'UNKNOWN'), 'warning')} ${this.conditions(of('INFO'), '')} ${this.blobs(status)}
-    ${this.healingProgress(status)}`;
+    ${this.conditions(of('WARNING', 'UNKNOWN'), 'warning')} ${this.conditions(of('INFO'), '')} ${this.blobs(status)}`;
   }
 
   /** @param {Status} status */
@@ -154,25 +146,6 @@ class ClusterView extends View {
   }
 
   /** @param {Status} status */
-  healingProgress(status) {
-    const {since, missing} = this.healing;
-    const left = copiesToMake(status);
-    const done = missing - left;
-    // Copies of lost blobs, and those for a full disk, are never made.
-    if (left === 0 || done === 0) {
-      return nothing;
-    }
-    const seconds = (Date.now() - since) / 1000;
-    return html`<section class="panel" aria-label="Healing">
-      <header><h2>Healing</h2></header>
-      <div>
-        <progress max=${missing} value=${done} aria-label="Copies made"></progress>
-        <p>${number(left)} copies to make, about ${duration((seconds / done) * left)}</p>
-      </div>
-    </section>`;
-  }
-
-  /** @param {Status} status */
   map({nodes, groups}) {
     const zones = [...new Set(nodes.map(({zone}) => zone))].sort();
     return html`<div class="zones">
@@ -212,7 +185,16 @@ class ClusterView extends View {
       ${leads.length > 0 ? html`<span class="faint">Leads: ${leads.join(', ')}</span>` : nothing}
       ${left > 0 ? html`<span class="faint">${number(left)} ${left === 1 ? 'copy' : 'copies'} missing</span>` : nothing}
       ${lastCheck(node) ? html`<span class="faint">${lastCheck(node)}</span>` : nothing}
+      ${(node.activities ?? []).map((activity) => this.activity(activity, node))}
     </li>`;
+  }
+
+  /** @param {import('../api/status.js').Activity} activity @param {Node} node */
+  activity(activity, node) {
+    const {title, facts} = activityText(activity);
+    return html`<span>${title}</span>
+      <progress max="100" value=${activity.percent ?? nothing} aria-label="${title} on ${nameOf(node)}"></progress>
+      ${facts ? html`<span class="faint">${facts}</span>` : nothing}`;
   }
 
   /** @param {Status} status */
@@ -274,11 +256,6 @@ class ClusterView extends View {
   }
 }
 customElements.define('cluster-view', ClusterView);
-
-/** What the nodes that run have yet to fetch or hand over. @param {Status} status */
-function copiesToMake({nodes}) {
-  return nodes.filter(({alive}) => alive).reduce((sum, node) => sum + node.missingRuns + node.unmovedRuns, 0);
-}
 
 /** Adds a value to each series and forgets the oldest. @param {(number | null)[][]} data @param {(number | null)[]} values */
 function added(data, values) {

@@ -52,6 +52,13 @@ public final class ServingNode implements AutoCloseable {
     return JsonLines.read(ask(new Question.RotateRootCredentials()), Rotation.class);
   }
 
+  /**
+   * @throws IOException when the node stops, or runs an earlier release
+   */
+  public NodePace.All pace(Question.Pace question) throws IOException {
+    return JsonLines.read(new BufferedInputStream(ask(question)), NodePace.All.class);
+  }
+
   private InputStream ask(Question question) throws IOException {
     var out = Channels.newOutputStream(socket);
     out.write(ByteBuffer.allocate(Integer.BYTES).putInt(FolderCommands.MARK).array());

@@ -35,6 +35,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  COFFER_JOIN_TOKEN    same as --token, but not visible in the process list",
       "  COFFER_LOG_LEVEL     ERROR, WARN, INFO or DEBUG (default: INFO)",
       "  COFFER_LOG_FORMAT    text, or json: one object per line (default: text)",
+      "  COFFER_MEMORY        the memory that the node may take (default: by the machine)",
       "  COFFER_JAVA_OPTS, COFFER_JAVA_HOME",
       "                       JVM options, and the path of the JDK 25, for bin/coffer",
       "  COFFER_BUILD         never: bin/coffer runs the existing build even if sources have"
@@ -55,6 +56,7 @@ public final class CofferCommand {
           "recover",
           "clock",
           "quarantine",
+          "pace",
           "audit",
           "doctor",
           "root-credentials",
@@ -118,6 +120,7 @@ public final class CofferCommand {
       case "recover" -> Optional.of(new RecoverCommand());
       case "clock" -> Optional.of(new ClockCommand());
       case "quarantine" -> Optional.of(new QuarantineCommand());
+      case "pace" -> Optional.of(new PaceCommand());
       case "audit" -> Optional.of(new AuditCommand());
       case "doctor" -> Optional.of(new DoctorCommand());
       case "root-credentials" -> Optional.of(new RootCredentialsCommand());

@@ -27,6 +27,7 @@ record Environment(Map<String, String> variables) {
           "COFFER_JOIN_TOKEN",
           "COFFER_LOG_LEVEL",
           "COFFER_LOG_FORMAT",
+          "COFFER_MEMORY",
           "COFFER_JAVA_OPTS",
           "COFFER_JAVA_HOME",
           "COFFER_BUILD");

@@ -7,17 +7,24 @@ import coffer.node.census.Census;
 import coffer.node.census.CensusTaker;
 import coffer.node.census.ClusterCopies;
 import coffer.node.census.OwnCopies;
+import coffer.node.census.OwnShare;
+import coffer.node.check.NodePace;
+import coffer.node.check.Question;
 import coffer.node.check.StoreCheck;
 import coffer.node.clock.NodeClock;
 import coffer.node.config.NodeSettings;
 import coffer.node.dispatch.RepeatedTask;
 import coffer.node.index.IndexNode;
 import coffer.node.pace.Pacing;
+import coffer.node.pace.Work;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
 import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine;
 import coffer.node.repair.Healing;
+import coffer.node.repair.HealingSettings;
+import coffer.node.status.Activity;
+import coffer.node.status.Background;
 import coffer.node.status.CensusDuties;
 import coffer.node.status.ClusterStatus;
 import coffer.node.status.ClusterStatusSource;
@@ -47,6 +54,10 @@ public final class ClusterHealth implements NodeHealth {
   private final StoreCheck check;
   private final RecentReports recent;
   private final Reachability reachability;
+  private final BackgroundWork work;
+  private final ClusterPace pace;
+  private final RepairEstimate estimate = new RepairEstimate();
+  private volatile Optional<Activity> repair = Optional.empty();
   private final Readiness readiness = new Readiness(System::nanoTime);
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
@@ -100,7 +111,7 @@ public final class ClusterHealth implements NodeHealth {
     this.parts = parts;
     var index = parts.index();
     var members = index.members().orElseThrow();
-    var own = new OwnCopies(parts.disk(), parts.healing().copies());
+    var own = new OwnCopies(parts.disk(), parts.healing().copies(), new OwnShare(index, members));
     copies = new ClusterCopies(own, members, parts.calls(), parts.chunks());
     local =
         new LocalHealth(
@@ -115,7 +126,18 @@ public final class ClusterHealth implements NodeHealth {
             ClusterStatusSource.PATH,
             this::answered,
             node -> recent.heard(node, Optional.empty()));
-    parts.source().include(local::findings);
+    work =
+        new BackgroundWork(
+            new BackgroundWork.Parts(
+                parts.settings(),
+                index,
+                local.groups(),
+                parts.disk(),
+                own.known(),
+                parts.pacing(),
+                parts.time().dates()));
+    pace = new ClusterPace(parts.pacing(), members, parts.calls());
+    parts.source().include(local::findings, this::background);
   }
 
   private void answered(String node, byte[] answer) {
@@ -129,9 +151,27 @@ public final class ClusterHealth implements NodeHealth {
     server.register(ClusterCopies.PATH, copies);
     server.register(StoreCheck.PATH, check);
     server.register(ClusterStatusSource.PATH, parts.source());
+    server.register(ClusterPace.PATH, pace);
+    parts.pacing().watchPeers(pace);
     local.takers().forEach(CensusTaker::start);
+    startScrubs();
     repeat("calling the other nodes", reachability::check, CALL_PAUSE);
     repeat("watching the health", this::tick, TICK);
+  }
+
+  private void startScrubs() {
+    var grace = parts.settings().lifecycle().garbageGrace();
+    work.start(HealingSettings.usual(grace).scrubPause());
+  }
+
+  private void estimateRepair() {
+    var progress = parts.healing().progress();
+    repair =
+        estimate.next(
+            new RepairEstimate.Blobs(progress.healed(), 0),
+            new RepairEstimate.Blobs(progress.missing(), 0),
+            parts.pacing().speed(Work.REPAIR).actual(),
+            System.nanoTime());
   }
 
   private void repeat(String name, Runnable work, Duration pause) {
@@ -155,6 +195,7 @@ public final class ClusterHealth implements NodeHealth {
               ? CensusDuties.of(own.id(), Scope.parse(taker.group()), reports)
               : Optional.empty());
     }
+    estimateRepair();
     local.refresh();
   }
 
@@ -200,6 +241,16 @@ public final class ClusterHealth implements NodeHealth {
   }
 
   @Override
+  public Background background() {
+    return work.report(repair);
+  }
+
+  @Override
+  public CompletionStage<NodePace.All> pace(Question.Pace asked) {
+    return pace.answer(asked);
+  }
+
+  @Override
   public SuspectChunks suspects() {
     return local.suspects();
   }
@@ -212,6 +263,7 @@ public final class ClusterHealth implements NodeHealth {
   @Override
   public void close() {
     thread.shutdownNow();
+    work.close();
     local.close();
   }
 }

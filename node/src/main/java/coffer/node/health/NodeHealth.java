@@ -1,7 +1,10 @@
 package coffer.node.health;
 
 import coffer.node.blob.SuspectChunks;
+import coffer.node.check.NodePace;
+import coffer.node.check.Question;
 import coffer.node.check.StoreCheck;
+import coffer.node.status.Background;
 import coffer.node.status.ClusterStatus;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -22,6 +25,12 @@ public interface NodeHealth extends AutoCloseable {
 
   /** Number of different copies that were found damaged on this node since its start. */
   long damagedCopies();
+
+  /** What this node does in the background. */
+  Background background();
+
+  /** Tells the pace of that work, after changing it if the question says so. */
+  CompletionStage<NodePace.All> pace(Question.Pace asked);
 
   /** The memory of what reads have found. */
   SuspectChunks suspects();

@@ -5,24 +5,25 @@ import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.census.Census;
 import coffer.node.census.CensusTaker;
 import coffer.node.census.OwnCopies;
+import coffer.node.census.OwnShare;
+import coffer.node.check.NodePace;
+import coffer.node.check.Question;
 import coffer.node.check.StoreCheck;
 import coffer.node.clock.NodeClock;
 import coffer.node.config.NodeSettings;
-import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.pace.Pacing;
-import coffer.node.partition.Catalogue;
-import coffer.node.partition.MemoryCatalogue;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine;
 import coffer.node.repair.LocalCopies;
-import coffer.node.repair.Scrub;
+import coffer.node.status.Background;
 import coffer.node.status.ClusterStatus;
 import coffer.node.status.DiskRoom;
 import coffer.node.status.NodeStatus;
 import coffer.node.status.NodeStatus.Group;
+import coffer.node.status.StatusPage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -56,8 +57,9 @@ public final class StandaloneHealth implements NodeHealth {
   private final Alone members;
   private final LocalCopies copies;
   private final LocalHealth local;
-  private final Scrub scrub;
   private final StoreCheck check;
+  private final BackgroundWork work;
+  private final OwnPace pace;
 
   private record Alone(Member self) implements Members {
     @Override
@@ -85,11 +87,14 @@ public final class StandaloneHealth implements NodeHealth {
     this.time = time;
     members = new Alone(new Member(ID, settings.zone(), "", 0, "", Member.State.ACTIVE, ""));
     copies = new LocalCopies(disk, Optional.of(settings.data()));
-    var own = new OwnCopies(disk, copies);
+    var own = new OwnCopies(disk, copies, new OwnShare(index, members));
     local = new LocalHealth(settings, index, own, own, members, quarantine, RECOUNT);
     check = new StoreCheck(local.groups(), own, members, Optional.empty());
-    var data = Optional.of(settings.data());
-    scrub = new Scrub(disk, () -> catalogue(disk), copies, pacing, data, time.dates());
+    work =
+        new BackgroundWork(
+            new BackgroundWork.Parts(
+                settings, index, local.groups(), disk, copies, pacing, time.dates()));
+    pace = new OwnPace(pacing);
     start();
   }
 
@@ -112,18 +117,11 @@ public final class StandaloneHealth implements NodeHealth {
       taker.assign(Optional.of(duty));
       taker.start();
     }
-    scrub.start(SCRUB_PAUSE);
+    work.start(SCRUB_PAUSE);
   }
 
   private void recount() {
     local.takers().forEach(CensusTaker::doubt);
-  }
-
-  /** A node without S3 opens its chunk store only if a restore has brought objects. */
-  private Catalogue catalogue(LocalBlobs disk) {
-    return settings.s3() || local.groups().stream().anyMatch(GroupRows::hasBuckets)
-        ? disk.catalogue()
-        : new MemoryCatalogue(List.of());
   }
 
   @Override
@@ -151,13 +149,14 @@ public final class StandaloneHealth implements NodeHealth {
         0,
         0,
         findings.censuses().size() == local.groups().size(),
-        scrub.last().map(Instant::toEpochMilli).orElse(0L),
+        work.scrubbed().map(Instant::toEpochMilli).orElse(0L),
         index.replicas().stream().map(StandaloneHealth::group).toList(),
         time.reading(),
         null,
         settings.rootKey().isLost(),
         DiskRoom.of(settings.data()),
-        findings);
+        findings,
+        background());
   }
 
   private static Group group(IndexNode.Replica replica) {
@@ -190,6 +189,17 @@ public final class StandaloneHealth implements NodeHealth {
   }
 
   @Override
+  public Background background() {
+    return work.report(Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<NodePace.All> pace(Question.Pace asked) {
+    var answer = pace.answer(StatusPage.place(members.self()), asked);
+    return CompletableFuture.completedStage(new NodePace.All(List.of(answer)));
+  }
+
+  @Override
   public SuspectChunks suspects() {
     return local.suspects();
   }
@@ -201,7 +211,7 @@ public final class StandaloneHealth implements NodeHealth {
 
   @Override
   public void close() {
-    scrub.close();
+    work.close();
     local.close();
     copies.close();
   }

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /** The file of a {@link ScrubPosition}. Losing it only makes the scrub begin anew. Blocks. */
 record PositionFile(Path path) {
   private static final Logger LOG = LoggerFactory.getLogger(PositionFile.class);
-  private static final int BYTES_MAX = 512;
+  private static final int BYTES_MAX = 8192;
 
   Optional<ScrubPosition> read() {
     if (!Files.exists(path)) {

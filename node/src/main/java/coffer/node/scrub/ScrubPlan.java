@@ -28,7 +28,8 @@ record ScrubPlan(ScrubPosition position, long total, PaceLimits limits, Duration
 
   /** How long until the next pass begins; not above 0 if it is due or under way. */
   long restLeftMs() {
-    return position.pass().isPresent() || position.last().endedAt() == 0
+    boolean urgent = needed() > limits.scrub().cap() / 2;
+    return position.pass().isPresent() || position.last().endedAt() == 0 || urgent
         ? 0
         : restMs() - position.ageMs();
   }

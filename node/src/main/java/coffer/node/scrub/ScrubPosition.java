@@ -17,7 +17,7 @@ record ScrubPosition(long ageMs, Ended last, Optional<Pass> pass) {
 
   private static final String NUMBER = " ([0-9]{1,18})";
   private static final Pattern TEXT =
-      Pattern.compile("1%s(?:%s ([!-~]{1,200}))?\n".formatted(NUMBER.repeat(5), NUMBER.repeat(3)));
+      Pattern.compile("1%s(?:%s ([!-~]{1,8000}))?\n".formatted(NUMBER.repeat(5), NUMBER.repeat(3)));
 
   /**
    * A pass that is under way.

@@ -12,7 +12,7 @@ public interface Scrubbed {
 
   /** Something with checksums. */
   interface Item {
-    /** Its place in the order: at most 200 characters of ASCII, without blanks. */
+    /** Its place in the order: at most 8,000 characters of ASCII, without blanks. */
     String name();
 
     long bytes();

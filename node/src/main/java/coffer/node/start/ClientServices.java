@@ -20,6 +20,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.filesystem.ServedFolders;
 import coffer.node.health.NodeHealth;
+import coffer.node.health.PaceMetrics;
 import coffer.node.health.StandaloneHealth;
 import coffer.node.lifecycle.Housekeeping;
 import coffer.node.lifecycle.LockedObjectKeys;
@@ -98,10 +99,12 @@ final class ClientServices {
             rootCredentials,
             lockedObjectKeys);
     keys.dependencies().metrics().timeWith(pacing.clients());
+    PaceMetrics.register(keys.dependencies().metrics(), health, pacing);
     var traffic = HttpServer.traffic(base.system());
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     base.commands()
-        .answerWith(new Answers(health::status, health.check(), keys::rotateRootCredentials));
+        .answerWith(
+            new Answers(health::status, health.check(), health::pace, keys::rotateRootCredentials));
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(new Housekeeping());
       return keys.listen(new KeyServiceGateway(keys.dependencies())::handle, Optional.empty());

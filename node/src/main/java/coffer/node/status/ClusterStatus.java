@@ -37,6 +37,7 @@ public record ClusterStatus(
    * @param expiryPaused whether nothing expires, since its clock is not trusted
    * @param sealLost see {@link NodeStatus}
    * @param disk zeros if it is unknown
+   * @param activities absent from earlier versions
    */
   public record Node(
       String id,
@@ -51,7 +52,44 @@ public record ClusterStatus(
       long clockAheadSeconds,
       boolean expiryPaused,
       boolean sealLost,
-      DiskRoom disk) {}
+      DiskRoom disk,
+      List<Activity> activities) {
+    public Node {
+      activities = activities == null ? List.of() : List.copyOf(activities);
+    }
+
+    /** A node as earlier versions have it. */
+    public Node(
+        String id,
+        String zone,
+        String url,
+        boolean alive,
+        String state,
+        long missingRuns,
+        long healedRuns,
+        long unmovedRuns,
+        long scrubbedAt,
+        long clockAheadSeconds,
+        boolean expiryPaused,
+        boolean sealLost,
+        DiskRoom disk) {
+      this(
+          id,
+          zone,
+          url,
+          alive,
+          state,
+          missingRuns,
+          healedRuns,
+          unmovedRuns,
+          scrubbedAt,
+          clockAheadSeconds,
+          expiryPaused,
+          sealLost,
+          disk,
+          List.of());
+    }
+  }
 
   public ClusterStatus {
     nodes = List.copyOf(nodes);
@@ -114,6 +152,7 @@ public record ClusterStatus(
         clock.aheadSeconds(),
         clock.paused(),
         status.map(NodeStatus::sealLost).orElse(false),
-        status.map(NodeStatus::disk).orElse(DiskRoom.NONE));
+        status.map(NodeStatus::disk).orElse(DiskRoom.NONE),
+        status.map(NodeStatus::background).orElse(Background.NONE).activities());
   }
 }

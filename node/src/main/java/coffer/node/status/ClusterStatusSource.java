@@ -41,6 +41,7 @@ public final class ClusterStatusSource implements PeerHandler {
   private final BooleanSupplier sealLost;
   private final Supplier<DiskRoom> disk;
   private volatile Supplier<Optional<Findings>> findings = Optional::empty;
+  private volatile Supplier<Background> background = () -> Background.NONE;
 
   /**
    * The state of this node's blobs; see {@link NodeStatus}.
@@ -72,8 +73,9 @@ public final class ClusterStatusSource implements PeerHandler {
     this.disk = disk;
   }
 
-  /** Adds findings to this node's reports. */
-  public void include(Supplier<Findings> source) {
+  /** Adds findings and background work to this node's reports. */
+  public void include(Supplier<Findings> source, Supplier<Background> work) {
+    background = work;
     findings = () -> Optional.of(source.get());
   }
 
@@ -92,7 +94,8 @@ public final class ClusterStatusSource implements PeerHandler {
         zoneMembers.getAsInt(),
         sealLost.getAsBoolean(),
         disk.get(),
-        findings.get().orElse(null));
+        findings.get().orElse(null),
+        background.get());
   }
 
   private Group group(Replica replica) {

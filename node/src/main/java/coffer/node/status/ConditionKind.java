@@ -66,6 +66,10 @@ public enum ConditionKind {
   BLOBS_UNKNOWN(
       Severity.UNKNOWN, "Mend the other conditions, if there are any, and wait for the count."),
   DISK_LOW(Severity.INFO, "Delete objects, enlarge the disk, or add nodes before it is full."),
+  SCRUB_BEHIND(
+      Severity.INFO,
+      "Raise scrub.cap or scrub.period; \"coffer pace --data DIR\" shows and changes them. If the"
+          + " scrub stays below its cap, check the disk."),
   EXPIRY_PAUSED(
       Severity.INFO, "Check the clock, then run \"coffer clock confirm\" if it is right."),
   LIFECYCLE_DAY_SHORTENED(

@@ -124,6 +124,11 @@ final class NodeConditions {
                 reports.whose(NodeStatus::sealLost),
                 "A restart would fail on %s: the key that seals the root key is out of reach."),
             about(
+                ConditionKind.SCRUB_BEHIND,
+                reports.whose(status -> status.background().scrubBehind()),
+                "The scrub does not read everything within its period on %s: damage may stay"
+                    + " unnoticed."),
+            about(
                 ConditionKind.EXPIRY_PAUSED,
                 reports.whose(status -> status.clock().paused()),
                 "Nothing expires on %s, since the clock is not trusted."),

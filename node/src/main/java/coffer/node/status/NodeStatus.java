@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param healedRuns number of blobs that it has copied from others since its start
  * @param unmovedRuns while it is leaving: number of blobs that other nodes still lack
  * @param compared whether it has compared all its blobs with the index since its start
- * @param scrubbedAt start of the last completed scrub, in ms since 1970; 0 for none since its start
+ * @param scrubbedAt start of the last completed scrub, in ms since 1970; 0 for none
  * @param clock absent from earlier versions
  * @param zoneMembers number of nodes that are up in its zone's Pekko cluster; 0 while it is still
  *     joining; absent from earlier versions
@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     key does not answer
  * @param disk absent from earlier versions
  * @param findings absent from earlier versions
+ * @param background absent from earlier versions
  */
 public record NodeStatus(
     String id,
@@ -32,7 +33,8 @@ public record NodeStatus(
     @Nullable Integer zoneMembers,
     boolean sealLost,
     DiskRoom disk,
-    @Nullable Findings findings) {
+    @Nullable Findings findings,
+    Background background) {
 
   /**
    * A Raft group that it has a replica of.
@@ -54,6 +56,37 @@ public record NodeStatus(
     clock = clock == null ? ClockReading.NONE : clock;
     groups = List.copyOf(groups);
     disk = disk == null ? DiskRoom.NONE : disk;
+    background = background == null ? Background.NONE : background;
+  }
+
+  /** The report of a node without background work. */
+  public NodeStatus(
+      String id,
+      long missingRuns,
+      long healedRuns,
+      long unmovedRuns,
+      boolean compared,
+      long scrubbedAt,
+      List<Group> groups,
+      ClockReading clock,
+      @Nullable Integer zoneMembers,
+      boolean sealLost,
+      DiskRoom disk,
+      @Nullable Findings findings) {
+    this(
+        id,
+        missingRuns,
+        healedRuns,
+        unmovedRuns,
+        compared,
+        scrubbedAt,
+        groups,
+        clock,
+        zoneMembers,
+        sealLost,
+        disk,
+        findings,
+        Background.NONE);
   }
 
   /** A report as earlier versions have it. */

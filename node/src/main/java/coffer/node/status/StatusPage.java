@@ -1,6 +1,7 @@
 package coffer.node.status;
 
 import coffer.node.config.StartException;
+import coffer.node.peer.Member;
 import coffer.node.tls.EndpointTls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -141,6 +142,11 @@ public final class StatusPage {
     return failed instanceof ConnectException || failed.getMessage() == null
         ? "no node answers there; start it, or name another with --url"
         : failed.getMessage();
+  }
+
+  /** A node as the status names it. */
+  public static String place(Member node) {
+    return StatusText.place(node.zone(), node.nodeId());
   }
 
   /** Formats the status for a terminal. */

@@ -20,6 +20,8 @@ final class StatusText {
       text.append("  node %-22s %-9s %-7s %s".formatted(place, state(node), node.url(), node.id()));
       text.append(blobs(node));
       text.append(scrub(node)).append(clock(node)).append(seal(node)).append('\n');
+      node.activities()
+          .forEach(work -> text.append("    ").append(ActivityText.of(work)).append('\n'));
     }
     for (var group : status.groups()) {
       text.append("  group %-21s".formatted(group.name()));

@@ -38,6 +38,24 @@ final class ConditionsTest {
   }
 
   @Test
+  void backgroundWorkIsShownAndALateScrubStopsNoUpgrade() {
+    var work =
+        List.of(
+            new Activity("repair", 18, 8400L, 3L << 19, 190L),
+            new Activity("list-build", null, null, null, null));
+    cluster.node("b").background = new Background(work, true);
+    assertEquals(List.of("SCRUB_BEHIND 1"), cluster.conditions());
+    assertTrue(cluster.status().healthy());
+    var json = StatusPage.json(cluster.status()).getBytes(StandardCharsets.UTF_8);
+    var text = StatusPage.text(StatusPage.parse(json, ClusterStatus.class));
+    assertTrue(
+        text.contains(
+            " b\n    repair: 18 %, 190 blobs done, 1.5 MiB/s, about 2 h 20 min left\n"
+                + "    list-build: under way\n"),
+        text);
+  }
+
+  @Test
   void certificatesOfAllNodesCount() {
     cluster.node("a").certificate = new CertificateState(true, true, false);
     cluster.node("b").certificate = new CertificateState(true, false, true);

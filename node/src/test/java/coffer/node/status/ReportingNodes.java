@@ -35,6 +35,7 @@ final class ReportingNodes {
     boolean indexDamaged;
     boolean sweepPaused;
     CertificateState certificate = CertificateState.SOUND;
+    Background background = Background.NONE;
     long missing;
     long damaged;
     long quarantined;
@@ -96,7 +97,8 @@ final class ReportingNodes {
         1,
         false,
         DiskRoom.NONE,
-        node.earlierRelease ? null : findings);
+        node.earlierRelease ? null : findings,
+        node.background);
   }
 
   /** Lets {@code a} report a count of the region, of the nodes that answer now. */

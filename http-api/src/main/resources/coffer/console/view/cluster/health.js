@@ -1,10 +1,21 @@
 /** The state of a cluster in words. */
 
-import {dateTime} from '../../ui/format.js';
+import {bytes, counted, dateTime, duration} from '../../ui/format.js';
 
 /** @typedef {import('../../api/status.js').Status} Status */
 /** @typedef {import('../../api/status.js').Node} Node */
 /** @typedef {import('../../api/status.js').Condition} Condition */
+/** @typedef {import('../../api/status.js').Activity} Activity */
+
+/** @type {Record<string, string>} */
+const WORK = {
+  repair: 'Fetching missing copies',
+  'index-copy': 'Fetching the index',
+  'catalogue-build': 'Building the catalogue of blobs',
+  'list-build': 'Building the list of blobs',
+  scrub: 'Checking data',
+  'index-scrub': 'Checking the index',
+};
 
 /** @param {Node} node */
 export function nameOf({id, url, zone}) {
@@ -48,4 +59,15 @@ export function stateOf({alive, state}) {
 /** @param {Node} node */
 export function lastCheck({scrubbedAt}) {
   return scrubbedAt > 0 ? `Data checked ${dateTime(scrubbedAt)}` : '';
+}
+
+/** What background work does, and how far it is. @param {Activity} activity */
+export function activityText({work, percent, secondsLeft, bytesPerSecond, blobsDone}) {
+  const facts = [
+    percent === null ? '' : `${percent} %`,
+    blobsDone === null ? '' : `${counted(blobsDone, 'blob')} done`,
+    bytesPerSecond === null ? '' : `${bytes(bytesPerSecond)}/s`,
+    secondsLeft === null ? '' : `about ${duration(secondsLeft)} left`,
+  ];
+  return {title: WORK[work] ?? work, facts: facts.filter(Boolean).join(', ')};
 }

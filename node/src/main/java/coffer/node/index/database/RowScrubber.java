@@ -3,32 +3,31 @@ package coffer.node.index.database;
 import coffer.node.log.LogPeer;
 import coffer.node.log.ReplicatedLog;
 import coffer.node.log.raft.LeadershipTransfer;
+import coffer.node.pace.PaceLimits;
+import coffer.node.pace.Pacing;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.scrub.Scrubber;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.rocksdb.Options;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.SstFileReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The scrubber of one group's rows: reads all SST files periodically and, when a checksum is wrong
- * in any read, hands leadership over and replaces all rows by those of another replica. Runs on a
- * thread of its own.
+ * The scrubber of one group's rows: reads them all periodically and, when a checksum is wrong in
+ * any read, hands leadership over and replaces all rows by those of another replica. Runs on
+ * threads of its own.
  */
 public final class RowScrubber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RowScrubber.class);
 
-  /** Limits the average rate of reading, by a pause after each file. */
-  private static final long BYTES_PER_SECOND = 8L << 20;
+  /** Leaves the node time for {@link #handOverScrub}. */
+  private static final Duration FIRST = Duration.ofSeconds(2);
 
   /** Pause between attempts, and least pause between two replacements. */
   private static final long AGAIN_MS_MIN = 500;
@@ -61,10 +60,11 @@ public final class RowScrubber implements AutoCloseable {
   private final Sources sources;
   private final Duration scrubPause;
   private final Thread thread;
+  private volatile Optional<Scrubber> scrub = Optional.empty();
 
   /**
    * @param self the Raft peer id of this node
-   * @param scrubPause between two scrubs
+   * @param scrubPause the least between two scrubs
    */
   public RowScrubber(
       String group,
@@ -86,6 +86,21 @@ public final class RowScrubber implements AutoCloseable {
   public void start() {
     rows.health().onDamage(this::repairs);
     thread.start();
+    var setup = new Scrubber.Setup("rows", Optional.empty(), FIRST, scrubPause);
+    var pacing = new Pacing(PaceLimits.USUAL);
+    scrub =
+        Optional.of(Scrubber.start(setup, new ScrubbedRows(rows), pacing, InstantSource.system()));
+  }
+
+  /**
+   * Ends the scrub, for a node that runs one at its own pace and with a saved position. Damage is
+   * still mended.
+   *
+   * @return the least pause between two passes
+   */
+  public Duration handOverScrub() {
+    scrub.ifPresent(Scrubber::close);
+    return scrubPause;
   }
 
   private boolean repairs(Throwable damage) {
@@ -109,7 +124,6 @@ public final class RowScrubber implements AutoCloseable {
     try {
       while (!Thread.currentThread().isInterrupted()) {
         if (!rows.health().damaged()) {
-          scrub();
           rows.health().awaitDamage(scrubPause.toMillis());
           if (!rows.health().damaged()) {
             again = AGAIN_MS_MIN;
@@ -126,35 +140,6 @@ public final class RowScrubber implements AutoCloseable {
       }
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Verifies the checksums of every file, bypassing the database's caches. */
-  private void scrub() throws InterruptedException {
-    try {
-      for (var file : rows.tableFiles()) {
-        if (rows.health().damaged()) {
-          return;
-        }
-        verify(file);
-        long bytes = Files.exists(file) ? Files.size(file) : 0;
-        rows.health().awaitDamage(bytes * 1_000 / BYTES_PER_SECOND);
-      }
-    } catch (IOException | RuntimeException failed) {
-      LOG.warn("cannot scrub all index rows of {}: {}", group, failed.toString());
-    }
-  }
-
-  private void verify(Path file) {
-    try (var options = new Options();
-        var reader = new SstFileReader(options)) {
-      reader.open(file.toString());
-      reader.verifyChecksum();
-    } catch (RocksDBException failed) {
-      // A compaction may have dropped it meanwhile.
-      if (rows.tableFiles().contains(file)) {
-        rows.health().found(failed);
-      }
     }
   }
 
@@ -194,10 +179,11 @@ public final class RowScrubber implements AutoCloseable {
     return cause.toString();
   }
 
-  /** Stops the thread, and ends all waiting for repairs. Blocks. */
+  /** Stops the threads, and ends all waiting for repairs. Blocks. */
   @Override
   public void close() {
     rows.health().stop();
+    scrub.ifPresent(Scrubber::close);
     thread.interrupt();
     try {
       thread.join();

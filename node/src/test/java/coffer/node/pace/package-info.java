@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.pace;
+
+import org.jspecify.annotations.NullMarked;

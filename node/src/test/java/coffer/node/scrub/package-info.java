@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.scrub;
+
+import org.jspecify.annotations.NullMarked;
