@@ -28,6 +28,7 @@ import coffer.node.status.Background;
 import coffer.node.status.CensusDuties;
 import coffer.node.status.ClusterStatus;
 import coffer.node.status.ClusterStatusSource;
+import coffer.node.status.LevelStatus;
 import coffer.node.status.NodeStatus;
 import coffer.node.status.Reachability;
 import coffer.node.status.Readiness;
@@ -137,7 +138,9 @@ public final class ClusterHealth implements NodeHealth {
                 parts.pacing(),
                 parts.time().dates()));
     pace = new ClusterPace(parts.pacing(), members, parts.calls());
-    parts.source().include(local::findings, this::background);
+    parts
+        .source()
+        .include(local::findings, this::background, () -> LevelStatus.of(index.level().levels()));
   }
 
   private void answered(String node, byte[] answer) {

@@ -21,6 +21,7 @@ import coffer.node.repair.LocalCopies;
 import coffer.node.status.Background;
 import coffer.node.status.ClusterStatus;
 import coffer.node.status.DiskRoom;
+import coffer.node.status.LevelStatus;
 import coffer.node.status.NodeStatus;
 import coffer.node.status.NodeStatus.Group;
 import coffer.node.status.StatusPage;
@@ -156,7 +157,8 @@ public final class StandaloneHealth implements NodeHealth {
         settings.rootKey().isLost(),
         DiskRoom.of(settings.data()),
         findings,
-        background());
+        background(),
+        LevelStatus.of(index.level().levels()));
   }
 
   private static Group group(IndexNode.Replica replica) {

@@ -5,6 +5,7 @@ import coffer.http.KeyServiceGateway;
 import coffer.http.accesspoint.AccessPoints;
 import coffer.http.accesspoint.FileSystems;
 import coffer.http.identity.ConfiguredIdentities.Credentials;
+import coffer.http.metrics.Metrics;
 import coffer.http.server.HttpServer;
 import coffer.kms.actor.KmsActor;
 import coffer.kms.actor.KmsActorClient;
@@ -159,7 +160,7 @@ final class ClientServices {
                     !folder.hasStrictDefaults()),
                 new AccessPoints(index.keyRing(), index::requireAccessPoints),
                 fileSystems()));
-    keys.addTo(housekeeping(keys.accountIds(), quarantine));
+    keys.addTo(housekeeping(keys.accountIds(), quarantine, metrics));
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);
     deliveries.inventory(keys.accountIds());
     // Other nodes of the cluster may have S3, and this one their objects.
@@ -230,7 +231,7 @@ final class ClientServices {
     }
   }
 
-  private Housekeeping housekeeping(Set<String> accounts, Quarantine quarantine) {
+  private Housekeeping housekeeping(Set<String> accounts, Quarantine quarantine, Metrics metrics) {
     var index = base.index().index();
     var housekeeping =
         new Housekeeping(
@@ -242,7 +243,9 @@ final class ClientServices {
             base.hold()::inForce,
             base.others().isEmpty() ? Optional.of(quarantine) : Optional.empty(),
             settings.lifecycle(),
-            base.time());
+            base.time(),
+            Optional.of(base.index().keyRing()),
+            metrics);
     housekeeping.every(
         LOCKED_KEYS_INTERVAL,
         "locked objects of keys to be deleted",

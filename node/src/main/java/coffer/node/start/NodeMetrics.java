@@ -30,6 +30,10 @@ final class NodeMetrics {
                     Collectors.toMap(
                         replica -> replica.group(),
                         replica -> replica.log().leadership().leader() ? 1L : 0L)));
+    metrics.gauge(
+        "coffer_feature_level",
+        "The stored feature level of the cluster.",
+        () -> index.level().levels().cluster());
     metrics.counter("coffer_index_damaged_total", "Damaged index rows found.", index::damages);
     metrics.counter(
         "coffer_index_replaced_total",

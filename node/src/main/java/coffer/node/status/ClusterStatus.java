@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The status of a cluster, combined from the reports of its nodes. Pure; serialized as JSON.
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  *     full; at least so many while {@code blobs} is unknown
  * @param conditions the worst first; absent from earlier versions
  * @param blobs absent from earlier versions
+ * @param featureLevel absent from earlier versions
  */
 public record ClusterStatus(
     String cluster,
@@ -26,7 +28,8 @@ public record ClusterStatus(
     List<Node> nodes,
     List<Group> groups,
     List<Condition> conditions,
-    BlobCounts blobs) {
+    BlobCounts blobs,
+    @Nullable LevelStatus featureLevel) {
 
   /**
    * The status of a node.
@@ -101,7 +104,7 @@ public record ClusterStatus(
   /** A status as earlier versions have it. */
   public ClusterStatus(
       String cluster, boolean healthy, long underReplicated, List<Node> nodes, List<Group> groups) {
-    this(cluster, healthy, underReplicated, nodes, groups, List.of(), BlobCounts.UNKNOWN);
+    this(cluster, healthy, underReplicated, nodes, groups, List.of(), BlobCounts.UNKNOWN, null);
   }
 
   /**
@@ -133,7 +136,8 @@ public record ClusterStatus(
             .toList(),
         reports.groups(),
         conditions,
-        blobs.counts());
+        blobs.counts(),
+        reports.level().orElse(null));
   }
 
   private static Node node(Member member, Reports reports, BlobHealth blobs) {

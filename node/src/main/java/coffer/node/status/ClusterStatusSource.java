@@ -41,6 +41,7 @@ public final class ClusterStatusSource implements PeerHandler {
   private final BooleanSupplier sealLost;
   private final Supplier<DiskRoom> disk;
   private volatile Supplier<Optional<Findings>> findings = Optional::empty;
+  private volatile Supplier<Optional<LevelStatus>> level = Optional::empty;
   private volatile Supplier<Background> background = () -> Background.NONE;
 
   /**
@@ -73,10 +74,12 @@ public final class ClusterStatusSource implements PeerHandler {
     this.disk = disk;
   }
 
-  /** Adds findings and background work to this node's reports. */
-  public void include(Supplier<Findings> source, Supplier<Background> work) {
+  /** Adds to this node's reports what earlier versions do not have. */
+  public void include(
+      Supplier<Findings> found, Supplier<Background> work, Supplier<LevelStatus> known) {
     background = work;
-    findings = () -> Optional.of(source.get());
+    level = () -> Optional.of(known.get());
+    findings = () -> Optional.of(found.get());
   }
 
   /** This node's report. Never blocks. */
@@ -95,7 +98,8 @@ public final class ClusterStatusSource implements PeerHandler {
         sealLost.getAsBoolean(),
         disk.get(),
         findings.get().orElse(null),
-        background.get());
+        background.get(),
+        level.get().orElse(null));
   }
 
   private Group group(Replica replica) {

@@ -31,6 +31,7 @@ public enum ConditionKind {
       Severity.WARNING,
       "Start them, or mend the network to them. Remove one that is gone for good with \"coffer"
           + " decommission\"."),
+  NODES_BELOW_LEVEL(Severity.WARNING, "Upgrade them; the cluster cannot go back."),
   NO_LEADER(
       Severity.WARNING,
       "An election takes seconds. If this lasts, check the network between the voters."),

@@ -21,8 +21,13 @@ final class NodeConditions {
     var down = reports.members().stream().filter(node -> !reports.answers(node.nodeId())).toList();
     var joining = reports.members().stream().filter(node -> joining(node, reports)).toList();
     var apart = reports.members().stream().filter(node -> apart(node, reports)).toList();
+    var refused = reports.level().map(LevelStatus::refused).orElse(List.of());
     return Stream.of(
             about(ConditionKind.NODES_DOWN, down, "No answer from %s."),
+            about(
+                ConditionKind.NODES_BELOW_LEVEL,
+                reports.members().stream().filter(node -> refused.contains(node.nodeId())).toList(),
+                "A release below the cluster's feature level runs on %s, and cannot take part."),
             about(ConditionKind.NODES_JOINING, joining, "Still joining: %s."),
             about(
                 ConditionKind.ZONE_SPLIT,

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param disk absent from earlier versions
  * @param findings absent from earlier versions
  * @param background absent from earlier versions
+ * @param level absent from earlier versions
  */
 public record NodeStatus(
     String id,
@@ -34,7 +35,8 @@ public record NodeStatus(
     boolean sealLost,
     DiskRoom disk,
     @Nullable Findings findings,
-    Background background) {
+    Background background,
+    @Nullable LevelStatus level) {
 
   /**
    * A Raft group that it has a replica of.
@@ -57,36 +59,6 @@ public record NodeStatus(
     groups = List.copyOf(groups);
     disk = disk == null ? DiskRoom.NONE : disk;
     background = background == null ? Background.NONE : background;
-  }
-
-  /** The report of a node without background work. */
-  public NodeStatus(
-      String id,
-      long missingRuns,
-      long healedRuns,
-      long unmovedRuns,
-      boolean compared,
-      long scrubbedAt,
-      List<Group> groups,
-      ClockReading clock,
-      @Nullable Integer zoneMembers,
-      boolean sealLost,
-      DiskRoom disk,
-      @Nullable Findings findings) {
-    this(
-        id,
-        missingRuns,
-        healedRuns,
-        unmovedRuns,
-        compared,
-        scrubbedAt,
-        groups,
-        clock,
-        zoneMembers,
-        sealLost,
-        disk,
-        findings,
-        Background.NONE);
   }
 
   /** A report as earlier versions have it. */
@@ -114,6 +86,8 @@ public record NodeStatus(
         zoneMembers,
         sealLost,
         disk,
+        null,
+        Background.NONE,
         null);
   }
 }

@@ -64,6 +64,16 @@ public record Reports(
     return members.stream().flatMap(member -> findings(member).stream()).mapToLong(field).sum();
   }
 
+  /** The feature level by the node that knows most; empty if only earlier releases answer. */
+  Optional<LevelStatus> level() {
+    return byNode.values().stream()
+        .flatMap(status -> Optional.ofNullable(status.level()).stream())
+        .max(
+            Comparator.comparingInt(LevelStatus::cluster)
+                .thenComparingInt(LevelStatus::release)
+                .thenComparingInt(level -> -level.below().size()));
+  }
+
   /** The region, then the zones. */
   List<Scope> scopes() {
     return Stream.concat(

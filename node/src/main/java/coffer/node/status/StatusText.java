@@ -4,6 +4,7 @@ import coffer.node.clock.DurationText;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ final class StatusText {
               .collect(Collectors.joining(" ")));
       text.append(", ").append(count(group.listeners().size(), "listener")).append('\n');
     }
-    text.append(totals(status));
+    text.append(level(status.featureLevel(), places)).append(totals(status));
     for (var condition : status.conditions()) {
       text.append("%-7s %s: ".formatted(condition.severity(), condition.name()));
       text.append(condition.summary()).append('\n');
@@ -47,6 +48,19 @@ final class StatusText {
 
   static String place(String zone, String nodeId) {
     return zone + "/" + nodeId.substring(0, Math.min(8, nodeId.length()));
+  }
+
+  private static String level(@Nullable LevelStatus level, Map<String, String> places) {
+    if (level == null) {
+      return "";
+    }
+    var line = "  feature level " + level.cluster();
+    if (level.cluster() < level.release()) {
+      var below = level.below().stream().map(id -> places.getOrDefault(id, id)).sorted().toList();
+      line += " of " + level.release();
+      line += below.isEmpty() ? "" : ", held back by " + String.join(" ", below);
+    }
+    return line + "\n";
   }
 
   private static String totals(ClusterStatus status) {

@@ -14,7 +14,8 @@ final class HealthMetricsTest {
   private static final List<String> LOST = List.of("BLOBS_LOST", "error");
 
   private static ClusterStatus status(BlobCounts blobs, Condition... conditions) {
-    return new ClusterStatus("c1", false, 0, List.of(), List.of(), List.of(conditions), blobs);
+    return new ClusterStatus(
+        "c1", false, 0, List.of(), List.of(), List.of(conditions), blobs, null);
   }
 
   @Test

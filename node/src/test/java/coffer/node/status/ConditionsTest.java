@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.level.Levels;
 import coffer.node.peer.Member;
 import coffer.node.placement.Scope;
 import coffer.node.tls.CertificateState;
@@ -53,6 +54,16 @@ final class ConditionsTest {
             " b\n    repair: 18 %, 190 blobs done, 1.5 MiB/s, about 2 h 20 min left\n"
                 + "    list-build: under way\n"),
         text);
+  }
+
+  @Test
+  void nodeBelowTheFeatureLevelIsAConditionOnlyOnceThatHasRisen() {
+    assertTrue(StatusPage.text(cluster.status()).contains("  feature level 3\n"));
+    cluster.levels = new Levels(2, Map.of("a", 3, "b", 2, "c", 3));
+    assertEquals(List.of(), cluster.conditions());
+    assertTrue(StatusPage.text(cluster.status()).contains("level 2 of 3, held back by zb/b\n"));
+    cluster.levels = new Levels(3, cluster.levels.members());
+    assertEquals(List.of("NODES_BELOW_LEVEL 1"), cluster.conditions());
   }
 
   @Test

@@ -2,6 +2,7 @@ package coffer.node.status;
 
 import coffer.node.census.Census;
 import coffer.node.clock.ClockReading;
+import coffer.node.level.Levels;
 import coffer.node.peer.Member;
 import coffer.node.placement.Scope;
 import coffer.node.status.NodeStatus.Group;
@@ -24,6 +25,7 @@ final class ReportingNodes {
   final Map<String, Node> nodes = new TreeMap<>();
   final Set<String> emptyGroups = new HashSet<>(Set.of("zone/za", "zone/zb", "zone/zc"));
   List<String> voters = IDS;
+  Levels levels = new Levels(3, Map.of("a", 3, "b", 3, "c", 3));
 
   /** What a node reports. */
   static final class Node {
@@ -98,7 +100,8 @@ final class ReportingNodes {
         false,
         DiskRoom.NONE,
         node.earlierRelease ? null : findings,
-        node.background);
+        node.background,
+        node.earlierRelease ? null : LevelStatus.of(levels));
   }
 
   /** Lets {@code a} report a count of the region, of the nodes that answer now. */
