@@ -6,7 +6,7 @@ import org.rocksdb.RocksDBException;
 /**
  * The size and health of a RocksDB database.
  *
- * @param tableBytes of all table files
+ * @param tableBytes of all table files and blob files
  * @param memtableBytes written and not yet flushed
  * @param compactionBytes estimate of what waits to be compacted
  * @param stalls how often writes were slowed down or stopped since the database was opened
@@ -18,7 +18,8 @@ public record DatabaseState(
   public static DatabaseState of(RocksDB rocks) throws RocksDBException {
     var stalls = rocks.getMapProperty("rocksdb.cf-write-stall-stats");
     return new DatabaseState(
-        rocks.getAggregatedLongProperty("rocksdb.total-sst-files-size"),
+        rocks.getAggregatedLongProperty("rocksdb.total-sst-files-size")
+ + rocks.getAggregatedLongProperty("rocksdb.total-blob-file-size"),
         rocks.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"),
         rocks.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"),
         Long.parseLong(stalls.getOrDefault("total-delays", "0"))

@@ -1,4 +1,4 @@
-/** What the two kinds of RocksDB databases of a node have in common. */
+/** How a node uses RocksDB, apart from what it stores: the state of a database, and the options and blob files of the index's. */
 @NullMarked
 package coffer.node.rocksdb;
 

@@ -1,5 +1,13 @@
 package coffer.node.index.database;
 
+import coffer.node.machine.Machine;
+import coffer.node.rocksdb.BlobCollector;
+import coffer.node.rocksdb.BlobFile;
+import coffer.node.rocksdb.RowFiles;
+import coffer.node.rocksdb.RowOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
@@ -19,39 +27,50 @@ import org.rocksdb.RocksDBException;
  */
 final class RowDatabase implements AutoCloseable {
   final RocksDB rocks;
-  private final Options options;
-  private final BloomFilter filter;
+  private final Path directory;
+  private final RowOptions options;
+  private final BlobCollector collector;
 
   static {
     RocksDB.loadLibrary();
   }
 
-  private RowDatabase(RocksDB rocks, Options options, BloomFilter filter) {
+  private RowDatabase(RocksDB rocks, Path directory, RowOptions options) {
     this.rocks = rocks;
+    this.directory = directory;
     this.options = options;
-    this.filter = filter;
+    collector = new BlobCollector(rocks, directory, RowOptions.BLOB_FILE_BYTES);
   }
 
   /** Opens the database in the folder, and creates it if there is none. */
   static RowDatabase open(Path directory, Cache cache) throws RocksDBException {
-    var filter = new BloomFilter(10);
-    var options =
-        new Options()
-            .setCreateIfMissing(true)
-            .setCompressionType(CompressionType.NO_COMPRESSION)
-            .setWriteBufferSize(32L << 20)
-            .setMaxOpenFiles(512)
-            .setMaxBackgroundJobs(2)
-            .setBytesPerSync(1 << 20)
-            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
-            .setKeepLogFileNum(2)
-            .setTableFormatConfig(
-                new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
+    var options = new RowOptions(cache, Machine.here());
+    RowDatabase database;
     try {
-      return new RowDatabase(RocksDB.open(options, directory.toString()), options, filter);
+      database =
+          new RowDatabase(
+              RocksDB.open(options.options(), directory.toString()), directory, options);
     } catch (RocksDBException failed) {
-      List.of(options, filter).forEach(org.rocksdb.AbstractImmutableNativeReference::close);
+      options.close();
       throw failed;
+    }
+    try {
+      database.requireBlobFiles();
+    } catch (RocksDBException damaged) {
+      database.close();
+      throw damaged;
+    }
+    database.collector.start();
+    return database;
+  }
+
+  /** RocksDB refuses to open without one of its tables, but not without a blob file. */
+  private void requireBlobFiles() throws RocksDBException {
+    for (var file : liveFiles()) {
+      // A compaction may have dropped it meanwhile.
+      if (BlobFile.is(file) && Files.notExists(file) && liveFiles().contains(file)) {
+        throw RowFiles.damage(file + " is missing");
+      }
     }
   }
 
@@ -62,10 +81,19 @@ final class RowDatabase implements AutoCloseable {
     }
   }
 
-  /** The live SST files. */
+  /** The live tables and blob files. */
   List<Path> tableFiles() {
-    return rocks.getLiveFilesMetaData().stream()
-        .map(file -> Path.of(file.path(), file.fileName()))
+    try {
+      return liveFiles();
+    } catch (RocksDBException failed) {
+      throw new UncheckedIOException("cannot list the index's files", new IOException(failed));
+    }
+  }
+
+  private List<Path> liveFiles() throws RocksDBException {
+    return rocks.getLiveFiles(false).files.stream()
+        .map(name -> Path.of(directory.toString(), name))
+        .filter(file -> BlobFile.is(file) || file.toString().endsWith(".sst"))
         .toList();
   }
 
@@ -76,7 +104,7 @@ final class RowDatabase implements AutoCloseable {
     }
   }
 
-  /** Fills a new folder with hard links to the tables. */
+  /** Fills a new folder with hard links to the tables and blob files. */
   void checkpoint(Path folder) throws RocksDBException {
     flush();
     try (var checkpoint = Checkpoint.create(rocks)) {
@@ -86,8 +114,8 @@ final class RowDatabase implements AutoCloseable {
 
   @Override
   public void close() {
+    collector.close();
     rocks.close();
     options.close();
-    filter.close();
   }
 }
