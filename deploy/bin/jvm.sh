@@ -17,6 +17,9 @@ native=$node_files/native
 # A Java runtime of the modules that a node uses, with RocksDB in it.
 runtime=$node_files/runtime
 
+# A node's share of the memory on a laptop, in MiB. The sizes in jvm_options are for it.
+usual_share=2048
+
 # The collector suits a small heap of large, short-lived arrays.
 jvm_options=(
   --enable-native-access=ALL-UNNAMED
@@ -34,6 +37,62 @@ jvm_options=(
   "-Dcoffer.data=$data"
   ${config:+"-Dcoffer.config=$config"}
 )
+
+# find_share [ROOT]: sets share to the MiB that a node may take, by /proc and /sys below ROOT.
+# The limit of its own cgroup is meant for it. A machine, or a cgroup above, is shared with other programs: of that it
+# takes the usual share, and half of what there is above 32 GiB.
+find_share() {
+  local system=${1:-} name kib controllers group mount files file limit total=$usual_share own='' innermost
+  if [[ -r "$system/proc/meminfo" ]]; then
+    read -r name kib _ < "$system/proc/meminfo"
+    [[ "$name" != MemTotal: ]] || total=$((kib >> 10))
+  fi
+  [[ ! -r "$system/proc/self/cgroup" ]] || while IFS=: read -r _ controllers group; do
+    case ",$controllers," in
+      ,,) mount=$system/sys/fs/cgroup files='memory.max memory.high' ;;
+      *,memory,*) mount=$system/sys/fs/cgroup/memory files=memory.limit_in_bytes ;;
+      *) continue ;;
+    esac
+    # A container may see its own cgroup as the root, and yet be told its whole path.
+    group=${group%/} innermost=yes
+    while true; do
+      for file in $files; do
+        limit=
+        [[ ! -r "$mount$group/$file" ]] || read -r limit < "$mount$group/$file" || true
+        [[ "$limit" =~ ^[0-9]{1,18}$ ]] && ((limit >> 20 < total)) || continue
+        total=$((limit >> 20))
+        [[ -z "$innermost" ]] || own=$total
+      done
+      [[ ! -d "$mount$group" ]] || innermost=
+      [[ "$group" == */* ]] || break
+      group=${group%/*}
+    done
+  done < "$system/proc/self/cgroup"
+  share=$((total > 32768 ? usual_share + (total - 32768) / 2 : usual_share))
+  # A machine of 2 GiB reports somewhat less.
+  ((total >= usual_share * 9 / 10)) && [[ -z "$own" ]] || share=$total
+}
+
+# size_jvm COMMAND [ROOT]: fits heap and direct memory to the node's share. Its caches follow: see the class Machine.
+size_jvm() {
+  local share
+  if [[ -z "${COFFER_MEMORY:-}" ]]; then
+    find_share "${2:-}"
+    # The nodes of a local cluster inherit these options, and share the machine.
+    [[ "$1" != cluster ]] || share=$((share < usual_share ? share : usual_share))
+  elif [[ "$COFFER_MEMORY" =~ ^([1-9][0-9]{0,6})\ ?([MmGg])(i|iB)?$ ]]; then
+    share=${BASH_REMATCH[1]}
+    [[ "${BASH_REMATCH[2]}" == [Mm] ]] || share=$((share << 10))
+  else
+    echo "coffer: COFFER_MEMORY = $COFFER_MEMORY: expected a whole number of MiB or GiB, for example 8GiB" >&2
+    exit 2
+  fi
+  ((share != usual_share)) || return 0
+  # Beyond 4 GiB nothing uses more heap; and below 32 the JVM keeps the pointers that the cache was made for.
+  local heap=$((share < 512 ? 128 : share > 16384 ? 4096 : share / 4))
+  local direct=$((heap * 5 / 2 > 4096 ? 4096 : heap * 5 / 2))
+  jvm_options+=("-Xmx${heap}m" "-XX:MaxDirectMemorySize=${direct}m" "-Dcoffer.memory-mib=$share")
+}
 
 # use_java JDK: chooses the runtime if it was made of this JDK, otherwise the JDK.
 use_java() {
@@ -71,6 +130,7 @@ add_s3_client() {
 # start_jvm ARGUMENT...: becomes the JVM in java_home, which runs the command that the arguments are.
 start_jvm() {
   local prepared=()
+  size_jvm "${1:-}"
   [[ ! -e "$cache" ]] || prepared+=(-XX:AOTCache="$cache" -Xlog:aot*=off,cds*=off)
   [[ ! -d "$native" ]] || prepared+=("-Djava.library.path=$native")
   # Two arenas: native memory of RocksDB would otherwise be kept once for each thread.

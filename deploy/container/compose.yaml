@@ -6,6 +6,8 @@ x-environment: &environment
   COFFER_ROOT_ACCESS_KEY_ID: ${COFFER_ROOT_ACCESS_KEY_ID:?}
   COFFER_ROOT_SECRET_ACCESS_KEY: ${COFFER_ROOT_SECRET_ACCESS_KEY:?}
   COFFER_JOIN_TOKEN: ${COFFER_JOIN_TOKEN:-}
+  # For each node, since they share the machine.
+  COFFER_MEMORY: ${COFFER_MEMORY:-2GiB}
 
 x-node: &node
   image: ${COFFER_IMAGE:-coffer}

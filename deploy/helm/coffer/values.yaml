@@ -38,6 +38,7 @@ trustedProxies: []
 storage:
   size: 100Gi
   className: ""                  # default: that of the cluster
+# Heap and caches follow the limit of memory; a busy node takes up to three quarters of it.
 resources:
   requests: { cpu: "1", memory: 2Gi }
   limits: { memory: 4Gi }

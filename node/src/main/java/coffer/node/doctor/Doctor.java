@@ -1,6 +1,7 @@
 package coffer.node.doctor;
 
 import coffer.node.config.NodeSettings;
+import coffer.node.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ public final class Doctor {
   /** Runs the checks; takes a few seconds. */
   public static List<Finding> examine(NodeSettings settings) {
     var findings = new ArrayList<>(MachineChecks.of(MachineFacts.read()));
+    findings.add(Finding.ok("sizes", "for " + Machine.here().describe(settings.indexCache())));
     settings
         .clients()
         .certificate()

@@ -1,5 +1,6 @@
 package coffer.node.doctor;
 
+import coffer.node.machine.Machine;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -30,7 +31,6 @@ record MachineFacts(
 
   private static final Path PROC = Path.of("/proc");
   private static final Path CONTAINER_MEMORY = Path.of("/sys/fs/cgroup/memory.max");
-  private static final String UNLIMITED = "unlimited";
 
   /** More than {@code struct timex} has. */
   private static final int TIMEX_BYTES = 512;
@@ -39,11 +39,11 @@ record MachineFacts(
   private static final int TIME_ERROR = 5;
 
   static MachineFacts read() {
-    var limits = lines(PROC.resolve("self/limits"));
+    var limits = Machine.limits();
     return new MachineFacts(
         clockIsSynchronized(),
-        limit(limits, "Max open files"),
-        limit(limits, "Max core file size"),
+        Machine.limit(limits, "Max open files"),
+        Machine.limit(limits, "Max core file size"),
         memory(lines(PROC.resolve("meminfo")), lines(CONTAINER_MEMORY)),
         lines(PROC.resolve("swaps")).size() > 1);
   }
@@ -54,15 +54,6 @@ record MachineFacts(
     } catch (IOException absent) {
       return List.of();
     }
-  }
-
-  /** The soft limit in a line of {@code /proc/self/limits}. */
-  static OptionalLong limit(List<String> limits, String name) {
-    return limits.stream()
-        .filter(line -> line.startsWith(name))
-        .map(line -> line.substring(name.length()).strip().split("\\s+")[0])
-        .mapToLong(soft -> soft.equals(UNLIMITED) ? Long.MAX_VALUE : Long.parseLong(soft))
-        .findFirst();
   }
 
   static OptionalLong memory(List<String> meminfo, List<String> container) {

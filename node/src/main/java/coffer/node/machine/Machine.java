@@ -16,13 +16,13 @@ import java.util.OptionalLong;
  */
 public record Machine(long memoryBytes, int cores, long openFiles) {
   /** The system property with the node's share of the memory, in MiB. */
-  public static final String MEMORY_PROPERTY = "coffer.memory-mib";
+  private static final String MEMORY_PROPERTY = "coffer.memory-mib";
 
   private static final long MIB = 1L << 20;
   private static final long GIB = 1L << 30;
 
   /** The share on a laptop, and without the launcher. */
-  public static final long USUAL_MEMORY_BYTES = 2 * GIB;
+  private static final long USUAL_MEMORY_BYTES = 2 * GIB;
 
   /** Linux's default for the hard limit, to which the JVM raises the soft one. */
   private static final long USUAL_OPEN_FILES = 4096;
@@ -32,13 +32,40 @@ public record Machine(long memoryBytes, int cores, long openFiles) {
 
   private static final Machine HERE =
       new Machine(
-          Long.getLong(MEMORY_PROPERTY, USUAL_MEMORY_BYTES / MIB) * MIB,
+          beside(
+              Runtime.getRuntime().maxMemory(),
+              Long.getLong(MEMORY_PROPERTY, USUAL_MEMORY_BYTES / MIB) * MIB),
           Runtime.getRuntime().availableProcessors(),
           limit(limits(), "Max open files").orElse(USUAL_OPEN_FILES));
 
   /** That of this process. */
   public static Machine here() {
     return HERE;
+  }
+
+  /**
+   * The share by which caches are sized. The launcher gives the heap a quarter; what an operator
+   * gives it beyond that is taken from them, down to a laptop's.
+   */
+  static long beside(long heapBytes, long shareBytes) {
+    return Math.min(shareBytes, Math.max(USUAL_MEMORY_BYTES, (shareBytes - heapBytes) / 3 * 4));
+  }
+
+  /**
+   * What was chosen for this process, in one line.
+   *
+   * @param rowCacheBytes as configured
+   */
+  public String describe(long rowCacheBytes) {
+    return "%d MiB and %d cores: heap %d MiB, row cache %d MiB, memtables of %d MiB,"
+            .formatted(
+                memoryBytes / MIB,
+                cores,
+                Runtime.getRuntime().maxMemory() / MIB,
+                rowCacheBytes / MIB,
+                memtableBytes() / MIB)
+        + " %d open tables, %d background jobs"
+            .formatted(2 * openIndexTables() + openChunkTables(), backgroundJobs());
   }
 
   /** The default of the setting {@code index-cache}. */

@@ -10,6 +10,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.UserPolicyReview;
 import coffer.node.pace.Pacing;
+import coffer.node.machine.Machine;
 import coffer.node.part.Part;
 import coffer.node.part.PartRounds;
 import coffer.node.part.StoreParts;
@@ -96,6 +97,7 @@ public final class Node implements AutoCloseable {
     parts.require(rootKey);
     UserPolicyReview.run(settings.accounts(), folder.path());
     folder.closeToEarlierReleases();
+    LOG.info("sized for {}", Machine.here().describe(settings.indexCache()));
     var time = NodeClock.start(folder.path(), clock);
     stopWith("clock", time);
     var kept =

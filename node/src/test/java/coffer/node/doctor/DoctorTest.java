@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.doctor.Finding.Level;
+import coffer.node.machine.Machine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,8 +70,8 @@ final class DoctorTest {
             "Limit                     Soft Limit           Hard Limit           Units     ",
             "Max core file size        unlimited            unlimited            bytes     ",
             "Max open files            1024                 524288               files     ");
-    assertEquals(OptionalLong.of(1024), MachineFacts.limit(lines, "Max open files"));
-    assertEquals(OptionalLong.of(Long.MAX_VALUE), MachineFacts.limit(lines, "Max core file size"));
+    assertEquals(OptionalLong.of(1024), Machine.limit(lines, "Max open files"));
+    assertEquals(OptionalLong.of(Long.MAX_VALUE), Machine.limit(lines, "Max core file size"));
     var memory = List.of("MemTotal:       24683732 kB", "MemFree:        9480048 kB");
     assertEquals(OptionalLong.of(24_683_732L * 1024), MachineFacts.memory(memory, List.of("max")));
     assertEquals(OptionalLong.of(GIB), MachineFacts.memory(memory, List.of("" + GIB)));

@@ -40,6 +40,14 @@ final class MachineTest {
   }
 
   @Test
+  void heapThatAnOperatorHasRaisedIsTakenFromTheCaches() {
+    assertEquals(8192 * MIB, Machine.beside(2048 * MIB, 8192 * MIB));
+    assertEquals(4096 * MIB, Machine.beside(5120 * MIB, 8192 * MIB));
+    assertEquals(2048 * MIB, Machine.beside(3072 * MIB, 4096 * MIB));
+    assertEquals(512 * MIB, Machine.beside(256 * MIB, 512 * MIB));
+  }
+
+  @Test
   void tablesLeaveHalfOfTheFileLimitToConnectionsAndBlobs() {
     var machine = new Machine(131_072 * MIB, 32, 1024);
 
