@@ -54,7 +54,10 @@ final class MachineChecks {
     return bytes >= MEMORY_BYTES_MIN
         ? Finding.ok("memory", size)
         : Finding.warning(
-            "memory", size + ": a node wants 2 GiB; with less it takes fewer connections and caches fewer rows");
+            "memory",
+            size
+                + ": a node wants 2 GiB; with less it takes fewer connections and caches fewer"
+                + " rows");
   }
 
   private static Finding swap(boolean swap) {

@@ -5,6 +5,8 @@ import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexClient;
 import coffer.node.index.call.IndexHandler;
 import coffer.node.index.call.OutdatedCallers;
+import coffer.node.index.checkpoint.Installation;
+import coffer.node.index.checkpoint.Transfers;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SnapshotHandler;
@@ -18,10 +20,7 @@ import coffer.node.log.raft.RatisServer;
 import coffer.node.peer.DispatchedPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -29,14 +28,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The index's side towards other nodes: calls, terms and snapshots. */
 final class ClusterCalls {
-  private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SCRUB_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.index.scrub.ms", 600_000));
   private static final Duration TERM_TIMEOUT = Duration.ofMillis(400);
@@ -47,28 +47,42 @@ final class ClusterCalls {
   private final IndexNode.Cluster settings;
   private final ReplicatedMembers members;
   private final PeerCalls calls;
+  private final Transfers transfers;
+  private final List<RowScrubber> scrubbers = new CopyOnWriteArrayList<>();
   private volatile @Nullable IndexClient client;
   private volatile @Nullable LevelKeeper keeper;
 
   /**
+   * @param rows by group
+   * @param raft the folder of the logs
    * @param answers runs the continuations of answered calls
    */
-  ClusterCalls(IndexNode.Cluster settings, IndexRows region, Executor answers) {
+  ClusterCalls(
+      IndexNode.Cluster settings,
+      Map<String, IndexRows> rows,
+      BoundRows bound,
+      Path raft,
+      Executor answers) {
     this.settings = settings;
-    this.calls = new DispatchedPeerCalls(settings.calls(), answers);
-    this.members = new ReplicatedMembers(settings.self(), region);
+    calls = new DispatchedPeerCalls(settings.calls(), answers);
+    var region = Objects.requireNonNull(rows.get(BucketGroups.REGION));
+    members = new ReplicatedMembers(settings.self(), region);
+    transfers =
+        new Transfers(
+            rows, bound::keyring, raft, settings.keptLogBytes(), calls, this::snapshotSources);
   }
 
   /** Opens the logs of the groups, by Raft. */
-  ReplicatedLogs openLogs(Path folder, Map<String, IndexRows> rows) {
+  ReplicatedLogs openLogs(Path folder, Set<String> names) {
     var groups = new LinkedHashMap<String, LogGroup>();
-    rows.forEach(
-        (group, of) -> {
-          boolean founder =
-              group.equals(BucketGroups.REGION) ? settings.foundsRegion() : settings.foundsZone();
-          groups.put(group, new LogGroup(of, founder, this::snapshot, this::termOf));
-        });
-    return RatisServer.start(folder, groups, settings.transport());
+    for (var group : names) {
+      boolean founder =
+          group.equals(BucketGroups.REGION) ? settings.foundsRegion() : settings.foundsZone();
+      groups.put(group, transfers.logGroup(group, founder, this::termOf));
+    }
+    var logs = RatisServer.start(folder, groups, settings.transport());
+    transfers.start(logs);
+    return logs;
   }
 
   /** The Raft peer id of this node's replicas. */
@@ -99,14 +113,13 @@ final class ClusterCalls {
   }
 
   /** The handlers of other nodes' calls, by path prefix. */
-  Map<String, PeerHandler> handlers(
-      Map<String, IndexGroup> own, Map<String, ReplicatedLog> logs, Map<String, IndexRows> rows) {
+  Map<String, PeerHandler> handlers(Map<String, IndexGroup> own, Map<String, ReplicatedLog> logs) {
     return Map.of(
         IndexClient.PATH,
             new OutdatedCallers(members.level(), new IndexHandler(own, this::byRaftPeer)),
         FeatureCheck.PATH, new FeatureCheck(),
         TermHandler.PATH, new TermHandler(logs),
-        SnapshotHandler.PATH, new SnapshotHandler(rows));
+        SnapshotHandler.PATH, transfers);
   }
 
   /** Another node, by the Raft peer id of its replicas. */
@@ -154,9 +167,20 @@ final class ClusterCalls {
     return FeatureCheck.require(feature, members.level(), others, calls, RISE_TIMEOUT);
   }
 
-  /** Starts the {@link LevelKeeper}. */
-  void keepLevel(Map<String, IndexGroup> own, Runnable restart) {
-    var region = Objects.requireNonNull(own.get(BucketGroups.REGION));
+  /** Starts the background work: the scrubs of the rows, and the {@link LevelKeeper}. */
+  void start(Map<String, IndexGroup> own, Map<String, IndexRows> ownRows, Runnable restart) {
+    own.forEach(
+        (group, of) ->
+            scrubbers.add(care(group, Objects.requireNonNull(ownRows.get(group)), of.log())));
+    scrubbers.forEach(RowScrubber::start);
+    keepLevel(Objects.requireNonNull(own.get(BucketGroups.REGION)), restart);
+  }
+
+  List<RowScrubber> scrubbers() {
+    return List.copyOf(scrubbers);
+  }
+
+  private void keepLevel(IndexGroup region, Runnable restart) {
     var led =
         new LevelKeeper.Region() {
           @Override
@@ -180,57 +204,25 @@ final class ClusterCalls {
     made.start();
   }
 
-  /**
-   * Opens a snapshot from the leader, or from any other candidate while the leader's address is
-   * unknown.
-   */
-  InputStream snapshot(String group, String leader) throws IOException {
-    var known = byRaftPeer(leader);
-    var sources = known.map(List::of).orElseGet(() -> candidates(group));
-    var failure = new IOException("no node to fetch a snapshot from for " + group);
-    for (var source : sources) {
-      try {
-        return calls.open(source, SnapshotHandler.PATH + group, SNAPSHOT_TIMEOUT);
-      } catch (IOException | PeerException e) {
-        failure.addSuppressed(e);
-      }
-    }
-    throw failure;
-  }
-
   /** The nodes that may hold a replica of the group, the leader first. */
-  List<Member> snapshotSources(String group, Optional<String> leader) {
+  private List<Member> snapshotSources(String group, Optional<String> leader) {
     var sources = new java.util.LinkedHashSet<Member>();
     leader.flatMap(this::byRaftPeer).ifPresent(sources::add);
     sources.addAll(candidates(group));
     return List.copyOf(sources);
   }
 
-  InputStream snapshot(String group, Member source) throws IOException {
-    return calls.open(source, SnapshotHandler.PATH + group, SNAPSHOT_TIMEOUT);
+  private RowScrubber care(String group, IndexRows rows, ReplicatedLog log) {
+    return new RowScrubber(group, rows, log, replica(), transfers.replacements(group), SCRUB_PAUSE);
   }
 
-  RowScrubber care(String group, IndexRows rows, ReplicatedLog log) {
-    return new RowScrubber(
-        group,
-        rows,
-        log,
-        settings.self().raftPeer(),
-        new RowScrubber.Sources() {
-          @Override
-          public List<Member> of(Optional<String> leader) {
-            return snapshotSources(group, leader);
-          }
-
-          @Override
-          public InputStream open(Member source) throws IOException {
-            return snapshot(group, source);
-          }
-        },
-        SCRUB_PAUSE);
+  List<Installation> installations() {
+    return transfers.installations();
   }
 
   void close() {
+    scrubbers.forEach(RowScrubber::close);
+    transfers.close();
     Optional.ofNullable(keeper).ifPresent(LevelKeeper::close);
     var made = client;
     if (made != null) {

@@ -6,6 +6,7 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.call.StandaloneCalls;
+import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
 import coffer.node.index.database.RowDamage;
@@ -28,7 +29,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,6 +49,7 @@ public final class IndexNode implements AutoCloseable {
    * @param seeds nodes to contact until this node's rows list the members; may be empty
    * @param foundsRegion whether this node forms the region's group if it does not exist yet
    * @param foundsZone the same for its zone's group, as returned by {@link Announcement#send}
+   * @param keptLogBytes limit of the log that a group keeps for replicas that catch up
    */
   public record Cluster(
       PeerTransport transport,
@@ -56,9 +57,21 @@ public final class IndexNode implements AutoCloseable {
       Member self,
       List<Member> seeds,
       boolean foundsRegion,
-      boolean foundsZone) {
+      boolean foundsZone,
+      long keptLogBytes) {
     public Cluster {
       seeds = List.copyOf(seeds);
+    }
+
+    /** For a node whose kept log only the free space limits. */
+    public Cluster(
+        PeerTransport over,
+        PeerCalls calls,
+        Member self,
+        List<Member> seeds,
+        boolean region,
+        boolean zone) {
+      this(over, calls, self, seeds, region, zone, Long.MAX_VALUE);
     }
   }
 
@@ -85,7 +98,6 @@ public final class IndexNode implements AutoCloseable {
   private final IndexCalls calls;
   private final ObjectIndex index;
   private final ReplicatedKeyRing keyRing;
-  private final List<RowScrubber> care = new ArrayList<>();
   private final DiskFullHandler roomCare;
   private final BoundRows bound;
   private final CountedBuckets usages;
@@ -114,12 +126,7 @@ public final class IndexNode implements AutoCloseable {
             .orElseGet(() -> new StandaloneCalls(groups));
     index = new ReplicatedIndex(calls, groups, buckets, this::require);
     keyRing.attach(calls);
-    cluster.ifPresent(
-        others ->
-            rows.forEach(
-                (group, of) -> care.add(others.care(group, of, logs.replicatedLog(group)))));
-    care.forEach(RowScrubber::start);
-    cluster.ifPresent(others -> others.keepLevel(groups, room.restart()));
+    cluster.ifPresent(others -> others.start(groups, rows, room.restart()));
     roomCare =
         new DiskFullHandler(
             logs(), cluster.map(ClusterCalls::replica).orElse(""), room, System::nanoTime);
@@ -171,20 +178,20 @@ public final class IndexNode implements AutoCloseable {
     var cache = new RowCache(cacheBytes);
     var bound = new BoundRows(binding);
     try {
-      var regionRows =
-          new IndexRows(dataDirectory.resolve("index").resolve(REGION), cache, bound.guard(REGION));
+      var folder = dataDirectory.resolve("index");
+      var regionRows = new IndexRows(folder.resolve(REGION), cache, bound.guard(REGION));
       opened.put(REGION, regionRows);
-      opened.put(
-          ofZone,
-          new IndexRows(
-              dataDirectory.resolve("index").resolve("zone"), cache, bound.guard(ofZone)));
+      opened.put(ofZone, new IndexRows(folder.resolve("zone"), cache, bound.guard(ofZone)));
       var keyRing = new ReplicatedKeyRing(regionRows, cluster.isEmpty());
+      var raft = dataDirectory.resolve("raft");
       var others =
           cluster.map(
-              settings -> new ClusterCalls(settings, regionRows, system.executionContext()));
-      var raft = dataDirectory.resolve("raft");
+              settings ->
+                  new ClusterCalls(settings, opened, bound, raft, system.executionContext()));
       var logs =
-          others.isPresent() ? others.get().openLogs(raft, opened) : bound.openAlone(raft, opened);
+          others.isPresent()
+              ? others.get().openLogs(raft, opened.keySet())
+              : bound.openAlone(raft, opened);
       var groups = new LinkedHashMap<String, IndexGroup>();
       opened.forEach(
           (group, rows) ->
@@ -288,13 +295,8 @@ public final class IndexNode implements AutoCloseable {
 
   /** This node's replicas: the region's, then its zone's. */
   public List<Replica> replicas() {
-    return groups.entrySet().stream()
-        .map(
-            entry ->
-                new Replica(
-                    entry.getKey(),
-                    entry.getValue().log(),
-                    Objects.requireNonNull(rows.get(entry.getKey()))))
+    return rows.entrySet().stream()
+        .map(of -> new Replica(of.getKey(), logs.replicatedLog(of.getKey()), of.getValue()))
         .toList();
   }
 
@@ -305,12 +307,17 @@ public final class IndexNode implements AutoCloseable {
 
   /** Handlers of requests from other nodes, by path prefix; empty for a standalone node. */
   public Map<String, PeerHandler> handlers() {
-    return cluster.map(others -> others.handlers(groups, logs(), rows)).orElseGet(Map::of);
+    return cluster.map(others -> others.handlers(groups, logs())).orElseGet(Map::of);
+  }
+
+  /** The groups that take their rows from another node now. Never blocks. */
+  public List<Installation> installations() {
+    return cluster.map(ClusterCalls::installations).orElseGet(List::of);
   }
 
   /** The scrubs of the groups' rows; none on a standalone node. */
   public List<RowScrubber> scrubbers() {
-    return List.copyOf(care);
+    return cluster.map(ClusterCalls::scrubbers).orElse(List.of());
   }
 
   private Map<String, ReplicatedLog> logs() {
@@ -378,7 +385,6 @@ public final class IndexNode implements AutoCloseable {
       roomCare.close();
       bound.close();
       usages.close();
-      care.forEach(RowScrubber::close);
       cluster.ifPresent(ClusterCalls::close);
       new ArrayList<>(groups.values()).forEach(IndexGroup::close);
     } finally {

@@ -19,7 +19,7 @@ public record DatabaseState(
     var stalls = rocks.getMapProperty("rocksdb.cf-write-stall-stats");
     return new DatabaseState(
         rocks.getAggregatedLongProperty("rocksdb.total-sst-files-size")
- + rocks.getAggregatedLongProperty("rocksdb.total-blob-file-size"),
+            + rocks.getAggregatedLongProperty("rocksdb.total-blob-file-size"),
         rocks.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"),
         rocks.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"),
         Long.parseLong(stalls.getOrDefault("total-delays", "0"))

@@ -52,7 +52,8 @@ public final class RowOptions implements AutoCloseable {
             .setEnableBlobFiles(true)
             .setMinBlobSize(BLOB_BYTES_MIN)
             .setBlobFileSize(BLOB_FILE_BYTES)
-            // Not at flushes: those of a cluster come every few seconds, and would leave tiny files.
+            // Not at flushes: those of a cluster come every few seconds, and would leave tiny
+            // files.
             .setBlobFileStartingLevel(1)
             .setTableFormatConfig(tables(cache));
     options.setTablePropertiesCollectorFactory(List.of(deletions));

@@ -48,6 +48,7 @@ final class PeerEndpoint implements AutoCloseable {
 
   private final DataFolder folder;
   private final Fence fence;
+  private final long keptLogBytes;
   private final NodeTls tls;
   private final ZoneCluster cluster;
   private final HttpPeerCalls calls;
@@ -65,7 +66,9 @@ final class PeerEndpoint implements AutoCloseable {
       PeerServer server,
       Member self,
       Place place,
-      List<Member> seeds) {
+      List<Member> seeds,
+      long keptLogBytes) {
+    this.keptLogBytes = keptLogBytes;
     this.folder = folder;
     this.fence = fence;
     this.tls = tls;
@@ -136,7 +139,8 @@ final class PeerEndpoint implements AutoCloseable {
             server,
             self,
             founded,
-            taken.orElseGet(folder::peers));
+            taken.orElseGet(folder::peers),
+            settings.upkeep().keptLogBytes());
     if (taken.isPresent()) {
       peering.announce();
     }
@@ -276,7 +280,7 @@ final class PeerEndpoint implements AutoCloseable {
             tls.keyManager(),
             tls.trustManagerWithout(fence::shutsOut));
     return new IndexNode.Cluster(
-        transport, calls, self, seeds, place.foundsRegion(), place.foundsZone());
+        transport, calls, self, seeds, place.foundsRegion(), place.foundsZone(), keptLogBytes);
   }
 
   ZoneCluster cluster() {

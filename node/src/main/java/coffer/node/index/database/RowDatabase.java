@@ -10,14 +10,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.Checkpoint;
-import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.InfoLogLevel;
-import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -71,13 +66,6 @@ final class RowDatabase implements AutoCloseable {
       if (BlobFile.is(file) && Files.notExists(file) && liveFiles().contains(file)) {
         throw RowFiles.damage(file + " is missing");
       }
-    }
-  }
-
-  /** Deletes the files of a closed database. */
-  static void destroy(Path directory) throws RocksDBException {
-    try (var options = new Options()) {
-      RocksDB.destroyDB(directory.toString(), options);
     }
   }
 
