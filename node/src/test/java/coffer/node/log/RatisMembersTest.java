@@ -204,4 +204,26 @@ final class RatisMembersTest {
       assertEquals(List.of(a.peer()), a.log().members().voters());
     }
   }
+
+  /** The leader has the next entry, but no longer the term of the one before it. */
+  @Test
+  void followerThatEndsWhereTheLeadersLogBeginsCatchesUp() {
+    try (var cluster = new TestCluster(folder, TestCluster::shortLogs)) {
+      var a = cluster.founder("a").start();
+      var b = cluster.joining("b").start();
+      change(a, List.of(a), List.of(b));
+      // Fills its segment.
+      a.propose("last%8100s".formatted(""));
+      var texts = new ArrayList<>(List.of("last"));
+      awaitTexts(texts, b);
+      b.stop();
+      while (a.notebook.durable().index() == 0) {
+        texts.add("later");
+        a.propose("later");
+      }
+      b.start();
+      awaitTexts(texts, b);
+      assertEquals(1, b.notebook.installed());
+    }
+  }
 }

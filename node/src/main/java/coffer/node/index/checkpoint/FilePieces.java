@@ -53,7 +53,6 @@ final class FilePieces {
       var sum = checksum(file, offset, piece);
       for (long left = bytes - offset; left > 0; left -= PIECE_BYTES) {
         int length = (int) Math.min(PIECE_BYTES, left);
-        Source.requireRunning();
         in.readFully(piece, 0, length);
         sum.update(piece, 0, length);
         if (in.readInt() != (int) sum.getValue()) {

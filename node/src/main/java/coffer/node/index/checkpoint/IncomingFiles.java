@@ -66,10 +66,12 @@ record IncomingFiles(Path folder) {
     }
     // At least a byte, whose checksum covers all before it.
     long offset = Math.max(0, Math.min(part(file).toFile().length(), file.bytes() - 1));
-    try (var pieces = source.open(new Request.File(file.fingerprint(), offset))) {
-      FilePieces.receive(pieces, part(file), offset, file.bytes(), received);
-    }
-    Files.move(part(file), whole(file), StandardCopyOption.ATOMIC_MOVE);
+    source.ask(
+        new Request.File(file.fingerprint(), offset),
+        pieces -> {
+          FilePieces.receive(pieces, part(file), offset, file.bytes(), received);
+          return Files.move(part(file), whole(file), StandardCopyOption.ATOMIC_MOVE);
+        });
   }
 
   /** Makes a database of the files in a new folder; what is done to it leaves them as they are. */

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The side of a replica that catches up, or whose rows are damaged. It stays with the node that it
@@ -21,6 +23,7 @@ final class Receiver {
   /** With less than this received, another node is asked at once when the source fails. */
   static final long WORTH_WAITING_BYTES = 8 << 20;
 
+  private static final Logger LOG = LoggerFactory.getLogger(Receiver.class);
   private static final Duration PATIENCE_MIN = Duration.ofMinutes(1);
   private static final Duration PATIENCE_MAX = Duration.ofMinutes(10);
 
@@ -99,8 +102,16 @@ final class Receiver {
 
   /** Replaces damaged rows; false when the other nodes can only send them as a stream. */
   boolean replace(Optional<String> leader) throws IOException {
-    return withSomeSource(
-        leader, source -> installer.install(source, 0, received -> overtake(source, received)));
+    return withSomeSource(leader, this::replaceFrom);
+  }
+
+  private void replaceFrom(Source source) throws IOException {
+    installer.install(source, 0, received -> overtake(source, received));
+    LOG.warn(
+        "replaced the damaged index rows of {} by those of node {} at log entry {}",
+        replica.group(),
+        source.node(),
+        replica.rows().durable().index());
   }
 
   /** The log here may be purged up to the damaged rows, so that older ones cannot replace them. */
@@ -112,7 +123,6 @@ final class Receiver {
       source.entries(
           received.applied().index(),
           (at, entry) -> {
-            Source.requireRunning();
             if (at.index() <= reached) {
               received.apply(at, entry);
             }

@@ -12,11 +12,14 @@ import java.io.Serial;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 
 /** Another node's {@link Sender}, as a receiver calls it. Blocks. */
 record Source(Member member, String group, PeerCalls calls) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int OFFER_BYTES_MAX = 32 << 20;
+  private static final String STOPPING = "the node is stopping";
   private static final int NOT_FOUND = 404;
 
   /** Thrown for a node of an earlier release, or whose rows could not be verified here. */
@@ -33,37 +36,62 @@ record Source(Member member, String group, PeerCalls calls) {
   }
 
   Offer offer(long after, List<String> keys) throws IOException {
-    try (var answer = open(new Request.Checkpoint(after, keys))) {
-      var bytes = answer.readNBytes(OFFER_BYTES_MAX);
-      if (bytes.length == 0) {
-        throw new SendsNoFiles(node());
-      }
-      return Offer.decode(bytes);
+    var bytes = ask(new Request.Checkpoint(after, keys), in -> in.readNBytes(OFFER_BYTES_MAX));
+    if (bytes.length == 0) {
+      throw new SendsNoFiles(node());
     }
+    return Offer.decode(bytes);
   }
 
   /** Returns whether they reach to the last one that the node knew to be committed. */
   boolean entries(long after, CatchUp.Entries into) throws IOException {
-    try (var answer = open(new Request.Entries(after))) {
-      return EntryStream.read(answer, into);
-    }
+    return ask(new Request.Entries(after), in -> EntryStream.read(in, into));
   }
 
   /** Returns whether this replica has caught up; see {@link Request.Renewal}. */
   boolean renew(long committed) throws IOException {
-    try (var answer = open(new Request.Renewal(committed))) {
-      return Arrays.equals(answer.readNBytes(2), new byte[] {1});
-    }
+    return Arrays.equals(
+        ask(new Request.Renewal(committed), in -> in.readNBytes(2)), new byte[] {1});
   }
 
   void doubt() throws IOException {
-    try (var answer = open(new Request.Doubt())) {
-      answer.read();
+    ask(new Request.Doubt(), InputStream::read);
+  }
+
+  /** A reader of an answer. */
+  @FunctionalInterface
+  interface Reader<R> {
+    R read(InputStream answer) throws IOException;
+  }
+
+  /** Reads on a virtual thread, since only there does an interrupt end the wait for a socket. */
+  <R> R ask(Request request, Reader<R> reader) throws IOException {
+    requireRunning();
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var reading =
+          threads.submit(
+              () -> {
+                try (var answer = open(request)) {
+                  return reader.read(answer);
+                }
+              });
+      try {
+        return reading.get();
+      } catch (InterruptedException stopping) {
+        // Closing the executor passes it on.
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException(STOPPING);
+      } catch (ExecutionException failed) {
+        switch (failed.getCause()) {
+          case IOException known -> throw known;
+          case RuntimeException known -> throw known;
+          case null, default -> throw new IllegalStateException(failed);
+        }
+      }
     }
   }
 
-  InputStream open(Request request) throws IOException {
-    requireRunning();
+  private InputStream open(Request request) throws IOException {
     var path = SnapshotHandler.PATH + Request.VERSION + request.encode() + "/" + group;
     try {
       return calls.open(member, path, TIMEOUT);
@@ -74,10 +102,10 @@ record Source(Member member, String group, PeerCalls calls) {
     }
   }
 
-  /** Ends the work of a thread that was interrupted, which its reads and writes do not notice. */
+  /** Ends the work of a thread that was interrupted, which RocksDB does not notice. */
   static void requireRunning() throws InterruptedIOException {
     if (Thread.currentThread().isInterrupted()) {
-      throw new InterruptedIOException("the node is stopping");
+      throw new InterruptedIOException(STOPPING);
     }
   }
 }

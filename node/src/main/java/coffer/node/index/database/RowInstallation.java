@@ -17,7 +17,7 @@ import org.rocksdb.WriteOptions;
 /** The installation of a {@link RowSnapshot}: it fills a new database, which the rows adopt. */
 final class RowInstallation {
   /** The file in which earlier releases received a snapshot. */
-  static final String SPOOL = "snapshot.incoming";
+  private static final String SPOOL = "snapshot.incoming";
 
   private static final long BATCH_BYTES = 1 << 20;
   private static final long CACHE_BYTES = 1 << 20;
@@ -33,7 +33,7 @@ final class RowInstallation {
 
   /** Replaces all rows, or none; returns their position. */
   synchronized LogPosition install(InputStream snapshot, IndexRows rows) throws IOException {
-    var staged = FolderSwap.transfers(rows.directory()).resolve("streamed");
+    var staged = staged(rows.directory());
     Folders.delete(staged);
     try {
       var at = fill(staged, snapshot);
@@ -42,6 +42,16 @@ final class RowInstallation {
     } finally {
       Folders.delete(staged);
     }
+  }
+
+  private static Path staged(Path directory) {
+    return FolderSwap.transfers(directory).resolve("streamed");
+  }
+
+  /** Deletes what a crash has left of a snapshot on its way. */
+  static void dropLeftovers(Path directory) throws IOException {
+    Folders.delete(staged(directory));
+    Folders.delete(directory.resolve(SPOOL));
   }
 
   private LogPosition fill(Path folder, InputStream snapshot) throws IOException {

@@ -32,6 +32,7 @@ final class SharedDatabase implements AutoCloseable {
     this.directory = directory;
     this.cache = cache;
     FolderSwap.finish(directory);
+    RowInstallation.dropLeftovers(directory);
     database = RowDatabase.open(directory, cache);
   }
 

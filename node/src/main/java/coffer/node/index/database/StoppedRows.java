@@ -6,7 +6,6 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.log.DamagedLogException;
 import coffer.node.log.file.Folders;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.BinaryOperator;
@@ -123,7 +122,7 @@ public final class StoppedRows implements AutoCloseable {
       database.flush();
       database.rocks.compactRange(
           database.rocks.getDefaultColumnFamily(), prefix, RowKeys.prefixEnd(prefix), compaction);
-      Files.deleteIfExists(directory.resolve(RowInstallation.SPOOL));
+      RowInstallation.dropLeftovers(directory);
       Folders.delete(FolderSwap.transfers(directory));
     } catch (RocksDBException | CorruptRowException e) {
       throw failed(e);

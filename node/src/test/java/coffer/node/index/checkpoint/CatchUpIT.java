@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>System properties {@code coffer.catchup.*}: {@code index-mib}, {@code link-kib} and {@code
  * writes-kib} a second, {@code kept-mib} for the kept log, and {@code streams} to send rows as
- * earlier releases do, with which the test fails.
+ * earlier releases do and kill nobody: the replica then starts over until the test fails.
  */
 @Timeout(1_800)
 final class CatchUpIT {
@@ -49,6 +49,10 @@ final class CatchUpIT {
       a.ask("write " + WRITE_RATE);
       b.ask("write " + WRITE_RATE);
       restart(c);
+      if (Boolean.getBoolean("coffer.catchup.streams")) {
+        await("catching up", () -> caughtUp(c, a));
+        return;
+      }
       await("a third", () -> c.number("received") > INDEX_BYTES / 3);
       long checkpoint = c.number("total");
       var source = c.ask("source").equals("a") ? a : b;
