@@ -1,5 +1,6 @@
 package coffer.node.repair;
 
+import java.util.stream.Gatherers;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.dispatch.RepeatedTask;
 import coffer.node.placement.Scope;
@@ -28,6 +29,7 @@ public final class LocalCopies implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalCopies.class);
   private static final int DOUBTS_MAX = 10_000;
+  private static final int PAGE = 256;
   private static final long BYTES_PER_SECOND = 256L << 20;
   private static final long SAVE_MS = 500;
   private static final long FORGET_MS = 30_000;
@@ -170,9 +172,14 @@ public final class LocalCopies implements AutoCloseable {
   }
 
   private void forgetDeleted() {
-    for (var blobId : damaged.blobIds()) {
-      if (local.held(List.of(blobId)).toCompletableFuture().join()[0] == 0) {
-        recheck(blobId);
+    damaged.blobIds().stream().gather(Gatherers.windowFixed(PAGE)).forEach(this::recheckAbsent);
+  }
+
+  private void recheckAbsent(List<String> blobIds) {
+    var held = local.held(blobIds).toCompletableFuture().join();
+    for (int at = 0; at < held.length; at++) {
+      if (held[at] == 0) {
+        recheck(blobIds.get(at));
       }
     }
   }
