@@ -6,6 +6,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
+import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.scrub.RowScrubs;
 import coffer.node.pace.Pacing;
 import coffer.node.pace.Work;
@@ -78,6 +79,7 @@ final class BackgroundWork implements AutoCloseable {
     return new Background(
         Stream.of(
                 repair,
+                indexCopy(),
                 catalogueBuild(),
                 listBuild(),
                 ofBlobs.pass().map(pass -> scrubbing(Kind.SCRUB, pass, true)),
@@ -93,6 +95,18 @@ final class BackgroundWork implements AutoCloseable {
   private Activity scrubbing(Kind kind, ScrubProgress.Pass pass, boolean withRate) {
     var rate = withRate ? parts.pacing().speed(Work.SCRUB).actual() : null;
     return new Activity(kind.label(), pass.percent(), pass.secondsLeft(), rate, null);
+  }
+
+  private Optional<Activity> indexCopy() {
+    var all = parts.index().installations();
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    long total = all.stream().mapToLong(Installation::totalBytes).sum();
+    long received = all.stream().mapToLong(Installation::receivedBytes).sum();
+    // After the files, their rows are verified and the newer entries fetched.
+    Integer percent = total == 0 ? null : (int) Math.min(99, 100.0 * received / total);
+    return Optional.of(new Activity(Kind.INDEX_COPY.label(), percent, null, null, null));
   }
 
   private Optional<Activity> catalogueBuild() {

@@ -1,6 +1,5 @@
 package coffer.node.repair;
 
-import java.util.stream.Gatherers;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.dispatch.RepeatedTask;
 import coffer.node.placement.Scope;
@@ -15,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
