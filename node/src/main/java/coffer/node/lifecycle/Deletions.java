@@ -10,6 +10,7 @@ import coffer.http.object.Expiry.Action;
 import coffer.http.object.ObjectInfo;
 import coffer.http.object.TagSet;
 import coffer.http.object.WriteCondition;
+import coffer.http.operation.object.BoundedParallel;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
@@ -21,8 +22,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +49,11 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
           S3Error.NoSuchUpload,
           S3Error.NoSuchVersion);
 
+  /** A deletion with its conditions; its result is empty if nothing was there. */
+  private interface Deletion {
+    CompletionStage<Optional<Expiry>> start();
+  }
+
   /** Whether the index cannot serve now, so that the same call may succeed later. */
   static boolean isOutage(Throwable failure) {
     return StageFailure.cause(failure) instanceof S3Exception refused
@@ -63,24 +68,28 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
    * @throws S3Exception for an {@linkplain #isOutage outage}; some were not tried then
    */
   int carryOut(List<Due> all) {
-    var window = new Semaphore(IN_FLIGHT_MAX);
-    var deleted = new AtomicInteger();
+    // All reads first, so that each commit is followed at once by the next deletions.
+    var ready = forEach(all, this::prepare);
+    return forEach(ready, deletion -> deletion.start().thenApply(done -> done.map(this::report)))
+        .size();
+  }
+
+  /** The results of the steps that have one. Blocks. */
+  private <T, R> List<R> forEach(List<T> all, Function<T, CompletionStage<Optional<R>>> step) {
     var failures = new ConcurrentLinkedQueue<Throwable>();
     var outages = new ConcurrentLinkedQueue<Throwable>();
-    for (int next = 0; next < all.size() && outages.isEmpty(); next++) {
-      window.acquireUninterruptibly();
-      completedStage(all.get(next))
-          .thenCompose(this::delete)
-          .thenAccept(done -> done.ifPresent(expiry -> report(expiry, deleted)))
-          .whenComplete(
-              (done, failure) -> {
-                if (failure != null && !isChanged(failure)) {
-                  (isOutage(failure) ? outages : failures).add(StageFailure.cause(failure));
-                }
-                window.release();
-              });
-    }
-    window.acquireUninterruptibly(IN_FLIGHT_MAX);
+    Function<T, CompletionStage<Optional<R>>> attempt =
+        one ->
+            completedStage(one)
+                .thenCompose(outages.isEmpty() ? step : skipped -> completedStage(Optional.empty()))
+                .exceptionally(
+                    failure -> {
+                      if (!isChanged(failure)) {
+                        (isOutage(failure) ? outages : failures).add(StageFailure.cause(failure));
+                      }
+                      return Optional.empty();
+                    });
+    var results = BoundedParallel.map(all, IN_FLIGHT_MAX, attempt).toCompletableFuture().join();
     if (!failures.isEmpty()) {
       progress.failed(failures.size());
       LOG.warn(
@@ -92,13 +101,13 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
     if (!outages.isEmpty()) {
       throw (S3Exception) outages.element();
     }
-    return deleted.get();
+    return results.stream().flatMap(Optional::stream).toList();
   }
 
-  private void report(Expiry expiry, AtomicInteger deleted) {
-    deleted.incrementAndGet();
+  private Expiry report(Expiry expiry) {
     progress.deleted();
     index.expiries().tell(expiry);
+    return expiry;
   }
 
   private static boolean isChanged(Throwable failure) {
@@ -118,33 +127,31 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
                     .isPresent());
   }
 
-  private CompletionStage<Optional<Expiry>> delete(Due due) {
+  /** Empty if it is no longer due. */
+  private CompletionStage<Optional<Deletion>> prepare(Due due) {
     return switch (due) {
-      case Due.Current(var key, var still) -> delete(key, Optional.empty(), "", still);
+      case Due.Current(var key, var still) -> prepare(key, Optional.empty(), "", still);
       case Due.Version(var key, var id, var latest, var still) ->
-          delete(key, Optional.of(id), latest, still);
-      case Due.Marker(var key, var id, var latest, var made) ->
-          expire(
-              key,
-              Optional.of(id),
-              WriteCondition.NONE,
-              new Judged(bucket.version(), made, "", "", latest));
-      case Due.Upload(var key, var id) ->
-          isCurrent().thenCompose(same -> same ? abort(key, id) : completedStage(Optional.empty()));
+          prepare(key, Optional.of(id), latest, still);
+      case Due.Marker(var key, var id, var latest, var made) -> {
+        var judged = new Judged(bucket.version(), made, "", "", latest);
+        yield completedStage(
+            Optional.of(expiry(key, Optional.of(id), WriteCondition.NONE, judged)));
+      }
+      case Due.Upload(var key, var id) -> completedStage(Optional.of(() -> abort(key, id)));
     };
   }
 
   /** Reads the object again, since a listing does not tell one write from another. */
-  private CompletionStage<Optional<Expiry>> delete(
+  private CompletionStage<Optional<Deletion>> prepare(
       String key, Optional<String> versionId, String latest, Predicate<ObjectInfo> still) {
     return index
         .find(bucket, key, versionId)
-        .thenCompose(
+        .thenApply(
             found ->
                 found
                     .filter(object -> still.test(object.info()))
-                    .map(object -> expire(key, versionId, like(object), judged(object, latest)))
-                    .orElseGet(() -> completedStage(Optional.empty())));
+                    .map(object -> expiry(key, versionId, like(object), judged(object, latest))));
   }
 
   private Judged judged(ObjectRecord object, String latest) {
@@ -167,21 +174,31 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
         Optional.empty());
   }
 
-  private CompletionStage<Optional<Expiry>> expire(
+  private Deletion expiry(
       String key, Optional<String> versionId, WriteCondition like, Judged judged) {
-    return index
-        .expire(bucket, key, versionId, like, judged)
-        .thenApply(
-            done -> {
-              var action = versionId.isEmpty() && done.marker() ? Action.MARKED : Action.DELETED;
-              return done.existed()
-                  ? Optional.of(new Expiry(bucket, key, done.versionId(), like.ifSize(), action))
-                  : Optional.empty();
-            });
+    return () ->
+        index
+            .expire(bucket, key, versionId, like, judged)
+            .thenApply(
+                done -> {
+                  var action =
+                      versionId.isEmpty() && done.marker() ? Action.MARKED : Action.DELETED;
+                  return Optional.of(
+                          new Expiry(bucket, key, done.versionId(), like.ifSize(), action))
+                      .filter(expiry -> done.existed());
+                });
   }
 
+  /** The index takes no condition for this, so the rules are checked just before. */
   private CompletionStage<Optional<Expiry>> abort(String key, String uploadId) {
     var expiry = new Expiry(bucket, key, Optional.empty(), OptionalLong.empty(), Action.ABORTED);
-    return index.abortUpload(bucket, key, uploadId).thenApply(done -> Optional.of(expiry));
+    return isCurrent()
+        .thenCompose(
+            same ->
+                same
+                    ? index
+                        .abortUpload(bucket, key, uploadId)
+                        .thenApply(done -> Optional.of(expiry))
+                    : completedStage(Optional.empty()));
   }
 }

@@ -9,11 +9,11 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 
 /** The execution of an asynchronous step for each element of a list, with limited concurrency. */
-final class BoundedParallel {
+public final class BoundedParallel {
   private BoundedParallel() {}
 
   /** Returns the results in the order of the elements; fails after the first failed step. */
-  static <T, R> CompletionStage<List<R>> map(
+  public static <T, R> CompletionStage<List<R>> map(
       List<T> elements, int parallelism, Function<T, CompletionStage<R>> step) {
     var next = new AtomicInteger();
     var results = new AtomicReferenceArray<R>(elements.size());

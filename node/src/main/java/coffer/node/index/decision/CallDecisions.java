@@ -41,9 +41,8 @@ public final class CallDecisions {
           ObjectDecisions.append(view, bucket, draft, offset, condition, now)
               .map(CallDecisions::info);
       case IndexCall.Delete(var bucket, var key, var condition, var judged) -> {
-        judged.ifPresent(
-            as -> JudgedDecisions.requireSame(view, bucket, key, Optional.empty(), as));
-        yield ObjectDecisions.delete(view, bucket, key, condition, now).map(IndexReply.Flag::new);
+        var rows = JudgedDecisions.checked(view, bucket, key, Optional.empty(), judged);
+        yield ObjectDecisions.delete(rows, bucket, key, condition, now).map(IndexReply.Flag::new);
       }
       case IndexCall.DeleteVersion(
               var bucket,
@@ -53,13 +52,13 @@ public final class CallDecisions {
               var tail,
               var judged,
               var bypass) -> {
-        judged.ifPresent(as -> JudgedDecisions.requireSame(view, bucket, key, versionId, as));
+        var rows = JudgedDecisions.checked(view, bucket, key, versionId, judged);
         yield versionId
             .map(
                 id ->
                     VersionDecisions.remove(
-                        view, bucket, key, id, condition, bypass.orElse(false), now, trusted))
-            .orElseGet(() -> VersionDecisions.hide(view, bucket, key, condition, tail, now))
+                        rows, bucket, key, id, condition, bypass.orElse(false), now, trusted))
+            .orElseGet(() -> VersionDecisions.hide(rows, bucket, key, condition, tail, now))
             .map(IndexReply.Deleted::new);
       }
       case IndexCall.Tag(var bucket, var key, var versionId, var tags) ->

@@ -9,7 +9,9 @@ import coffer.node.index.record.Judged;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.VersionRow;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The check that an object to be deleted is still the one that a lifecycle rule matched. Pure
@@ -18,8 +20,28 @@ import java.util.Optional;
 final class JudgedDecisions {
   private JudgedDecisions() {}
 
-  /** Fails with PreconditionFailed when the object has changed; passes when it no longer exists. */
-  static void requireSame(
+  /**
+   * Fails with PreconditionFailed when a judged object has changed; passes when it no longer
+   * exists.
+   *
+   * @return the same rows, which remember what was looked up, since the deletion needs that again
+   */
+  static IndexView checked(
+      IndexView view,
+      Bucket bucket,
+      String key,
+      Optional<String> versionId,
+      Optional<Judged> judged) {
+    if (judged.isEmpty()) {
+      return view;
+    }
+    var found = new TreeMap<byte[], Optional<byte[]>>(Arrays::compareUnsigned);
+    var rows = view.lookingUpBy(row -> found.computeIfAbsent(row, view::get));
+    requireSame(rows, bucket, key, versionId, judged.get());
+    return rows;
+  }
+
+  private static void requireSame(
       IndexView view, Bucket bucket, String key, Optional<String> versionId, Judged judged) {
     var there =
         versionId.isEmpty()
