@@ -40,7 +40,7 @@ final class QuarantineCommand implements Runnable {
 
   @Mixin private FolderOptions folder = new FolderOptions();
 
-  @Option(names = "--json", description = "for list: prints all blobs, as JSON")
+  @Option(names = "--json", description = "for list: prints all listed blobs, as JSON")
   private boolean json;
 
   /** The JSON of {@code list}. */
@@ -108,7 +108,7 @@ final class QuarantineCommand implements Runnable {
   private static String text(Listing listing, Path data) {
     var blobs = listing.blobs();
     if (blobs.isEmpty()) {
-      return listing.count() + " blobs in quarantine\n";
+      return listing.count() + " blobs in quarantine\n" + advice(listing, data);
     }
     var row = "%-32s  %-20s  %-20s  %s\n";
     var text = new StringBuilder(row.formatted("BLOB", "WRITTEN", "IN QUARANTINE SINCE", "SERVED"));
@@ -116,21 +116,28 @@ final class QuarantineCommand implements Runnable {
       var served = DurationText.text(blob.servedSeconds() * 1000);
       text.append(row.formatted(blob.id(), blob.written(), blob.since(), served));
     }
+    boolean sample = blobs.size() < listing.count();
     if (blobs.size() > SHOWN_MAX) {
-      text.append("... --json prints all\n");
+      text.append("... --json prints %s\n".formatted(sample ? blobs.size() : "all"));
     }
     text.append(
-        "%d blobs in quarantine, written from %s to %s\n"
-            .formatted(listing.count(), blobs.getFirst().written(), blobs.getLast().written()));
-    if (listing.paused()) {
-      text.append(
-          """
-          The sweep is PAUSED: these are more than interrupted writes explain, and none is deleted.
-          If objects are missing, stop the node and put the right raft/ and index/ back.
-          If none are: coffer quarantine resume --data %s
-          """
-              .formatted(data));
-    }
-    return text.toString();
+        "%d blobs in quarantine%s written from %s to %s\n"
+            .formatted(
+                listing.count(),
+                sample ? "; a sample of %d was".formatted(blobs.size()) : ",",
+                blobs.getFirst().written(),
+                blobs.getLast().written()));
+    return text + advice(listing, data);
+  }
+
+  private static String advice(Listing listing, Path data) {
+    return listing.paused()
+        ? """
+        The sweep is PAUSED: these are more than interrupted writes explain, and none is deleted.
+        If objects are missing, stop the node and put the right raft/ and index/ back.
+        If none are: coffer quarantine resume --data %s
+        """
+            .formatted(data)
+        : "";
   }
 }

@@ -12,12 +12,14 @@ import coffer.node.clock.SteadyClock;
 import coffer.node.config.NodeSettings;
 import coffer.node.dispatch.RepeatedTask;
 import coffer.node.index.ObjectIndex;
+import coffer.node.partition.ListedBlob;
+import coffer.node.partition.MemoryBlobList;
+import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine;
-import coffer.node.quarantine.References;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -52,9 +54,7 @@ public final class Housekeeping implements AutoCloseable {
   public Housekeeping() {}
 
   /**
-   * Schedules lifecycle rules and garbage collection; {@link #every} adds further tasks. Blocks
-   * while it lists the present blobs: create it before the first write, or the sweep could delete
-   * one in progress.
+   * Schedules lifecycle rules and garbage collection; {@link #every} adds further tasks.
    *
    * @param ours the buckets whose rules this node carries out now
    * @param held whether garbage must stay, for a backup or restore
@@ -106,31 +106,6 @@ public final class Housekeeping implements AutoCloseable {
     once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts));
   }
 
-  /** Without saved positions and metrics. */
-  public Housekeeping(
-      ObjectIndex index,
-      BlobStore blobs,
-      LocalBlobs local,
-      Set<String> accounts,
-      Predicate<Bucket> ours,
-      BooleanSupplier held,
-      Optional<Quarantine> sweep,
-      NodeSettings.Lifecycle settings,
-      NodeClock time) {
-    this(
-        index,
-        blobs,
-        local,
-        accounts,
-        ours,
-        held,
-        sweep,
-        settings,
-        time,
-        Optional.empty(),
-        new Metrics());
-  }
-
   /**
    * As the other constructor, with a quarantine and positions that begin anew with the process.
    *
@@ -164,12 +139,17 @@ public final class Housekeeping implements AutoCloseable {
     return day.toMinutes() > 0 ? DurationText.text(day.toMillis()) : day.toMillis() + " ms";
   }
 
+  @SuppressWarnings("deprecation") // This constructor is given no other way to the blobs.
   private static Quarantine quarantine(ObjectIndex index, LocalBlobs local, NodeClock time) {
-    var references =
-        new References(
-            () -> CompletableFuture.completedFuture(null),
-            seen -> index.forEachBlob((group, blob) -> seen.accept(blob)));
-    return new Quarantine(local, references, SteadyClock.from(time.dates()));
+    var list =
+        new MemoryBlobList(
+            () -> {
+              var blobs = new ArrayList<ListedBlob>();
+              index.forEachBlob(
+                  (group, blob) -> blobs.add(new ListedBlob(Scope.parse(group), blob, 0, false)));
+              return blobs;
+            });
+    return new Quarantine(local, list, SteadyClock.from(time.dates()));
   }
 
   /** Runs a task shortly after the start, and retries it until it succeeds. */

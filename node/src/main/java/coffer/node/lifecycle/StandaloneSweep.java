@@ -1,16 +1,19 @@
 package coffer.node.lifecycle;
 
 import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.partition.Differences;
 import coffer.node.quarantine.Quarantine;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * A standalone node's search for blobs that no row names, which it hands to the {@link Quarantine}.
- * A crash leaves them behind. Only those present at the start are considered, so that none belongs
- * to a write in progress. Blocks.
+ * A crash leaves them behind. Only those that no writer of this process can have begun are
+ * considered, so that none belongs to a write in progress. Blocks.
  */
 final class StandaloneSweep {
   /** Between two looks at the index while blobs are in quarantine. */
@@ -22,15 +25,16 @@ final class StandaloneSweep {
   private final Quarantine quarantine;
   private final BooleanSupplier held;
   private final LongSupplier nanoTime;
-  private long blobs;
-  private Set<String> suspects;
+
+  /** New writes must not make a loss look small. */
+  private final long blobsAtStart;
+
+  private boolean looked;
   private long lookedAt;
   private Duration pause;
   private boolean failed;
 
   /**
-   * Lists the blobs; call it before anything is written.
-   *
    * @param held whether a backup or restore needs blobs that no row names
    * @param delay of the first look, in favour of requests
    */
@@ -44,8 +48,8 @@ final class StandaloneSweep {
     this.quarantine = quarantine;
     this.held = held;
     this.nanoTime = nanoTime;
-    suspects = present();
-    blobs = suspects.size();
+    var catalogue = local.catalogue();
+    blobsAtStart = catalogue.complete() ? catalogue.totals().blobs() : Long.MAX_VALUE;
     lookedAt = nanoTime.getAsLong();
     // The operator may have put the right index back, and waits for the alert to end.
     pause = quarantine.state().paused() ? Duration.ZERO : delay;
@@ -56,31 +60,34 @@ final class StandaloneSweep {
     if (!isTime() || held.getAsBoolean()) {
       return;
     }
+    var list = quarantine.index();
+    var catalogue = local.catalogue();
+    if (!list.complete() || !catalogue.complete()) {
+      return;
+    }
     failed = true;
     lookedAt = nanoTime.getAsLong();
     pause = RETRY;
-    var unknown = quarantine.references().unnamed(suspects);
-    if (!unknown.isEmpty()) {
-      // Garbage that was collected since the start has no row either.
-      var present = present();
-      unknown.removeIf(blob -> !present.contains(blob));
-      blobs = Math.min(blobs, present.size());
+    var found = Differences.of(list, catalogue);
+    long blobs = Math.min(blobsAtStart, catalogue.totals().blobs());
+    quarantine.sweep(found, (partition, unnamed) -> earlier(unnamed), blobs, held);
+    if (!held.getAsBoolean()) {
+      looked = true;
+      failed = false;
+      lookedAt = nanoTime.getAsLong();
+      pause = INTERVAL;
     }
-    quarantine.sweep(unknown, unknown, blobs, held).forEach(unknown::remove);
-    suspects = Set.copyOf(unknown);
-    failed = false;
-    pause = INTERVAL;
+  }
+
+  private Set<String> earlier(List<String> blobs) {
+    return blobs.stream().filter(blob -> !local.mayBeNew(blob)).collect(Collectors.toSet());
   }
 
   private boolean isTime() {
-    if (suspects.isEmpty() && quarantine.state().blobs() == 0) {
+    if (looked && quarantine.state().blobs() == 0) {
       return false;
     }
     return Duration.ofNanos(nanoTime.getAsLong() - lookedAt).compareTo(pause) >= 0
         || (!failed && quarantine.isDue());
-  }
-
-  private Set<String> present() {
-    return local.blobs().toCompletableFuture().join().keySet();
   }
 }

@@ -3,7 +3,9 @@ package coffer.node.partition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,11 +15,17 @@ import java.util.stream.Stream;
 /** Entries in memory, in the order of their blobs' ids. */
 final class SortedBlobs<T> {
   private final NavigableMap<String, T> byId = new TreeMap<>();
+  private final Map<Integer, NavigableMap<String, T>> byPartition = new HashMap<>();
   private final Function<T, String> id;
 
   SortedBlobs(Collection<T> entries, Function<T, String> id) {
     this.id = id;
     entries.forEach(entry -> byId.put(id.apply(entry), entry));
+    byId.forEach(
+        (blobId, entry) ->
+            byPartition
+                .computeIfAbsent(Partitions.of(blobId), _ -> new TreeMap<>())
+                .put(blobId, entry));
   }
 
   Stream<T> all() {
@@ -29,7 +37,8 @@ final class SortedBlobs<T> {
   }
 
   List<T> page(int partition, Optional<String> after, int limit) {
-    return after(after).filter(entry -> partition(entry) == partition).limit(limit).toList();
+    var entries = byPartition.getOrDefault(partition, Collections.emptyNavigableMap());
+    return entries.tailMap(after.orElse(""), false).values().stream().limit(limit).toList();
   }
 
   Optional<T> find(String blobId) {

@@ -3,6 +3,7 @@ package coffer.node.quarantine;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.dispatch.RepeatedTask;
 import coffer.node.mark.RequestFile;
+import coffer.node.partition.BlobList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -42,9 +43,9 @@ public final class KeptQuarantine implements AutoCloseable {
    * @param steady a clock that never jumps
    */
   public KeptQuarantine(
-      Path folder, LocalBlobs local, References references, Duration period, InstantSource steady) {
+      Path folder, LocalBlobs local, BlobList index, Duration period, InstantSource steady) {
     this.folder = folder;
-    quarantine = new Quarantine(local, references, period, steady, read(folder), this::keep);
+    quarantine = new Quarantine(local, index, period, steady, read(folder), this::keep);
     // A request from before the start was meant for other blobs.
     takeRequest();
     repeat("resuming the sweep", this::resumeIfAsked, REQUEST_INTERVAL);

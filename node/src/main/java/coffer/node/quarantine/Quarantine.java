@@ -1,11 +1,13 @@
 package coffer.node.quarantine;
 
 import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.partition.BlobList;
+import coffer.node.partition.Differences;
+import coffer.node.partition.Partitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +36,11 @@ public final class Quarantine {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final int BATCH = 500;
 
+  /** The rows are scanned once for about so many blobs that are due. */
+  private static final int CONFIRMED_AT_ONCE = 100_000;
+
   private final LocalBlobs local;
-  private final References references;
+  private final BlobList index;
   private final Duration period;
   private final InstantSource steady;
   private final Consumer<QuarantineList> keep;
@@ -57,25 +62,25 @@ public final class Quarantine {
    *
    * @param steady a clock that never jumps
    */
-  public Quarantine(LocalBlobs local, References references, InstantSource steady) {
-    this(local, references, USUAL_PERIOD, steady, QuarantineList.EMPTY, changed -> {});
+  public Quarantine(LocalBlobs local, BlobList index, InstantSource steady) {
+    this(local, index, USUAL_PERIOD, steady, QuarantineList.EMPTY, changed -> {});
   }
 
   Quarantine(
       LocalBlobs local,
-      References references,
+      BlobList index,
       Duration period,
       InstantSource steady,
       QuarantineList list,
       Consumer<QuarantineList> keep) {
     this.local = local;
-    this.references = references;
+    this.index = index;
     this.period = period;
     this.steady = steady;
     this.keep = keep;
     this.list = list;
     listAt = steady.instant();
-    oldest = oldestOf(list);
+    oldest = list.oldest();
   }
 
   /** Never blocks. */
@@ -84,44 +89,49 @@ public final class Quarantine {
     return new State(current.count(), current.paused());
   }
 
-  /** The rows by which this quarantine judges. */
-  public References references() {
-    return references;
+  /** The index by which this quarantine judges. */
+  public BlobList index() {
+    return index;
   }
 
   /** Whether a {@link #sweep} would find blobs whose quarantine is over. */
   public synchronized boolean isDue() {
     var current = current();
-    return !current.paused()
-        && oldest.filter(entry -> current.served(entry).compareTo(periodNow()) >= 0).isPresent();
+    return oldest.filter(entry -> current.isOver(entry, periodNow())).isPresent();
   }
 
   /**
-   * Takes in the result of a comparison of the disk with the index, and deletes the blobs whose
-   * quarantine is over. Blocks.
+   * Takes in the blobs that no row names, a partition at a time, and deletes those whose quarantine
+   * is over. Blocks.
    *
-   * @param unknown all blobs that no row names; any other leaves the quarantine
-   * @param leftBehind those of them that no write in progress can still commit; they enter it
    * @param blobs number of blobs on the disk
    * @param held whether a backup or restore needs blobs that no row names
-   * @return the deleted blobs
+   * @return the number of deleted blobs
    */
-  public Set<String> sweep(
-      Set<String> unknown, Set<String> leftBehind, long blobs, BooleanSupplier held) {
-    if (held.getAsBoolean()) {
-      return Set.of();
+  public long sweep(Differences found, LeftBehind rule, long blobs, BooleanSupplier held) {
+    var review = new Review(list);
+    for (int partition = 0; partition < Partitions.COUNT; partition++) {
+      var unnamed = closed(found.unnamed(partition));
+      if (held.getAsBoolean()) {
+        return 0;
+      }
+      review.add(partition, unnamed, rule.among(partition, unnamed));
     }
-    var unreferenced = new HashSet<>(leftBehind);
-    list.entries().keySet().stream().filter(unknown::contains).forEach(unreferenced::add);
-    unreferenced.removeIf(local::isOpen);
-    review(unreferenced, blobs);
-    var due = list.due(periodNow());
-    return due.isEmpty() ? due : delete(due, held);
+    review(review, blobs);
+    long deleted = deleteDue(found, held);
+    if (deleted > 0) {
+      LOG.info("deleted {} blobs that no row named during their quarantine", deleted);
+    }
+    return deleted;
   }
 
-  private synchronized void review(Set<String> unreferenced, long blobs) {
+  private List<String> closed(List<String> blobs) {
+    return blobs.stream().filter(blob -> !local.isOpen(blob)).toList();
+  }
+
+  private synchronized void review(Review review, long blobs) {
     var before = list;
-    change(current -> current.reviewed(unreferenced, blobs, steady.instant()));
+    change(current -> current.reviewed(review, blobs, steady.instant()));
     if (list.paused()) {
       LOG.error(
           "no row names {} of this node's {} blobs, more than interrupted writes explain: the index"
@@ -137,25 +147,55 @@ public final class Quarantine {
     }
   }
 
-  private Set<String> delete(Set<String> due, BooleanSupplier held) {
-    var unnamed = references.unnamed(due);
-    var gone = new HashSet<>(due);
-    gone.removeIf(unnamed::contains);
-    var deleted = new HashSet<String>();
-    var all = List.copyOf(unnamed);
-    for (int from = 0; from < all.size() && !held.getAsBoolean(); from += BATCH) {
-      var batch =
-          all.subList(from, Math.min(all.size(), from + BATCH)).stream()
-              .filter(blob -> !local.isOpen(blob))
-              .toList();
+  private long deleteDue(Differences found, BooleanSupplier held) {
+    var reviewed = list;
+    var periodNow = periodNow();
+    var due = new ArrayList<String>();
+    reviewed.entries().entrySet().stream()
+        .filter(listed -> reviewed.isOver(listed.getValue(), periodNow))
+        .forEach(listed -> due.add(listed.getKey()));
+    var partitions = new ArrayList<Integer>();
+    long deleted = 0;
+    for (var group : reviewed.groups().entrySet()) {
+      if (reviewed.isOver(group.getValue().entry(), periodNow) && !held.getAsBoolean()) {
+        int partition = group.getKey();
+        due.addAll(reviewed.cohortAmong(partition, closed(found.unnamed(partition))));
+        partitions.add(partition);
+      }
+      if (due.size() >= CONFIRMED_AT_ONCE) {
+        deleted += delete(due, partitions, held);
+        due.clear();
+        partitions.clear();
+      }
+    }
+    return deleted + delete(due, partitions, held);
+  }
+
+  /**
+   * @param partitions those whose groups are among the blobs
+   */
+  private long delete(List<String> due, List<Integer> partitions, BooleanSupplier held) {
+    if (due.isEmpty()) {
+      return 0;
+    }
+    // The list is derived from the rows, so it does not have the last word.
+    index.catchUp();
+    var named = index.namedByRows(Set.copyOf(due));
+    var unnamed = due.stream().filter(blob -> !named.contains(blob)).toList();
+    if (!named.isEmpty()) {
+      LOG.warn("rows name {} blobs whose quarantine is over; they stay", named.size());
+    }
+    long deleted = 0;
+    for (int from = 0; from < unnamed.size(); from += BATCH) {
+      if (held.getAsBoolean()) {
+        // The next review finds what is left.
+        return deleted;
+      }
+      var batch = closed(unnamed.subList(from, Math.min(unnamed.size(), from + BATCH)));
       local.delete(batch).toCompletableFuture().join();
-      deleted.addAll(batch);
+      deleted += batch.size();
     }
-    gone.addAll(deleted);
-    change(current -> current.without(gone));
-    if (!deleted.isEmpty()) {
-      LOG.info("deleted {} blobs that no row named during their quarantine", deleted.size());
-    }
+    change(current -> current.without(due, partitions));
     return deleted;
   }
 
@@ -180,7 +220,7 @@ public final class Quarantine {
     if (!after.equals(before)) {
       keep.accept(after);
       list = after;
-      oldest = oldestOf(after);
+      oldest = after.oldest();
     }
   }
 
@@ -190,10 +230,6 @@ public final class Quarantine {
     list = current;
     listAt = now;
     return current;
-  }
-
-  private static Optional<QuarantineList.Entry> oldestOf(QuarantineList list) {
-    return list.entries().values().stream().min(Comparator.comparing(QuarantineList.Entry::time));
   }
 
   private Duration periodNow() {

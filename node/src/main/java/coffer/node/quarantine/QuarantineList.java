@@ -2,11 +2,14 @@ package coffer.node.quarantine;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The blobs in quarantine, and the decisions about them. Pure.
@@ -15,22 +18,24 @@ import java.util.stream.Collectors;
  * runs and the sweep is not paused.
  *
  * @param entries by blob id; at most {@link #ENTRIES_MAX}
+ * @param groups by partition, the blobs beyond these
  * @param time the time that has passed for this list
- * @param count number of blobs in quarantine; those without an entry wait for one
+ * @param count number of blobs in quarantine; those in no entry or group wait for one
  * @param accepted number of them whose deletion an operator has allowed
  * @param pausedAmong while the sweep is paused, how many blobs the disk had when that began; new
  *     writes must not make a loss look small
  */
 public record QuarantineList(
     Map<String, Entry> entries,
+    Map<Integer, Group> groups,
     Duration time,
     long count,
     long accepted,
     OptionalLong pausedAmong) {
-  static final int ENTRIES_MAX = 1_000_000;
+  static final int ENTRIES_MAX = 20_000;
 
   static final QuarantineList EMPTY =
-      new QuarantineList(Map.of(), Duration.ZERO, 0, 0, OptionalLong.empty());
+      new QuarantineList(Map.of(), Map.of(), Duration.ZERO, 0, 0, OptionalLong.empty());
 
   /**
    * The beginning of a blob's quarantine.
@@ -40,7 +45,11 @@ public record QuarantineList(
    */
   public record Entry(Instant since, Duration time) {}
 
+  /** Blobs that serve their quarantine together, and begin it anew if one of them leaves. */
+  public record Group(Cohort cohort, Entry entry) {}
+
   public QuarantineList {
+    groups = Map.copyOf(groups);
     entries = Map.copyOf(entries);
   }
 
@@ -58,33 +67,56 @@ public record QuarantineList(
   QuarantineList after(Duration running) {
     return paused() || running.isNegative()
         ? this
-        : new QuarantineList(entries, time.plus(running), count, accepted, pausedAmong);
+        : new QuarantineList(entries, groups, time.plus(running), count, accepted, pausedAmong);
   }
 
   /**
    * The list after a comparison of the disk with the index.
    *
-   * @param unreferenced all blobs that belong in quarantine; any other leaves it
-   * @param blobs number of blobs on the disk, including these
+   * @param blobs number of blobs on the disk, including those of the review
    */
-  QuarantineList reviewed(Set<String> unreferenced, long blobs, Instant now) {
-    var listed = new HashMap<>(entries);
-    listed.keySet().removeIf(blob -> !unreferenced.contains(blob));
-    int left = entries.size() - listed.size();
+  QuarantineList reviewed(Review review, long blobs, Instant now) {
     var entry = new Entry(now, time);
-    for (var next = unreferenced.iterator(); next.hasNext() && listed.size() < ENTRIES_MAX; ) {
-      listed.putIfAbsent(next.next(), entry);
+    var listed = new HashMap<String, Entry>();
+    review.listed.forEach(blob -> listed.put(blob, entries.getOrDefault(blob, entry)));
+    var grouped = new HashMap<Integer, Group>();
+    review.cohorts.forEach(
+        (partition, cohort) -> {
+          var old = groups.get(partition);
+          grouped.put(
+              partition,
+              old != null && old.cohort().equals(cohort) ? old : new Group(cohort, entry));
+        });
+    long left = entries.keySet().stream().filter(blob -> !listed.containsKey(blob)).count();
+    for (int partition : groups.keySet()) {
+      left += Math.max(0, size(groups, partition) - size(grouped, partition));
     }
-    long stillAccepted = Math.clamp(accepted - left, 0, unreferenced.size());
+    long stillAccepted = Math.clamp(accepted - left, 0, review.count);
     long among = Math.min(blobs, pausedAmong.orElse(blobs));
     return new QuarantineList(
         listed,
+        grouped,
         time,
-        unreferenced.size(),
+        review.count,
         stillAccepted,
-        isImplausible(unreferenced.size() - stillAccepted, among - stillAccepted)
+        isImplausible(review.count - stillAccepted, among - stillAccepted)
             ? OptionalLong.of(among)
             : OptionalLong.empty());
+  }
+
+  private static long size(Map<Integer, Group> groups, int partition) {
+    var group = groups.get(partition);
+    return group == null ? 0 : group.cohort().digest().count();
+  }
+
+  /** The blobs of a partition's group, if it is intact among these unnamed ones. */
+  List<String> cohortAmong(int partition, List<String> unnamed) {
+    var group = groups.get(partition);
+    return group == null
+        ? List.of()
+        : group
+            .cohort()
+            .intactAmong(unnamed.stream().filter(blob -> !entries.containsKey(blob)).toList());
   }
 
   /**
@@ -95,28 +127,35 @@ public record QuarantineList(
     return (unreferenced > 10 && unreferenced > among / 2)
         || (unreferenced > 100 && unreferenced > among / 10)
         || (unreferenced > 10_000 && unreferenced > among / 100)
-        || unreferenced >= ENTRIES_MAX;
+        || unreferenced >= 1_000_000;
   }
 
   /** The list after an operator has allowed the deletion of its blobs. */
   QuarantineList resumed() {
-    return new QuarantineList(entries, time, count, count, OptionalLong.empty());
+    return new QuarantineList(entries, groups, time, count, count, OptionalLong.empty());
   }
 
-  /** The blobs whose quarantine is over. */
-  Set<String> due(Duration period) {
-    return entries.entrySet().stream()
-        .filter(listed -> !paused() && served(listed.getValue()).compareTo(period) >= 0)
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toUnmodifiableSet());
+  boolean isOver(Entry entry, Duration period) {
+    return !paused() && served(entry).compareTo(period) >= 0;
   }
 
-  /** The list without blobs that were deleted, or that a row names again. */
-  QuarantineList without(Set<String> gone) {
+  /** The entry that has served longest. */
+  Optional<Entry> oldest() {
+    return Stream.concat(entries.values().stream(), groups.values().stream().map(Group::entry))
+        .min(Comparator.comparing(Entry::time));
+  }
+
+  /** The list without blobs, and groups of partitions, that were deleted or that rows name. */
+  QuarantineList without(Collection<String> blobs, Collection<Integer> partitions) {
     var listed = new HashMap<>(entries);
-    gone.forEach(listed::remove);
-    int left = entries.size() - listed.size();
+    blobs.forEach(listed::remove);
+    long left = (long) entries.size() - listed.size();
+    var grouped = new HashMap<>(groups);
+    for (int partition : partitions) {
+      left += size(grouped, partition);
+      grouped.remove(partition);
+    }
     return new QuarantineList(
-        listed, time, count - left, Math.max(0, accepted - left), pausedAmong);
+        listed, grouped, time, count - left, Math.max(0, accepted - left), pausedAmong);
   }
 }

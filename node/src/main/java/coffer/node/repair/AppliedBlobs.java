@@ -4,41 +4,44 @@ import coffer.node.placement.Scope;
 import coffer.node.repair.Comparison.Blob;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
 
 /**
- * A bounded queue of blobs whose rows were applied recently, each due to be checked after a while.
+ * A bounded queue of this node's blobs whose rows were applied recently, each due to be checked
+ * after a while.
  */
 final class AppliedBlobs {
-  private static final int MAX = 100_000;
-  private static final int BATCH = 4096;
+  static final int MAX = 50_000;
+  private static final int BATCH = 512;
 
-  private final ConcurrentLinkedQueue<Applied> queue = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger count = new AtomicInteger();
+  private final Map<String, Applied> queue = new LinkedHashMap<>();
 
-  private record Applied(Blob blob, Instant due) {}
+  private record Applied(Scope scope, Instant due) {}
 
   /** Adds a blob; false when the queue is full. */
-  boolean add(Scope scope, String blobId, Instant due) {
-    if (count.incrementAndGet() > MAX) {
-      count.decrementAndGet();
-      return false;
+  synchronized boolean add(Scope scope, String blobId, Instant due) {
+    if (queue.size() < MAX) {
+      queue.putIfAbsent(blobId, new Applied(scope, due));
     }
-    queue.add(new Applied(new Blob(scope, blobId), due));
-    return true;
+    return queue.containsKey(blobId);
   }
 
-  /** Removes a batch of blobs that are due. For one thread. */
-  List<Blob> due(Instant now) {
+  synchronized boolean contains(String blobId) {
+    return queue.containsKey(blobId);
+  }
+
+  /** Removes a batch of blobs that are due. */
+  synchronized List<Blob> due(Instant now) {
     var due = new ArrayList<Blob>();
-    for (var next = queue.peek();
-        next != null && !next.due.isAfter(now) && due.size() < BATCH;
-        next = queue.peek()) {
-      queue.poll();
-      count.decrementAndGet();
-      due.add(next.blob);
+    for (var entries = queue.entrySet().iterator(); entries.hasNext() && due.size() < BATCH; ) {
+      var next = entries.next();
+      if (next.getValue().due().isAfter(now)) {
+        break;
+      }
+      due.add(new Blob(next.getValue().scope(), next.getKey(), 0));
+      entries.remove();
     }
     return due;
   }

@@ -1,57 +1,97 @@
 package coffer.node.repair;
 
-import coffer.node.peer.Member;
-import coffer.node.placement.Placement;
+import coffer.node.partition.Difference;
+import coffer.node.partition.Differences;
+import coffer.node.partition.Digest;
+import coffer.node.partition.Partitions;
 import coffer.node.placement.Scope;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * The difference between the blobs that a node has and those that it should have.
- *
- * @param missing blobs that it should have, but lacks in whole or part
- * @param surplus complete blobs that belong on other nodes, without garbage
- * @param unknown blobs that no row refers to
- * @param referred number of local blobs that rows refer to
+ * The choice of what a comparison reads. Garbage that was never fetched and blobs in quarantine
+ * make partitions differ for hours, so it remembers the digest of the differences that need no
+ * work. Writes in flight make them differ for moments, so a routine comparison merges the pages of
+ * a partition only if the one before could not explain it either. For one thread.
  */
-record Comparison(List<Blob> missing, List<Blob> surplus, Set<String> unknown, int referred) {
-
-  /** A blob with the scope of its placement. */
-  record Blob(Scope scope, String blobId) {}
+final class Comparison {
+  private final Map<Integer, Digest> idle = new HashMap<>();
+  private final BitSet unexplained = new BitSet();
+  private final BitSet postponed = new BitSet();
 
   /**
-   * Compares local blobs with the index.
+   * A blob with the scope of its placement.
    *
-   * @param local the blobs here with their numbers of chunks, 0 for an incomplete one; listed
-   *     before the rows are read
+   * @param storedBytes its length; 0 if unknown
    */
-  static Comparison of(
-      Map<String, Integer> local, BlobReferences index, List<Member> members, Member self) {
-    var missing = new ArrayList<Blob>();
-    var surplus = new ArrayList<Blob>();
-    var unknown = new HashSet<>(local.keySet());
-    index.forEachBlob(
-        (scope, blobId) -> {
-          unknown.remove(blobId);
-          boolean here = local.getOrDefault(blobId, 0) > 0;
-          boolean wanted = isTarget(scope, blobId, members, self);
-          if (wanted && !here) {
-            missing.add(new Blob(scope, blobId));
-          } else if (!wanted && here) {
-            surplus.add(new Blob(scope, blobId));
-          }
-        });
-    // The other nodes do not fetch garbage, so that it could never be confirmed there.
-    surplus.removeIf(blob -> index.isGarbage(blob.scope(), blob.blobId()));
-    return new Comparison(missing, surplus, unknown, local.size() - unknown.size());
+  record Blob(Scope scope, String blobId, long storedBytes) {
+    static Blob of(Difference difference) {
+      var listed = difference.listed().orElseThrow();
+      return new Blob(listed.scope(), listed.blobId(), listed.storedBytes());
+    }
   }
 
-  static boolean isTarget(Scope scope, String blobId, List<Member> members, Member self) {
-    return scope.contains(self)
-        && Placement.targets(scope, blobId, members).stream()
-            .anyMatch(target -> Placement.same(target, self));
+  /** Forgets which differences need no work, since their blobs' rows may have changed. */
+  void forget() {
+    idle.clear();
+  }
+
+  /** Number of blobs that are missing, as far as digests show it: surplus ones hide as many. */
+  long missing(Differences found, int partition) {
+    return Math.max(0, rest(found, partition).count());
+  }
+
+  /**
+   * The differences in a partition that may need work.
+   *
+   * @param routine whether nothing is known to be missing
+   * @param needsNoWork tells the differences to pass over from now on
+   */
+  List<Difference> in(
+      Differences found, int partition, boolean routine, Predicate<Difference> needsNoWork) {
+    boolean again = unexplained.get(partition);
+    unexplained.clear(partition);
+    postponed.clear(partition);
+    var rest = rest(found, partition);
+    if (found.digest(partition).equals(Digest.EMPTY)) {
+      idle.remove(partition);
+      return List.of();
+    }
+    if (rest.equals(Digest.EMPTY)) {
+      return List.of();
+    }
+    var single = found.single(partition, rest);
+    if (single.isPresent()) {
+      return List.of(single.get());
+    }
+    unexplained.set(partition);
+    if (routine && !again) {
+      postponed.set(partition);
+      return List.of();
+    }
+    var all = found.in(partition);
+    idle.put(
+        partition,
+        all.stream()
+            .filter(needsNoWork)
+            .map(Difference::digest)
+            .reduce(Digest.EMPTY, Digest::plus));
+    return all;
+  }
+
+  /** Whether the blob's partition differs, and was left to the next comparison. */
+  boolean isPostponed(String blobId) {
+    return postponed.get(Partitions.of(blobId));
+  }
+
+  boolean anyPostponed() {
+    return !postponed.isEmpty();
+  }
+
+  private Digest rest(Differences found, int partition) {
+    return found.digest(partition).minus(idle.getOrDefault(partition, Digest.EMPTY));
   }
 }

@@ -18,14 +18,17 @@ final class ComparisonSchedule {
   private final Duration interval;
   private final Duration quiet;
   private final InstantSource clock;
-  private volatile Instant next = Instant.MIN;
-  private volatile Optional<Instant> last = Optional.empty();
+  private Instant next = Instant.MIN;
+  private Optional<Instant> last = Optional.empty();
 
   /** Whether blobs are known to be missing that the next comparison must find. */
-  private volatile boolean doubtful;
+  private boolean doubtful;
 
   /** Whether that was so when the running comparison began, or the last one that failed. */
-  private volatile boolean resolving;
+  private boolean resolving;
+
+  /** Before this time only a comparison that is wanted at once begins. */
+  private Instant restUntil = Instant.MIN;
 
   private List<Place> places = List.of();
   private Instant changedAt = Instant.MIN;
@@ -43,12 +46,18 @@ final class ComparisonSchedule {
     this.clock = clock;
   }
 
-  void atOnce() {
+  synchronized void atOnce() {
     next = Instant.MIN;
+    restUntil = Instant.MIN;
+  }
+
+  /** Keeps retries that are in vain from taking all the time. */
+  synchronized void restUntil(Instant time) {
+    restUntil = isUrgent() ? Instant.MIN : time;
   }
 
   /** Requests a comparison soon, to find blobs that may be missing and are not counted. */
-  void again() {
+  synchronized void again() {
     doubtful = true;
     soon();
   }
@@ -62,12 +71,12 @@ final class ComparisonSchedule {
     by(clock.instant().plus(atMost));
   }
 
-  void by(Instant latest) {
+  synchronized void by(Instant latest) {
     next = latest.isBefore(next) ? latest : next;
   }
 
   /** Updates the members. */
-  void membersAre(List<Member> members, Instant now) {
+  synchronized void membersAre(List<Member> members, Instant now) {
     var found =
         members.stream()
             .map(member -> new Place(member.nodeId(), member.zone(), member.state()))
@@ -80,33 +89,47 @@ final class ComparisonSchedule {
     }
   }
 
+  /** Whether a comparison is wanted at once, so that one that is running is out of date. */
+  synchronized boolean isUrgent() {
+    return next.equals(Instant.MIN);
+  }
+
   /** Whether the members have been unchanged for long enough. */
-  boolean settled(Instant now) {
+  synchronized boolean settled(Instant now) {
     return !now.isBefore(changedAt.plus(quiet));
   }
 
-  /** Postpones the next comparison until the members are settled. */
-  void onceSettled() {
-    next = changedAt.plus(quiet);
+  /** Requests a comparison for the time when the members are settled. */
+  synchronized void onceSettled() {
+    by(changedAt.plus(quiet));
   }
 
-  boolean due(Instant now) {
-    return !now.isBefore(next);
+  synchronized boolean due(Instant now) {
+    return !now.isBefore(next) && !now.isBefore(restUntil);
   }
 
-  void begun(Instant now) {
+  /** Returns whether it was {@linkplain #isUrgent urgent}. */
+  synchronized boolean begun(Instant now) {
+    boolean urgent = isUrgent();
     next = now.plus(interval);
     resolving |= doubtful;
     doubtful = false;
+    return urgent;
   }
 
-  void ended(Instant begun) {
+  /** Whether the running comparison has to find blobs that are known to be missing. */
+  synchronized boolean resolving() {
+    return resolving;
+  }
+
+  /** Notes that what is missing is counted; copying it may take much longer. */
+  synchronized void ended(Instant begun) {
     last = Optional.of(begun);
     resolving = false;
   }
 
   /** The start of the last comparison; empty while blobs may be missing that it has not counted. */
-  Optional<Instant> last() {
+  synchronized Optional<Instant> last() {
     return doubtful || resolving ? Optional.empty() : last;
   }
 }

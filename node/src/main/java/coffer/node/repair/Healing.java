@@ -4,21 +4,22 @@ import coffer.node.blob.disk.DamageReports;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.blob.replica.ChunkCalls;
 import coffer.node.dispatch.RepeatedTask;
-import coffer.node.peer.Member;
+import coffer.node.pace.Throttle;
+import coffer.node.partition.BlobList;
+import coffer.node.partition.ListedBlob;
+import coffer.node.partition.MemoryBlobList;
+import coffer.node.partition.Share;
 import coffer.node.peer.Members;
-import coffer.node.placement.Placement;
 import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine;
 import coffer.node.repair.Comparison.Blob;
 import coffer.node.repair.RateLimit.Sleeper;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -29,41 +30,57 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The repair of a node's blobs. It checks that newly committed blobs have arrived, compares the
- * index with the local blobs at start, when the members change and every hour, scrubs everything
- * stored, and fetches missing or damaged blobs from other nodes. It deletes blobs that belong on
- * other nodes once these hold them, and quarantines blobs that no row refers to.
+ * index with the local blobs at start, when the members change and every minute, and fetches
+ * missing or damaged blobs from other nodes. It deletes blobs that belong on other nodes once these
+ * hold them, and quarantines blobs that no row refers to.
  */
 public final class Healing implements DamageReports, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Healing.class);
-  private static final int SUSPECTS_MAX = 10_000;
-  private static final Duration LOST_AGAIN = Duration.ofMinutes(1);
+  private static final Duration ROUTINE = Duration.ofMinutes(1);
 
-  private final LocalBlobs local;
+  private final Parts parts;
   private final Members members;
-  private final BlobReferences index;
-  private final Supplier<CompletionStage<Void>> barrier;
   private final HealingSettings settings;
   private final Clock clock;
-  private final ScheduledExecutorService thread = thread("coffer-healing");
+
+  /** One each for new blobs, comparisons and the sweep, since the last two can take hours. */
+  private final ScheduledExecutorService threads =
+      Executors.newScheduledThreadPool(
+          3, Thread.ofPlatform().name("coffer-healing-", 0).daemon().factory());
+
+  private final Executor workers;
   private final ComparisonSchedule schedule;
-  private final Executor copying;
   private final Repairs repairs;
   private final MissingBlobs missing;
-  private final Confirmation confirmation;
   private final Deletions deletions;
-  private final LocalCopies copies;
-  private final Scrub scrub;
-
+  private final Comparisons comparisons;
+  private final ClusterSweep sweep;
+  private final Departure departure;
   private final AppliedBlobs applied = new AppliedBlobs();
+  private final Shortfall shortfall = new Shortfall();
   private final AtomicLong suspected = new AtomicLong();
+  private Optional<Scrub> ownScrub = Optional.empty();
+  private volatile Supplier<Optional<Instant>> scrubbed = Optional::empty;
   private Consumer<String> leftOpen = blobId -> {};
   private volatile BooleanSupplier garbageIsNeeded = () -> false;
+
+  /**
+   * What the repair works with.
+   *
+   * @param list its only view of the index
+   * @param copies is started and closed with the repair
+   * @param throttle of the copying
+   */
+  public record Parts(
+      LocalBlobs local,
+      ChunkCalls calls,
+      Members members,
+      BlobList list,
+      Quarantine quarantine,
+      LocalCopies copies,
+      Throttle throttle) {}
 
   /**
    * The progress of the repair.
@@ -88,8 +105,24 @@ public final class Healing implements DamageReports, AutoCloseable {
       Optional<Instant> scrubbed) {}
 
   /**
+   * The copying since this process last found nothing missing.
+   *
+   * @param bytesLeft by the mean length of the missing blobs seen so far
+   */
+  public record Backlog(long blobsDone, long bytesDone, long blobsLeft, long bytesLeft) {}
+
+  /**
+   * @param steady a clock that never jumps
+   */
+  public Healing(Parts parts, HealingSettings settings, Clock steady) {
+    this(parts, settings, steady, ROUTINE, workers());
+  }
+
+  /**
+   * A repair with a scrub, for an index without a {@link BlobList}: each comparison holds all blobs
+   * in memory. Its quarantine and list of damaged blobs begin anew with the process.
+   *
    * @param barrier completes when the local rows are at least as new as at the time of the call
-   * @param data the data folder, for the list of damaged blobs
    */
   public Healing(
       LocalBlobs local,
@@ -97,88 +130,69 @@ public final class Healing implements DamageReports, AutoCloseable {
       Members members,
       BlobReferences index,
       Supplier<CompletionStage<Void>> barrier,
-      Quarantine quarantine,
-      Path data,
       HealingSettings settings,
       Clock clock) {
     this(
-        local,
-        calls,
-        members,
-        index,
-        barrier,
-        quarantine,
-        Optional.of(data),
+        new Parts(
+            local,
+            calls,
+            members,
+            listOf(index, barrier),
+            new Quarantine(local, listOf(index, barrier), clock),
+            new LocalCopies(local, Optional.empty()),
+            new RateLimit(settings.bytesPerSecond(), System::nanoTime, Sleeper.THREAD)),
         settings,
         clock,
-        threads(settings));
+        settings.interval(),
+        workers());
+    var scrub =
+        new Scrub(local, Scrub.allOf(local), settings.scrubBytesPerSecond(), parts.copies(), clock);
+    ownScrub = Optional.of(scrub);
+    scrubbed = scrub::last;
   }
 
-  /** With a quarantine and a list of damaged blobs that begin anew with the process. */
-  public Healing(
-      LocalBlobs local,
-      ChunkCalls calls,
-      Members members,
-      BlobReferences index,
-      Supplier<CompletionStage<Void>> barrier,
-      HealingSettings settings,
-      Clock clock) {
-    this(
-        local,
-        calls,
-        members,
-        index,
-        barrier,
-        Deletions.quarantine(local, index, barrier, clock),
-        Optional.empty(),
-        settings,
-        clock,
-        threads(settings));
-  }
-
-  Healing(
-      LocalBlobs local,
-      ChunkCalls calls,
-      Members members,
-      BlobReferences index,
-      Supplier<CompletionStage<Void>> barrier,
-      Quarantine quarantine,
-      Optional<Path> data,
-      HealingSettings settings,
-      Clock clock,
-      Executor copying) {
-    this.local = local;
-    this.members = members;
-    this.index = index;
-    this.barrier = barrier;
+  /**
+   * @param routine the pause between two comparisons
+   */
+  Healing(Parts parts, HealingSettings settings, Clock clock, Duration routine, Executor workers) {
+    this.parts = parts;
+    members = parts.members();
     this.settings = settings;
     this.clock = clock;
-    schedule = new ComparisonSchedule(settings.interval(), settings.quiet(), clock);
-    var limit = new RateLimit(settings.bytesPerSecond(), System::nanoTime, Sleeper.THREAD);
-    repairs =
-        new Repairs(
-            new BlobCopier(local, calls, limit),
-            copying,
-            schedule::soon,
-            () -> schedule.within(LOST_AGAIN));
-    missing = new MissingBlobs(local, index, members, repairs, this::stillOpen);
-    confirmation = new Confirmation(calls);
-    deletions = new Deletions(local, members, confirmation, quarantine, settings.grace(), schedule);
-    copies = new LocalCopies(local, data);
-    copies.reportTo(new RepairOfFindings());
-    repairs.onCopied(copies::forget);
-    scrub = new Scrub(local, Scrub.allOf(local), settings.scrubBytesPerSecond(), copies, clock);
-    this.copying = copying;
+    this.workers = workers;
+    var local = parts.local();
+    schedule = new ComparisonSchedule(routine, settings.quiet(), clock);
+    var holders = new Holders(parts.calls());
+    var copier = new BlobCopier(local, parts.calls(), parts.throttle());
+    repairs = new Repairs(holders, copier, workers, settings.parallel(), schedule, shortfall);
+    missing = new MissingBlobs(local, members, repairs, shortfall, this::stillOpen);
+    var confirmation = new Confirmation(parts.calls());
+    deletions = new Deletions(local, members, confirmation, schedule);
+    var work =
+        new RepairPass.Parts(
+            new Comparison(), applied, missing, holders, repairs, shortfall, deletions, clock);
+    comparisons = new Comparisons(parts, work, schedule, settings.interval());
+    sweep = new ClusterSweep(parts, settings, clock);
+    departure = new Departure(local, members, parts.list(), confirmation, workers);
+    parts.copies().reportTo(new RepairOfFindings());
+    repairs.onCopied(parts.copies()::forget);
   }
 
-  private static Executor threads(HealingSettings settings) {
-    return Executors.newFixedThreadPool(
-        settings.parallel(), Thread.ofPlatform().name("coffer-repair-", 0).daemon().factory());
+  /** Their number is limited by those who use them, and an idle node has none. */
+  private static Executor workers() {
+    return Executors.newCachedThreadPool(
+        Thread.ofPlatform().name("coffer-repair-", 0).daemon().factory());
   }
 
-  private static ScheduledExecutorService thread(String name) {
-    return Executors.newSingleThreadScheduledExecutor(
-        Thread.ofPlatform().name(name).daemon().factory());
+  private static BlobList listOf(BlobReferences index, Supplier<CompletionStage<Void>> barrier) {
+    return new MemoryBlobList(
+        () -> {
+          barrier.get().toCompletableFuture().join();
+          var blobs = new ArrayList<ListedBlob>();
+          index.forEachBlob(
+              (scope, id) -> blobs.add(new ListedBlob(scope, id, 0, index.isGarbage(scope, id))));
+          return blobs;
+        });
   }
 
   /**
@@ -194,16 +208,32 @@ public final class Healing implements DamageReports, AutoCloseable {
     garbageIsNeeded = needed;
   }
 
+  /** Sets the source of {@link Progress#scrubbed}. */
+  public void scrubbedBy(Supplier<Optional<Instant>> lastScrub) {
+    scrubbed = lastScrub;
+  }
+
   /** Starts the repair, with a comparison. */
   public void start() {
-    thread.scheduleWithFixedDelay(new RepeatedTask("healing", this::tick), 1, 1, TimeUnit.SECONDS);
-    copies.start();
-    scrub.start(settings.scrubPause());
+    parts.local().catalogue().onCorrection(blobId -> schedule.again());
+    repeat("checking new blobs", this::followUp);
+    repeat("healing", this::compare);
+    repeat("the sweep", () -> sweep.run(garbageIsNeeded));
+    parts.copies().start();
+    ownScrub.ifPresent(scrub -> scrub.start(settings.scrubPause()));
+  }
+
+  private void repeat(String name, Runnable work) {
+    threads.scheduleWithFixedDelay(new RepeatedTask(name, work), 1, 1, TimeUnit.SECONDS);
   }
 
   /** Reports that a row that refers to the blob was applied here. Never blocks. */
   public void applied(Scope scope, String blobId) {
-    if (!applied.add(scope, blobId, clock.instant().plus(settings.settle()))) {
+    check(scope, blobId, clock.instant().plus(settings.settle()));
+  }
+
+  private void check(Scope scope, String blobId, Instant due) {
+    if (share().contains(scope, blobId) && !applied.add(scope, blobId, due)) {
       schedule.again();
     }
   }
@@ -211,17 +241,24 @@ public final class Healing implements DamageReports, AutoCloseable {
   /** Requests a full comparison now. */
   public void requestComparison() {
     schedule.atOnce();
+    sweep.request();
+  }
+
+  /**
+   * Compares now, and copies what is missing. Blocks. For measurements: the repair must not be
+   * started.
+   */
+  public void compareAndRepair() {
+    schedule.atOnce();
+    compare();
   }
 
   @Override
   public void suspect(String blobId, String goodNodeId) {
-    if (local.isOpen(blobId)) {
-      // The writer is still sending this node's replica; it is checked once its row is applied.
-      return;
-    }
-    if (repairs.waiting() < SUSPECTS_MAX && !goodNodeId.equals(members.self().nodeId())) {
+    // A replica that its writer is still sending is checked once its row is applied.
+    if (!parts.local().isOpen(blobId) && !goodNodeId.equals(members.self().nodeId())) {
       var sources =
-          others().stream()
+          comparisons.others().stream()
               .sorted(Comparator.comparing(member -> !member.nodeId().equals(goodNodeId)))
               .toList();
       if (repairs.add(blobId, sources)) {
@@ -232,32 +269,33 @@ public final class Healing implements DamageReports, AutoCloseable {
 
   /** What this node knows of damage to its copies. */
   public LocalCopies copies() {
-    return copies;
+    return parts.copies();
   }
 
   public Progress progress() {
+    // First, since the counts are there before a comparison is.
+    var compared = schedule.last().filter(last -> parts.list().complete());
     return new Progress(
-        repairs.missing() + missing.open(),
-        repairs.lost(),
-        repairs.healed.get(),
-        repairs.bytes.get(),
-        suspected.get() + copies.found(),
-        deletions.count(),
-        schedule.last(),
-        scrub.last());
+        shortfall.missing(),
+        shortfall.lost(),
+        shortfall.healed(),
+        shortfall.healedBytes(),
+        suspected.get() + parts.copies().found(),
+        deletions.count() + sweep.deleted(),
+        compared,
+        scrubbed.get());
+  }
+
+  public Backlog backlog() {
+    return shortfall.backlog();
   }
 
   /**
-   * Number of local blobs that belong on other nodes and are not there yet; 0 when this node can be
-   * removed.
+   * Number of local blobs that belong on other nodes and are not there yet, an estimate if they are
+   * many; 0 when this node can be removed.
    */
   public CompletionStage<Integer> unmoved() {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          var surplus = compareNow().surplus();
-          return surplus.size() - confirmation.confirmed(surplus, members.all()).size();
-        },
-        thread);
+    return departure.unmoved().thenApply(blobs -> Math.clamp(blobs, 0, Integer.MAX_VALUE));
   }
 
   /** Whether other nodes have everything that this node has, so that it can be removed. */
@@ -265,33 +303,20 @@ public final class Healing implements DamageReports, AutoCloseable {
     return unmoved().thenApply(left -> left == 0);
   }
 
-  /** Runs the work that is due; called every second. */
+  /** Runs the work that is due, on the caller's thread. */
   void tick() {
-    var now = clock.instant();
-    schedule.membersAre(members.all(), now);
-    followUp(now);
-    deletions.remind(garbageIsNeeded);
-    // Blobs that are being copied would be found missing again.
-    if (schedule.due(now) && repairs.waiting() == 0) {
-      schedule.begun(now);
-      try {
-        compare(now);
-      } catch (RuntimeException failed) {
-        schedule.again();
-        throw failed;
-      }
-    }
+    followUp();
+    compare();
+    sweep.run(garbageIsNeeded);
   }
 
-  private void followUp(Instant now) {
-    var all = members.all();
-    var self = members.self();
-    var blobs =
-        applied.due(now).stream()
-            .filter(blob -> Comparison.isTarget(blob.scope(), blob.blobId(), all, self))
-            .toList();
+  private void followUp() {
+    var now = clock.instant();
+    schedule.membersAre(members.all(), now);
     try {
-      missing.fetch(blobs);
+      for (var due = applied.due(now); !due.isEmpty(); due = applied.due(now)) {
+        missing.among(due, this::isNeeded).forEach(repairs::add);
+      }
     } catch (RuntimeException failed) {
       // The individual checks are lost, so a comparison replaces them.
       schedule.again();
@@ -299,29 +324,24 @@ public final class Healing implements DamageReports, AutoCloseable {
     }
   }
 
-  private void compare(Instant now) {
-    var found = compareNow();
-    // A blob may have been finished while the rows were read.
-    var absent = missing.fetchAll(found.missing());
-    copies.damaged().stream().filter(blobId -> unneeded(blobId, found)).forEach(copies::forget);
-    // The repair of a copy that a reader suspected may have failed.
-    repairs.retain(absent).forEach(copies::recheck);
-    deletions.deleteSurplus(found.surplus(), now);
-    deletions.sweep(found, garbageIsNeeded, now);
-    repairs.retryDamaged();
-    schedule.ended(now);
-    if (!absent.isEmpty()) {
-      LOG.info("fetching {} missing blobs", absent.size());
+  /** A node that was away for a while misses mostly blobs of objects that were overwritten. */
+  private boolean isNeeded(Blob blob) {
+    return share().contains(blob.scope(), blob.blobId())
+        && (!parts.list().complete()
+            || parts.list().find(blob.blobId()).filter(ListedBlob::garbage).isEmpty());
+  }
+
+  private void compare() {
+    schedule.membersAre(members.all(), clock.instant());
+    try {
+      comparisons.run();
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
     }
   }
 
-  /**
-   * Lists the local blobs first, so that every blob to keep has a row by the time these are read.
-   */
-  private Comparison compareNow() {
-    var here = get(local.blobs());
-    get(barrier.get());
-    return Comparison.of(here, index, members.all(), members.self());
+  private Share share() {
+    return new Share(members.self(), members.all());
   }
 
   private void stillOpen(Blob blob) {
@@ -329,21 +349,15 @@ public final class Healing implements DamageReports, AutoCloseable {
     applied(blob.scope(), blob.blobId());
   }
 
-  private boolean unneeded(String blobId, Comparison found) {
-    return found.unknown().contains(blobId)
-        || index.isGarbage(new Scope.Region(), blobId)
-        || index.isGarbage(new Scope.Zone(members.self().zone()), blobId);
-  }
-
   private final class RepairOfFindings implements LocalCopies.Listener {
     @Override
     public void damaged(String blobId) {
-      repairs.addDamaged(blobId, others());
+      repairs.add(blobId, comparisons.others());
     }
 
     @Override
     public void mended(String blobId, boolean gone) {
-      repairs.forget(blobId);
+      shortfall.forget(blobId);
       if (gone) {
         schedule.again();
       }
@@ -351,29 +365,17 @@ public final class Healing implements DamageReports, AutoCloseable {
 
     @Override
     public void absent(Scope scope, String blobId) {
-      if (!applied.add(scope, blobId, clock.instant())) {
-        schedule.again();
-      }
+      check(scope, blobId, clock.instant());
     }
-  }
-
-  private List<Member> others() {
-    return members.all().stream()
-        .filter(member -> !Placement.same(member, members.self()))
-        .toList();
-  }
-
-  private static <T extends @Nullable Object> T get(CompletionStage<T> stage) {
-    return stage.toCompletableFuture().join();
   }
 
   /** Stops the repair; unfinished copies are started over next time. */
   @Override
   public void close() {
-    thread.shutdownNow();
-    scrub.close();
-    copies.close();
-    if (copying instanceof ExecutorService service) {
+    threads.shutdownNow();
+    ownScrub.ifPresent(Scrub::close);
+    parts.copies().close();
+    if (workers instanceof ExecutorService service) {
       service.shutdownNow();
     }
   }

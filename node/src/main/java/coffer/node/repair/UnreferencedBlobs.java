@@ -1,54 +1,56 @@
 package coffer.node.repair;
 
 import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.quarantine.Cohort;
+import coffer.node.quarantine.LeftBehind;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * The detection of blobs left behind by writes that were never committed. Since every new blob is
  * unreferenced until its commit, and a long upload for hours, a blob counts as left behind only if
- * its id is older than the grace for commits, and it was closed and unreferenced for all of that
- * time.
+ * its id is older than the grace for commits, and it was then closed and unreferenced for another
+ * grace.
  */
-final class UnreferencedBlobs {
+final class UnreferencedBlobs implements LeftBehind {
   private final Duration grace;
-  private final Map<String, Instant> since = new HashMap<>();
+  private final InstantSource steady;
+  private final Map<Integer, Watch> watches = new HashMap<>();
+  private final BitSet waiting = new BitSet();
 
-  UnreferencedBlobs(Duration grace) {
+  private record Watch(Cohort cohort, Instant since) {}
+
+  UnreferencedBlobs(Duration grace, InstantSource steady) {
     this.grace = grace;
+    this.steady = steady;
   }
 
-  /**
-   * The blobs that no write can still commit.
-   *
-   * @param unknown all blobs that no row refers to
-   * @param open whether a blob is being written
-   */
-  Set<String> leftBehind(Set<String> unknown, Predicate<String> open, Instant now) {
-    since.keySet().retainAll(unknown);
-    var leftBehind = new HashSet<String>();
-    for (var blob : unknown) {
-      if (open.test(blob)) {
-        since.remove(blob);
-        continue;
-      }
-      var first = since.putIfAbsent(blob, now);
-      boolean seenLong = first != null && !now.isBefore(first.plus(grace));
-      boolean old = !now.isBefore(Instant.ofEpochMilli(LocalBlobs.millisOf(blob)).plus(grace));
-      if (seenLong && old) {
-        leftBehind.add(blob);
-      }
+  @Override
+  public Set<String> among(int partition, List<String> unnamed) {
+    var now = steady.instant();
+    long latest = now.minus(grace).toEpochMilli();
+    var old = unnamed.stream().filter(blob -> LocalBlobs.millisOf(blob) <= latest).toList();
+    var watch = watches.get(partition);
+    var watched = watch == null ? List.<String>of() : watch.cohort().intactAmong(old);
+    boolean over = watch != null && !now.isBefore(watch.since().plus(grace));
+    if (old.isEmpty()) {
+      watches.remove(partition);
+    } else if (watched.isEmpty() || (over && watched.size() < old.size())) {
+      watches.put(partition, new Watch(Cohort.of(old), now));
     }
+    var leftBehind = over ? Set.copyOf(watched) : Set.<String>of();
+    waiting.set(partition, leftBehind.size() < unnamed.size());
     return leftBehind;
   }
 
-  /** Whether other blobs than those left behind are waiting for their grace to end. */
-  boolean waiting(Set<String> leftBehind) {
-    return since.size() > leftBehind.size();
+  /** Whether blobs are waiting for their grace to end. */
+  boolean waiting() {
+    return !waiting.isEmpty();
   }
 }

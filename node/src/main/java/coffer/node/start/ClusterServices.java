@@ -16,8 +16,11 @@ import coffer.node.dispatch.RepeatedTask;
 import coffer.node.health.ClusterHealth;
 import coffer.node.health.RepairProgress;
 import coffer.node.index.FeatureCheck;
+import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.log.raft.LeadershipTransfer;
+import coffer.node.pace.Pacing;
+import coffer.node.pace.Work;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.placement.Scope;
@@ -25,6 +28,7 @@ import coffer.node.quarantine.KeptQuarantine;
 import coffer.node.quarantine.Quarantine;
 import coffer.node.repair.Healing;
 import coffer.node.repair.HealingSettings;
+import coffer.node.repair.LocalCopies;
 import coffer.node.status.ClusterStatusSource;
 import coffer.node.status.DiskRoom;
 import coffer.node.topology.TopologyKeeper;
@@ -35,6 +39,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -59,7 +64,7 @@ final class ClusterServices implements AutoCloseable {
   private static final Duration LAYOUTS_PAUSE = Duration.ofSeconds(2);
   private static final Duration RENEWAL_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.tls.renewal.ms", 600_000));
-  private static final long FLUSH_S = 5;
+  private static final long FLUSH_S = 60;
   private static final long KEYS_FLUSH_MS = 200;
   private static final Duration LEADER_MAX = Duration.ofSeconds(45);
 
@@ -95,7 +100,8 @@ final class ClusterServices implements AutoCloseable {
       Disk disk,
       NodeSettings settings,
       Clock clock,
-      NodeClock time) {
+      NodeClock time,
+      Pacing pacing) {
     this.peering = peering;
     this.index = index;
     var steady = SteadyClock.from(clock);
@@ -104,19 +110,22 @@ final class ClusterServices implements AutoCloseable {
     quarantine = NodeQuarantine.start(settings, index, disk, clock);
     healing =
         new Healing(
-            disk,
-            chunkCalls,
-            members,
-            new IndexedBlobs(index.index()),
-            this::barrier,
-            quarantine(),
-            settings.data(),
+            new Healing.Parts(
+                disk,
+                chunkCalls,
+                members,
+                GroupBlobLists.of(index),
+                quarantine(),
+                new LocalCopies(disk, Optional.of(settings.data())),
+                pacing.throttle(Work.REPAIR)),
             HealingSettings.usual(settings.lifecycle().garbageGrace()),
             steady);
     repaired = new RepairProgress(healing, members, clock, steady);
     files =
         new FileSupport(
-            node -> FeatureCheck.ask(node, peering.calls(), FeatureCheck.BLOB_FILES), members);
+            node -> FeatureCheck.ask(node, peering.calls(), FeatureCheck.BLOB_FILES),
+            members,
+            index.level());
     blobs = new ReplicatedBlobStore(disk, chunkCalls, members, files, healing);
     chunks = ChunkHandler.over(disk, healing);
     var status =
@@ -147,7 +156,8 @@ final class ClusterServices implements AutoCloseable {
                 status,
                 healing,
                 quarantine(),
-                time));
+                time,
+                pacing));
   }
 
   static ClusterServices start(
@@ -157,8 +167,9 @@ final class ClusterServices implements AutoCloseable {
       NodeSettings settings,
       Clock clock,
       NodeClock time,
+      Pacing pacing,
       ZoneCluster.Ending ending) {
-    var peers = new ClusterServices(peering, index, disk, settings, clock, time);
+    var peers = new ClusterServices(peering, index, disk, settings, clock, time, pacing);
     peers.start();
     peers.joinZone(ending);
     return peers;
@@ -183,6 +194,7 @@ final class ClusterServices implements AutoCloseable {
     events.onBlob((group, blob) -> healing.applied(Scope.parse(group), blob));
     events.onReload(healing::requestComparison);
     events.onKeysOrMembers(this::flushSoon);
+    flushSoon();
     healing.onOpenBlobs(chunks::abandonIdle);
     healing.start();
     catchUp.start();

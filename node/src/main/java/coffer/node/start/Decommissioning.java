@@ -8,11 +8,13 @@ import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.status.ClusterStatus;
+import coffer.node.status.ConditionKind;
 import coffer.node.status.StatusPage;
 import coffer.node.tls.TlsContexts;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
@@ -106,9 +108,18 @@ public final class Decommissioning {
 
   private void awaitMoved(List<Member> others, String nodeId, SSLContext trust) {
     long reported = -1;
+    long reportedLost = 0;
     while (true) {
       var status = status(others, trust);
       var left = left(status, nodeId);
+      if (lost(status) > reportedLost) {
+        reportedLost = lost(status);
+        out.accept(
+            ("coffer: %d blobs have no sound copy on any node; \"coffer check\" lists their"
+                    + " objects. If %s holds damaged remains of one, it leaves once that object is"
+                    + " deleted")
+                .formatted(reportedLost, nodeId));
+      }
       if (left == 0) {
         return;
       }
@@ -132,15 +143,27 @@ public final class Decommissioning {
     throw failure;
   }
 
-  /** Number of blobs that other nodes still lack, plus the groups in which the node still votes. */
-  private static long left(ClusterStatus status, String nodeId) {
+  /**
+   * Number of blobs that other nodes still lack and can get, plus the groups in which the node
+   * still votes; at least 1 while a node cannot tell what it lacks.
+   */
+  static long left(ClusterStatus status, String nodeId) {
     var node = status.nodes().stream().filter(of -> of.id().equals(nodeId)).findFirst();
     long voting = status.groups().stream().filter(group -> group.voters().contains(nodeId)).count();
-    return voting
-        + status.nodes().stream()
+    // Only a node that answers can vouch that what it holds is elsewhere.
+    long lost = node.filter(ClusterStatus.Node::alive).isPresent() ? lost(status) : 0;
+    long blobs =
+        status.nodes().stream()
             .filter(ClusterStatus.Node::alive)
-            .mapToLong(of -> of.missingRuns() + of.unmovedRuns())
-            .sum()
-        + (node.isPresent() ? node.get().unmovedRuns() : 0);
+            .mapToLong(of -> Math.max(0, of.missingRuns() - lost) + of.unmovedRuns())
+            .sum();
+    boolean unknown =
+        status.conditions().stream()
+            .anyMatch(condition -> condition.name().equals(ConditionKind.BLOBS_UNKNOWN.name()));
+    return voting + Math.max(blobs, unknown ? 1 : 0);
+  }
+
+  private static long lost(ClusterStatus status) {
+    return Objects.requireNonNullElse(status.blobs().lost(), 0L);
   }
 }

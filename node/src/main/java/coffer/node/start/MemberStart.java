@@ -57,7 +57,14 @@ final class MemberStart {
     stopWith.accept("chunk store", disk);
     var others =
         ClusterServices.start(
-            peering, index, disk, opened.settings(), clock, opened.time(), new Ended(restart));
+            peering,
+            index,
+            disk,
+            opened.settings(),
+            clock,
+            opened.time(),
+            opened.pacing(),
+            new Ended(restart));
     stopWith.accept("membership", others);
     stopWith.accept("fence", new FenceWatch(fence, index, peering.calls(), restart));
     stopWith.accept("rotation of the root key", rotation);

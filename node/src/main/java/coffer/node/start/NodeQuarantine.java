@@ -3,9 +3,9 @@ package coffer.node.start;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.clock.SteadyClock;
 import coffer.node.config.NodeSettings;
+import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.quarantine.KeptQuarantine;
-import coffer.node.quarantine.References;
 import java.time.Clock;
 
 /** The start of a node's quarantine, standalone or in a cluster. */
@@ -14,13 +14,10 @@ final class NodeQuarantine {
 
   static KeptQuarantine start(
       NodeSettings settings, IndexNode index, LocalBlobs disk, Clock clock) {
-    var references =
-        new References(
-            index::caughtUp, seen -> index.index().forEachBlob((group, blob) -> seen.accept(blob)));
     return new KeptQuarantine(
         settings.data(),
         disk,
-        references,
+        GroupBlobLists.of(index),
         settings.lifecycle().quarantine(),
         SteadyClock.from(clock));
   }

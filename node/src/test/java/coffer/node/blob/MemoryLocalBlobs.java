@@ -21,8 +21,13 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   public final Map<String, List<byte[]>> blobs = new ConcurrentHashMap<>();
   public final Set<String> damaged = ConcurrentHashMap.newKeySet();
   public final Set<String> open = new HashSet<>();
+
+  /** The ids made since the process began; a test clears them for a restart. */
+  public final Set<String> made = ConcurrentHashMap.newKeySet();
+
   public volatile boolean full;
   public volatile boolean fullAtEnd;
+  private final SecureRandom random = new SecureRandom();
   private final Clock clock;
 
   public MemoryLocalBlobs(Clock clock) {
@@ -98,7 +103,14 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
   @Override
   public String newBlobId(OptionalLong storedBytes, boolean files) {
-    return BlobId.create(BlobId.laneFor(storedBytes, files), clock, new SecureRandom()).hex();
+    var blobId = BlobId.create(BlobId.laneFor(storedBytes, files), clock, random).hex();
+    made.add(blobId);
+    return blobId;
+  }
+
+  @Override
+  public boolean mayBeNew(String blobId) {
+    return made.contains(blobId);
   }
 
   @Override
@@ -137,6 +149,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   }
 
   @Override
+  @SuppressWarnings("deprecation") // The default catalogue is made of it.
   public CompletionStage<Map<String, Integer>> blobs() {
     return CompletableFuture.completedFuture(
         blobs.entrySet().stream()

@@ -4,18 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.blob.MemoryLocalBlobs;
+import coffer.node.partition.ListedBlob;
+import coffer.node.placement.Scope;
+import coffer.node.quarantine.CountingBlobList;
 import coffer.node.quarantine.Quarantine;
 import coffer.node.quarantine.Quarantine.State;
-import coffer.node.quarantine.References;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class StandaloneSweepTest {
@@ -25,13 +26,10 @@ final class StandaloneSweepTest {
   private final Set<String> rows = new HashSet<>();
   private Instant now = Instant.EPOCH;
   private boolean held;
+  private final CountingBlobList list = new CountingBlobList(this::listed);
+  private final Quarantine quarantine = new Quarantine(disk, list, () -> now);
   private boolean damaged;
   private int scans;
-  private final Quarantine quarantine =
-      new Quarantine(
-          disk,
-          new References(() -> CompletableFuture.completedFuture(null), this::scan),
-          () -> now);
 
   @Test
   void onlyUnreferencedBlobsFromBeforeStartAreDeleted() {
@@ -87,15 +85,39 @@ final class StandaloneSweepTest {
     assertEquals(1, disk.blobs.size());
   }
 
-  private void scan(Consumer<String> seen) {
+  @Test
+  void listThatIsBeingBuiltDeletesNothing() {
+    write();
+    list.complete = false;
+    var sweep = start();
+    runAfter(sweep, DELAY);
+    runAfter(sweep, Quarantine.USUAL_PERIOD);
+    assertEquals(new State(0, false), quarantine.state());
+    list.complete = true;
+    sweep.run();
+    assertEquals(new State(1, false), quarantine.state());
+  }
+
+  @Test
+  void storeWithoutOrphansIsSweptByItsDigests() {
+    for (int number = 0; number < 1_000; number++) {
+      rows.add(write());
+    }
+    runAfter(start(), DELAY);
+    assertEquals(1, scans);
+    assertEquals(0, list.entriesRead);
+  }
+
+  private Collection<ListedBlob> listed() {
     scans++;
     if (damaged) {
       throw new IllegalStateException("a row is damaged");
     }
-    rows.forEach(seen);
+    return rows.stream().map(blob -> new ListedBlob(new Scope.Region(), blob, 1, false)).toList();
   }
 
   private StandaloneSweep start() {
+    disk.made.clear();
     return new StandaloneSweep(
         disk, quarantine, () -> held, DELAY, () -> Duration.between(Instant.EPOCH, now).toNanos());
   }

@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.blob.MemoryLocalBlobs;
 import coffer.node.blob.disk.LocalBlobs;
+import coffer.node.partition.Differences;
+import coffer.node.partition.ListedBlob;
+import coffer.node.partition.Partitions;
+import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine.State;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -20,8 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,15 +43,15 @@ final class QuarantineTest {
   private volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
   private boolean held;
   private boolean scarce;
-  private Runnable beforeLastLook = () -> {};
+  private boolean leftBehind = true;
+  private final CountingBlobList index =
+      new CountingBlobList(
+          () -> rows.stream().map(id -> new ListedBlob(new Scope.Region(), id, 1, false)).toList());
   private KeptQuarantine kept;
 
   @BeforeEach
   void start() {
-    var references =
-        new References(
-            () -> CompletableFuture.runAsync(beforeLastLook, Runnable::run), rows::forEach);
-    kept = new KeptQuarantine(folder, diskWithRoom(), references, DAY, () -> now);
+    kept = new KeptQuarantine(folder, diskWithRoom(), index, DAY, () -> now);
   }
 
   @AfterEach
@@ -87,7 +90,7 @@ final class QuarantineTest {
   void rowsAreReadAgainBeforeTheDeletion() {
     var blob = write(1);
     sweep();
-    beforeLastLook = () -> rows.addAll(blob);
+    index.beforeScan = () -> rows.addAll(blob);
     assertEquals(Set.of(), sweepAfter(DAY));
     assertEquals(blob, disk.blobs.keySet());
     assertEquals(0, state().blobs());
@@ -97,11 +100,11 @@ final class QuarantineTest {
   void rowsThatLagDeleteNothing() {
     var blob = write(1);
     sweep();
-    beforeLastLook =
+    index.beforeScan =
         () -> {
           throw new IllegalStateException("no leader");
         };
-    assertThrows(CompletionException.class, () -> sweepAfter(DAY));
+    assertThrows(IllegalStateException.class, () -> sweepAfter(DAY));
     assertEquals(blob, disk.blobs.keySet());
   }
 
@@ -109,10 +112,10 @@ final class QuarantineTest {
   void holdAndWriterKeepABlobEvenIfTheyBeginLast() {
     var blob = write(1);
     sweep();
-    beforeLastLook = () -> held = true;
+    index.beforeScan = () -> held = true;
     assertEquals(Set.of(), sweepAfter(DAY));
     held = false;
-    beforeLastLook = () -> disk.open.addAll(blob);
+    index.beforeScan = () -> disk.open.addAll(blob);
     assertEquals(Set.of(), sweep());
     assertEquals(blob, disk.blobs.keySet());
   }
@@ -144,7 +147,8 @@ final class QuarantineTest {
     now = now.plus(Duration.ofDays(daysOfTheClock));
     start();
     // In a cluster no blob counts as left behind right after a start.
-    assertEquals(Set.of(), kept.quarantine().sweep(blob, Set.of(), 1, () -> false));
+    leftBehind = false;
+    assertEquals(Set.of(), sweep());
     assertEquals(Set.of(), sweepAfter(Duration.ofHours(3)));
     assertEquals(blob, sweepAfter(Duration.ofHours(1)));
   }
@@ -240,6 +244,56 @@ final class QuarantineTest {
   }
 
   @Test
+  void rowsHaveTheLastWordOverAWrongList() {
+    var blob = write(1);
+    rows.addAll(blob);
+    index.overlooked.addAll(blob);
+    sweep();
+    assertEquals(1, state().blobs());
+    assertEquals(Set.of(), sweepAfter(DAY));
+  }
+
+  @Test
+  void blobsBeyondTheEntriesServeInGroupsAndKeepThePause() throws IOException {
+    int count = QuarantineList.ENTRIES_MAX + 5_000;
+    var left = write(count);
+    sweep();
+    stop();
+    start();
+    leftBehind = false;
+    sweep();
+    assertEquals(new State(count, true), state());
+    var list = QuarantineFile.read(folder);
+    assertEquals(QuarantineList.ENTRIES_MAX, list.entries().size());
+
+    leftBehind = true;
+    kept.quarantine().resume();
+    assertEquals(Set.of(), sweepAfter(DAY.minusSeconds(1)));
+    var late = oldBlobIn(list.groups().keySet().iterator().next());
+    var spared = new HashSet<>(left);
+    spared.removeIf(
+        blob -> Partitions.of(blob) != Partitions.of(late) || list.entries().containsKey(blob));
+    left.removeAll(spared);
+    spared.add(late);
+    assertEquals(left, sweepAfter(Duration.ofSeconds(1)), "its group begins anew");
+    assertEquals(new State(spared.size(), false), state());
+    assertEquals(Set.of(), sweepAfter(DAY.minusSeconds(1)));
+    assertEquals(spared, sweepAfter(Duration.ofSeconds(1)));
+    assertEquals(new State(0, false), state());
+  }
+
+  private String oldBlobIn(int partition) {
+    var blob =
+        LongStream.iterate(0, number -> number + 1)
+            .mapToObj("01%030x"::formatted)
+            .filter(id -> Partitions.of(id) == partition)
+            .findFirst()
+            .orElseThrow();
+    disk.blobs.put(blob, List.of(new byte[1]));
+    return blob;
+  }
+
+  @Test
   void requestFromBeforeTheStartResumesNothing() throws IOException {
     write(258);
     sweep();
@@ -289,9 +343,13 @@ final class QuarantineTest {
   }
 
   private Set<String> sweep() {
-    var unknown = new HashSet<>(disk.blobs.keySet());
-    unknown.removeAll(rows);
-    return kept.quarantine().sweep(unknown, unknown, disk.blobs.size(), () -> held);
+    var gone = new HashSet<>(disk.blobs.keySet());
+    var found = Differences.of(index, disk.catalogue());
+    LeftBehind rule = (partition, unnamed) -> leftBehind ? Set.copyOf(unnamed) : Set.of();
+    long deleted = kept.quarantine().sweep(found, rule, gone.size(), () -> held);
+    gone.removeIf(disk.blobs::containsKey);
+    assertEquals(gone.size(), deleted);
+    return gone;
   }
 
   private State state() {

@@ -6,14 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.blob.replica.MemoryCluster;
 import coffer.node.blob.replica.MemoryCluster.Node;
 import coffer.node.placement.Scope;
-import coffer.node.quarantine.Quarantine;
-import coffer.node.quarantine.References;
 import coffer.node.repair.Comparison.Blob;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests of copies that a comparison took for surplus, by members that are no longer the same. */
@@ -34,16 +31,13 @@ final class DeletionsTest {
 
   private void assertKept(Scope scope) {
     node.disk.blobs.put(blob, List.of(new byte[1]));
-    var references = new References(() -> CompletableFuture.completedFuture(null), seen -> {});
     var deletions =
         new Deletions(
             node.disk,
             node,
             new Confirmation(node.calls),
-            new Quarantine(node.disk, references, clock),
-            Duration.ZERO,
             new ComparisonSchedule(Duration.ofHours(1), Duration.ZERO, clock));
-    deletions.deleteSurplus(List.of(new Blob(scope, blob)), clock.instant());
+    deletions.deleteSurplus(List.of(new Blob(scope, blob, 1)), clock.instant());
     assertTrue(node.disk.blobs.containsKey(blob));
     assertEquals(0, deletions.count());
   }

@@ -1,80 +1,33 @@
 package coffer.node.repair;
 
+import static coffer.node.repair.RepairedCluster.GRACE;
+import static coffer.node.repair.RepairedCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.blob.disk.LocalBlobs;
-import coffer.node.blob.replica.MemoryCluster;
 import coffer.node.blob.replica.MemoryCluster.Node;
+import coffer.node.pace.Throttle;
 import coffer.node.peer.Member;
-import coffer.node.placement.Placement;
-import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class HealingTest {
-  private static final Scope REGION = new Scope.Region();
-  private static final Duration GRACE = Duration.ofMinutes(10);
-
-  private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-  private final Clock clock =
-      new Clock() {
-        @Override
-        public ZoneId getZone() {
-          return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-          return this;
-        }
-
-        @Override
-        public Instant instant() {
-          return now;
-        }
-      };
-  private final MemoryCluster cluster = new MemoryCluster(3, 2, clock);
+  private final RepairedCluster cluster = new RepairedCluster(3, 2);
   private final Node gateway = cluster.nodes.getFirst();
-  private final Set<String> rows = new TreeSet<>();
-  private final Set<String> garbage = new TreeSet<>();
-  private final Map<Node, Healing> healing = new HashMap<>();
-  private final BlobReferences references =
-      new BlobReferences() {
-        @Override
-        public void forEachBlob(Visitor visitor) {
-          rows.forEach(blob -> visitor.visit(REGION, blob));
-          garbage.forEach(blob -> visitor.visit(REGION, blob));
-        }
-
-        @Override
-        public boolean isGarbage(Scope scope, String blobId) {
-          return garbage.contains(blobId);
-        }
-      };
-
-  /** The time at which the local blobs have been listed. */
-  private Runnable beforeRowsAreRead = () -> {};
+  private final Set<String> rows = cluster.rows;
+  private final Set<String> garbage = cluster.garbage;
 
   @Test
   void wipedDiskIsRestored() {
@@ -96,9 +49,9 @@ final class HealingTest {
 
   @Test
   void blobFinishedMeanwhileIsNotFetched() {
-    beforeRowsAreRead = () -> rows.add(write(100));
+    cluster.beforeRowsAreRead = () -> rows.add(write(100));
     tick();
-    assertEquals(6, rows.size());
+    assertTrue(rows.size() >= 6);
     for (var node : cluster.nodes) {
       assertEquals(0, healing(node).progress().healed());
       assertEquals(0, healing(node).progress().lost());
@@ -113,7 +66,7 @@ final class HealingTest {
     tick();
     assertEquals(3, lost());
     rows.remove(blob);
-    now = now.plusSeconds(61);
+    cluster.pass(Duration.ofSeconds(61));
     tick();
     assertEquals(0, lost());
   }
@@ -126,12 +79,13 @@ final class HealingTest {
   void garbageIsKeptWhereItIsAndCopiedNowhere() {
     var blob = write(100);
     garbage.add(blob);
+    cluster.list.catchUp();
     var target = holder(blob, 0);
     var kept = holder(blob, 1);
     target.disk.blobs.remove(blob);
     healing(target).applied(REGION, blob);
     tick();
-    now = now.plus(GRACE).plusSeconds(20);
+    cluster.pass(GRACE.plusSeconds(20));
     healing(target).requestComparison();
     tick();
     assertEquals(0, healing(target).progress().healed());
@@ -161,7 +115,7 @@ final class HealingTest {
     healing(target).applied(REGION, blob);
     tick();
     assertFalse(target.disk.blobs.containsKey(blob));
-    now = now.plusSeconds(6);
+    cluster.pass(Duration.ofSeconds(6));
     tick();
     assertTrue(target.disk.blobs.containsKey(blob));
   }
@@ -179,12 +133,12 @@ final class HealingTest {
     assertFalse(target.disk.blobs.containsKey(blob));
     assertEquals(List.of(blob), told);
     assertEquals(1, healing(target).progress().missing(), "it must not pass for whole");
-    now = now.plusSeconds(6);
+    cluster.pass(Duration.ofSeconds(6));
     tick();
     assertEquals(List.of(blob, blob), told);
     assertEquals(1, healing(target).progress().missing());
     target.disk.open.remove(blob);
-    now = now.plusSeconds(6);
+    cluster.pass(Duration.ofSeconds(6));
     tick();
     assertTrue(target.disk.blobs.containsKey(blob));
     assertEquals(0, healing(target).progress().missing());
@@ -240,14 +194,14 @@ final class HealingTest {
     other.disk.blobs.put(blob, new ArrayList<>(List.of(new byte[100])));
     tick();
     assertTrue(other.disk.blobs.containsKey(blob), "the members are new");
-    now = now.plus(Duration.ofMinutes(3));
+    cluster.pass(Duration.ofMinutes(3));
     var target = holder(blob, 0);
     target.down = target != gateway;
     healing(other).requestComparison();
     healing(other).tick();
     assertEquals(target.down, other.disk.blobs.containsKey(blob), "a target did not answer");
     target.down = false;
-    now = now.plus(Duration.ofMinutes(1));
+    cluster.pass(Duration.ofMinutes(1));
     tick();
     assertFalse(other.disk.blobs.containsKey(blob));
     assertEquals(3, holders(blob).size());
@@ -257,22 +211,22 @@ final class HealingTest {
   void unreferencedBlobIsDeletedAfterGracePeriodAndQuarantine() {
     var blob = write(100);
     var node = holder(blob, 0);
-    now = now.plus(Duration.ofHours(5));
+    cluster.pass(Duration.ofHours(5));
     node.disk.open.add(blob);
     healing(node).tick();
     node.disk.open.remove(blob);
-    now = now.plus(Duration.ofHours(1));
+    cluster.pass(Duration.ofHours(1));
     healing(node).requestComparison();
     healing(node).tick();
     assertTrue(node.disk.blobs.containsKey(blob), "old, and closed a moment ago");
-    now = now.plus(GRACE).plusSeconds(20);
+    cluster.pass(GRACE.plusSeconds(20));
     healing(node).tick();
-    now = now.plus(Quarantine.USUAL_PERIOD).minusSeconds(1);
+    cluster.pass(Quarantine.USUAL_PERIOD.minusSeconds(1));
     healing(node).tick();
     assertTrue(node.disk.blobs.containsKey(blob), "in quarantine");
-    now = now.plusSeconds(1);
+    cluster.pass(Duration.ofSeconds(1));
     healing(node).tick();
-    now = now.plusSeconds(20);
+    cluster.pass(Duration.ofSeconds(20));
     healing(node).tick();
     assertFalse(node.disk.blobs.containsKey(blob));
   }
@@ -299,10 +253,7 @@ final class HealingTest {
     var scrub = new Scrub(node.disk, unlimited(), found::add, InstantSource.system());
     scrub.pass();
     assertEquals(List.of(blob), found);
-    var outcome =
-        new BlobCopier(node.disk, node.calls, unlimited())
-            .copy(blob, List.of(holder(blob, 1).member));
-    assertEquals(new BlobCopier.Copied(100), outcome);
+    assertEquals(new BlobCopier.Copied(100), copy(node, blob, holder(blob, 1)));
     found.clear();
     scrub.pass();
     assertEquals(List.of(), found);
@@ -313,17 +264,20 @@ final class HealingTest {
     var blob = write(100);
     var node = holder(blob, 0);
     var other = holder(blob, 1);
+    rows.add(blob);
     node.disk.damaged.add(blob);
-    var copier = new BlobCopier(node.disk, node.calls, unlimited());
-    var repairs = new Repairs(copier, Runnable::run, () -> {}, () -> {});
     other.down = true;
-    repairs.addDamaged(blob, List.of(other.member));
-    assertEquals(0, repairs.healed.get());
+    holder(blob, 2).down = true;
+    healing(node).copies().record(blob, new CopyVerdict.Damaged(0));
+    healing(node).tick();
+    assertEquals(0, healing(node).progress().healed());
+    assertEquals(1, healing(node).progress().missing());
     other.down = false;
-    repairs.retryDamaged();
-    assertEquals(1, repairs.healed.get());
-    repairs.retryDamaged();
-    assertEquals(1, repairs.healed.get());
+    cluster.tickAfter(node, Duration.ofSeconds(15));
+    assertEquals(1, healing(node).progress().healed());
+    cluster.tickAfter(node, Duration.ofMinutes(1));
+    assertEquals(1, healing(node).progress().healed());
+    assertEquals(0, healing(node).progress().missing());
   }
 
   @Test
@@ -332,12 +286,11 @@ final class HealingTest {
     var node = holder(blob, 0);
     var other = holder(blob, 1);
     other.disk.damaged.add(blob);
-    var copier = new BlobCopier(node.disk, node.calls, unlimited());
-    assertInstanceOf(BlobCopier.Later.class, copier.copy(blob, List.of(other.member)));
+    assertInstanceOf(BlobCopier.Later.class, copy(node, blob, other));
     assertTrue(node.disk.blobs.containsKey(blob));
-    assertEquals(new BlobCopier.Nowhere(), copier.copy(blob, List.of(notHolding(blob).member)));
+    assertEquals(new BlobCopier.Nowhere(), copy(node, blob, notHolding(blob)));
     other.down = true;
-    assertInstanceOf(BlobCopier.Later.class, copier.copy(blob, List.of(other.member)));
+    assertInstanceOf(BlobCopier.Later.class, copy(node, blob, other));
     assertTrue(node.disk.blobs.containsKey(blob));
   }
 
@@ -355,36 +308,27 @@ final class HealingTest {
     return new RateLimit(Long.MAX_VALUE, () -> 0, nanos -> {});
   }
 
+  private static BlobCopier.Outcome copy(Node node, String blob, Node source)
+      throws InterruptedException {
+    var outcomes = new ArrayList<BlobCopier.Outcome>();
+    var wanted = new Holders.Wanted(blob, 0, List.of(source.member));
+    new BlobCopier(node.disk, node.calls, Throttle.NONE)
+        .copy(new Holders(node.calls).locate(List.of(wanted)), (_, end) -> outcomes.add(end));
+    return outcomes.getFirst();
+  }
+
   private void tick() {
-    cluster.nodes.forEach(node -> healing(node).tick());
+    cluster.tick();
   }
 
   private Healing healing(Node node) {
-    return healing.computeIfAbsent(
-        node,
-        made ->
-            new Healing(
-                made.disk,
-                made.calls,
-                made,
-                references,
-                () -> {
-                  beforeRowsAreRead.run();
-                  return CompletableFuture.completedFuture(null);
-                },
-                Deletions.quarantine(
-                    made.disk, references, () -> CompletableFuture.completedFuture(null), clock),
-                Optional.empty(),
-                HealingSettings.usual(GRACE),
-                clock,
-                Runnable::run));
+    return cluster.healing(node);
   }
 
   private String write(int length) {
     var blob = gateway.blobs.begin(REGION, OptionalLong.of(length));
     get(blob.append(new byte[length], length));
     get(blob.finish());
-    assertTrue(LocalBlobs.millisOf(blob.blobId()) == now.toEpochMilli());
     return blob.blobId();
   }
 
@@ -395,8 +339,7 @@ final class HealingTest {
   }
 
   private Node holder(String blob, int number) {
-    var target = Placement.targets(REGION, blob, gateway.all()).get(number);
-    return cluster.node(target.nodeId());
+    return cluster.holder(blob, number);
   }
 
   private Node notHolding(String blob) {

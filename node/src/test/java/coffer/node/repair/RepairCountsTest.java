@@ -2,15 +2,12 @@ package coffer.node.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.blob.replica.MemoryCluster;
-import coffer.node.placement.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,62 +21,64 @@ import org.junit.jupiter.api.io.TempDir;
 final class RepairCountsTest {
   private static final String BLOB = "01" + "7".repeat(30);
 
-  private final MemoryCluster cluster = new MemoryCluster(1, 2, Clock.systemUTC());
+  private final RepairedCluster cluster = new RepairedCluster(1, 2);
   private final MemoryCluster.Node node = cluster.nodes.getFirst();
   private final MemoryCluster.Node other = cluster.nodes.getLast();
-  private final Repairs repairs =
-      new Repairs(
-          new BlobCopier(
-              node.disk, node.calls, new RateLimit(Long.MAX_VALUE, () -> 0, nanos -> {})),
-          Runnable::run,
-          () -> {},
-          () -> {});
+  private final Healing healing = cluster.healing(node);
 
   @Test
   void copyThatAFullDiskRefusesStaysMissing() {
+    cluster.rows.add(BLOB);
     other.disk.blobs.put(BLOB, List.of(new byte[100]));
     node.disk.full = true;
-    assertTrue(repairs.add(BLOB, List.of(other.member)));
-    assertFalse(repairs.add(BLOB, List.of(other.member)));
-    assertEquals(List.of(), repairs.retain(Set.of(BLOB)));
-    assertEquals(1, repairs.missing());
+    healing.suspect(BLOB, other.member.nodeId());
+    healing.suspect(BLOB, other.member.nodeId());
+    healing.tick();
+    assertEquals(1, healing.progress().damaged());
+    assertEquals(1, healing.progress().missing());
 
     node.disk.full = false;
-    repairs.add(BLOB, List.of(other.member));
-    assertEquals(0, repairs.missing());
+    cluster.tickAfter(node, Duration.ofSeconds(15));
+    assertEquals(0, healing.progress().missing());
   }
 
   @Test
   void blobThatItsRepairIsWritingCountsOnce() {
-    var rows =
-        new BlobReferences() {
-          @Override
-          public void forEachBlob(Visitor visitor) {
-            visitor.visit(new Scope.Region(), BLOB);
-          }
-
-          @Override
-          public boolean isGarbage(Scope scope, String blobId) {
-            return false;
-          }
-        };
-    var missing = new MissingBlobs(node.disk, rows, node, repairs, blob -> {});
+    cluster.rows.add(BLOB);
     other.down = true;
-    repairs.add(BLOB, List.of(other.member));
+    healing.suspect(BLOB, other.member.nodeId());
     node.disk.open.add(BLOB);
-    missing.fetch(List.of(new Comparison.Blob(new Scope.Region(), BLOB)));
-    assertEquals(1, repairs.missing() + missing.open());
+    healing.tick();
+    assertEquals(1, healing.progress().missing());
   }
 
   @Test
   void lostBlobCountsOnce() {
+    cluster.rows.add(BLOB);
+    node.disk.blobs.put(BLOB, List.of(new byte[100]));
     for (int scrub = 0; scrub < 3; scrub++) {
-      repairs.addDamaged(BLOB, List.of(other.member));
-      repairs.retain(Set.of());
-      repairs.retryDamaged();
+      healing.copies().record(BLOB, new CopyVerdict.Damaged(0));
+      cluster.tickAfter(node, Duration.ofMinutes(1));
     }
-    assertEquals(1, repairs.lost());
-    assertEquals(0, repairs.missing());
+    assertEquals(1, healing.progress().lost());
+    assertEquals(0, healing.progress().missing());
+  }
+
+  @Test
+  void moreBlobsThanHaveNamesAreCountedOnceInEachComparison() {
+    int count = Shortfall.NAMED_MAX + 700;
+    var blobs = cluster.store(count);
+    node.disk.blobs.clear();
+    node.disk.full = true;
+    blobs.subList(0, 600).forEach(other.disk.blobs::remove);
+    for (int comparison = 0; comparison < 2; comparison++) {
+      cluster.tickAfter(node, Duration.ofMinutes(1));
+      assertEquals(count - 600, healing.progress().missing());
+      assertEquals(600, healing.progress().lost());
+    }
+    cluster.rows.clear();
+    cluster.tickAfter(node, Duration.ofMinutes(1));
+    assertEquals(0, healing.progress().missing() + healing.progress().lost());
   }
 
   @Test

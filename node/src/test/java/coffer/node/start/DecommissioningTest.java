@@ -1,11 +1,16 @@
 package coffer.node.start;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
+import coffer.node.status.BlobCounts;
+import coffer.node.status.ClusterStatus;
+import coffer.node.status.Condition;
+import coffer.node.status.DiskRoom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +24,32 @@ class DecommissioningTest {
     assertTrue(String.valueOf(refused.getMessage()).contains("only node of zone zone2"));
     var leaving = List.of(members.get(0).in(Member.State.LEAVING), members.get(1));
     assertThrows(StartException.class, () -> Decommissioning.requireOthersInZone("b", leaving));
+  }
+
+  @Test
+  void lostBlobsHoldUpNoNodeThatAnswers() {
+    assertEquals(0, left(true, 2, 2, List.of()));
+    assertEquals(1, left(true, 3, 2, List.of()));
+    assertEquals(2, left(false, 2, 2, List.of()));
+  }
+
+  @Test
+  void nodeThatCannotTellWhatItLacksHoldsUpTheRemoval() {
+    assertEquals(0, left(false, 0, 0, List.of()));
+    var unknown = new Condition("BLOBS_UNKNOWN", Condition.Severity.UNKNOWN, 1, "", "");
+    assertEquals(1, left(false, 0, 0, List.of(unknown)));
+  }
+
+  private static long left(boolean alive, long missing, long lost, List<Condition> conditions) {
+    var nodes = List.of(node("leaving", alive, 0), node("staying", true, missing));
+    var blobs = new BlobCounts(0L, 0L, lost);
+    return Decommissioning.left(
+        new ClusterStatus("", false, 0, nodes, List.of(), conditions, blobs, null), "leaving");
+  }
+
+  private static ClusterStatus.Node node(String id, boolean alive, long missing) {
+    return new ClusterStatus.Node(
+        id, "zone", "", alive, "", missing, 0, 0, 0, 0, false, false, new DiskRoom(1, 1));
   }
 
   private static Member member(String id, String zone) {
