@@ -26,7 +26,7 @@ public final class CensusTaker implements AutoCloseable {
   private static final Duration AFTER_DAMAGE = Duration.ofHours(1);
 
   private final GroupRows rows;
-  private final RowWatch watch;
+  private final GroupRows.Audit audit;
   private final NodeCopies nodes;
   private final Consumer<String> unreadable;
   private final Duration pauseIfWhole;
@@ -59,7 +59,7 @@ public final class CensusTaker implements AutoCloseable {
   public CensusTaker(
       GroupRows rows, NodeCopies nodes, Consumer<String> unreadable, Duration pauseIfWhole) {
     this.rows = rows;
-    watch = new RowWatch(rows);
+    audit = rows.audit();
     this.nodes = nodes;
     this.unreadable = unreadable;
     this.pauseIfWhole = pauseIfWhole;
@@ -135,7 +135,8 @@ public final class CensusTaker implements AutoCloseable {
 
   /** Empty if the basis has changed meanwhile. */
   private Optional<Census> count(Duty order) throws InterruptedException {
-    watch.look();
+    // Damaged rows of a small store are known along with its blobs; the scrub finds the others.
+    audit.glance();
     var basis = Optional.of(order.basis());
     return new Count(rows, nodes, order, () -> duty.map(Duty::basis).equals(basis), unreadable)
         .take();

@@ -3,7 +3,6 @@ package coffer.node.census;
 import coffer.node.index.GroupRows;
 import coffer.node.index.GroupRows.BlobRow;
 import coffer.node.index.GroupRows.Pages;
-import coffer.node.index.row.CorruptRowException;
 import coffer.node.partition.IncompleteListException;
 import coffer.node.partition.Partitions;
 import coffer.node.placement.Scope;
@@ -34,7 +33,7 @@ record Count(
     var silent = duty.basis().silent();
     try {
       var agreements = new Agreements(scope, duty);
-      var partitions = agreements.gather(nodes, rows.listed()::digests);
+      var partitions = agreements.gather(nodes, rows::digests);
       var walked = Set.copyOf(partitions);
       var others = agreements.exceptions().filter(id -> !walked.contains(Partitions.of(id)));
       return take(
@@ -82,12 +81,8 @@ record Count(
    */
   private boolean isNeeded(BlobRow blob, Holding holding) {
     var silent = duty.basis().silent();
-    try {
-      return (!holding.sound().isEmpty()
-              && holding.lacking().stream().allMatch(node -> silent.contains(node.nodeId())))
-          || rows.refersTo(blob);
-    } catch (CorruptRowException reportedAsDamage) {
-      return false;
-    }
+    return (!holding.sound().isEmpty()
+            && holding.lacking().stream().allMatch(node -> silent.contains(node.nodeId())))
+        || rows.soundlyRefersTo(blob);
   }
 }

@@ -7,27 +7,15 @@ import coffer.node.peer.Member;
 import coffer.node.placement.Scope;
 import coffer.node.repair.LocalCopies;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /** The answers of this node about its copies, whichever node is named. */
-public record OwnCopies(LocalBlobs local, LocalCopies known, Optional<OwnShare> share)
-    implements NodeCopies {
-  public OwnCopies(LocalBlobs local, LocalCopies known) {
-    this(local, known, Optional.empty());
-  }
-
-  public OwnCopies(LocalBlobs local, LocalCopies known, OwnShare share) {
-    this(local, known, Optional.of(share));
-  }
-
+public record OwnCopies(LocalBlobs local, LocalCopies known, OwnShare share) implements NodeCopies {
   @Override
   public CompletionStage<Agreement> agreement(Member node, ShareQuestion question) {
-    return share
-        .map(own -> own.answer(question, local::catalogue, known.damaged()))
-        .orElseGet(() -> CompletableFuture.completedStage(Agreement.NONE));
+    return share.answer(question, local::catalogue, known.damaged());
   }
 
   @Override

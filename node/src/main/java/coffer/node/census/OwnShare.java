@@ -84,9 +84,9 @@ public final class OwnShare {
     if (question.audit()) {
       catalogue.audit();
     }
-    var before = group.get().listed().digests();
+    var before = group.get().digests();
     var wanted = list.digests(share);
-    var after = group.get().listed().digests();
+    var after = group.get().digests();
     var held = catalogue.digests();
     var agreed = new BitSet();
     var exceptions = new HashSet<String>();

@@ -10,6 +10,7 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
+import coffer.node.partition.Digest;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class GroupRows {
   /** Limit of the rows of a page. */
   static final int PAGE_ROWS = 512;
+
+  private static final int GLANCE_STEPS = 16;
+  private static final long GLANCE_BYTES = 2 << 20;
 
   private final String group;
   private final IndexRows rows;
@@ -142,11 +146,21 @@ public final class GroupRows {
   }
 
   /** The list of the group's blobs. */
-  public GroupBlobs listed() {
+  GroupBlobs listed() {
     return rows.blobs();
   }
 
-  /** The blobs of objects and parts in some partitions, from the {@linkplain #listed list}. */
+  /** The digest of each partition of the list; fails while that is incomplete. */
+  public List<Digest> digests() {
+    return listed().digests();
+  }
+
+  /** Whether an extent or a garbage row names a blob. Reads them up to the first. Blocks. */
+  public boolean hasBlobs() {
+    return listed().anyNamedByRows();
+  }
+
+  /** The blobs of objects and parts in some partitions, from the list. */
   public Pages<BlobRow> blobsIn(List<Integer> partitions) {
     var left = new ArrayDeque<>(partitions);
     return new Pages<>() {
@@ -171,7 +185,7 @@ public final class GroupRows {
     };
   }
 
-  /** Those of the blobs that are of objects and parts, from the {@linkplain #listed list}. */
+  /** Those of the blobs that are of objects and parts, from the list. */
   public Pages<BlobRow> blobsAmong(List<String> blobIds) {
     var pages = blobIds.stream().gather(Gatherers.windowFixed(PAGE_ROWS)).toList().iterator();
     return () ->
@@ -197,7 +211,22 @@ public final class GroupRows {
     /** The damages at the beginning of the pass; empty if another process began it. */
     private OptionalLong damagesBefore = OptionalLong.empty();
 
+    private byte[] glancedUntil = {};
+
     private Audit() {}
+
+    /** Goes on with a few steps, which take in all of a small store. */
+    public void glance() {
+      long bytes = 0;
+      for (int step = 0; step < GLANCE_STEPS && bytes < GLANCE_BYTES; step++) {
+        var audited = next(glancedUntil);
+        bytes += audited.bytes();
+        glancedUntil = audited.next().orElse(new byte[0]);
+        if (glancedUntil.length == 0) {
+          return;
+        }
+      }
+    }
 
     /** As {@link GroupBlobs#audit}; a whole pass that finds nothing ends {@link Damage#LASTING}. */
     public GroupBlobs.Audited next(byte[] from) {
@@ -234,6 +263,15 @@ public final class GroupRows {
   public boolean refersTo(BlobRow blob) {
     return rows.read(view -> view.get(blob.rowKey()).flatMap(ExtentCodec::blobId))
         .equals(Optional.of(blob.blobId()));
+  }
+
+  /** As {@link #refersTo}; false for a damaged row, which shows in {@link #damage} instead. */
+  public boolean soundlyRefersTo(BlobRow blob) {
+    try {
+      return refersTo(blob);
+    } catch (CorruptRowException damaged) {
+      return false;
+    }
   }
 
   private <T> Pages<T> walk(byte[] prefix, Step<T> step) {

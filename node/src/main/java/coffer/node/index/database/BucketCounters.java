@@ -283,9 +283,4 @@ public final class BucketCounters {
   void replaced(WriteBatch batch, LogPosition at) throws RocksDBException {
     stored.putAll(batch, counts, at);
   }
-
-  /** Call after that batch was written. */
-  void endReplacement() {
-    last = null;
-  }
 }
