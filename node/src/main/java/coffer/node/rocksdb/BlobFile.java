@@ -6,13 +6,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
 
 /**
- * The check of one of RocksDB's blob files, for which RocksDB has no call. Numbers are little
- * endian, checksums are masked CRC-32C ({@code db/blob/blob_log_format.h}):
+ * The check and the erasure of records in RocksDB's blob files, for which RocksDB has no calls.
+ * Numbers are little endian, checksums are masked CRC-32C ({@code db/blob/blob_log_format.h}):
  *
  * <pre>
  * header  magic (4) | version 1 (4) | column family (4) | flags, compression, expiration (18)
@@ -62,6 +68,52 @@ public final class BlobFile {
     } catch (EOFException cut) {
       return false;
     }
+  }
+
+  /** The present value of a key. */
+  @FunctionalInterface
+  public interface Values {
+    byte @Nullable [] of(byte[] key) throws RocksDBException;
+  }
+
+  /**
+   * Overwrites with zeros the values that keys with a given first byte no longer have. No table may
+   * refer to them any more. Durable when it returns, and can be repeated after a crash.
+   */
+  public static void erase(Path file, byte kind, Values present)
+      throws IOException, RocksDBException {
+    try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      var in = Channels.newInputStream(channel);
+      long end = channel.size() - FOOTER_BYTES;
+      for (long at = HEADER_BYTES; at < end; ) {
+        channel.position(at);
+        var head = read(in, RECORD_HEAD_BYTES + 1);
+        if (!checks(head, 24)) {
+          throw RowFiles.damage(file + " has a wrong checksum");
+        }
+        int keyBytes = Math.toIntExact(head.getLong(0));
+        int valueBytes = Math.toIntExact(head.getLong(8));
+        if (head.get(RECORD_HEAD_BYTES) == kind) {
+          channel.position(at + RECORD_HEAD_BYTES);
+          var key = read(in, keyBytes).array();
+          if (!Arrays.equals(read(in, valueBytes).array(), present.of(key))) {
+            writeZeros(channel.position(at + 28), key, valueBytes);
+          }
+        }
+        at += RECORD_HEAD_BYTES + keyBytes + valueBytes;
+      }
+      channel.force(false);
+    }
+  }
+
+  /** Writes a record from its second checksum on. */
+  private static void writeZeros(FileChannel channel, byte[] key, int valueBytes)
+      throws IOException {
+    var rest = Arrays.copyOf(key, key.length + valueBytes);
+    var crc = new CRC32C();
+    crc.update(rest);
+    var bytes = ByteBuffer.allocate(Integer.BYTES + rest.length).order(ByteOrder.LITTLE_ENDIAN);
+    Channels.newOutputStream(channel).write(bytes.putInt(masked(crc)).put(rest).array());
   }
 
   private static ByteBuffer read(InputStream in, int length) throws IOException {

@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
 
 /** Bit rot in a data folder: flipped bits in its files, as a failing disk causes them. */
 public final class BitRot {
-  private static final Pattern SST = Pattern.compile(".*\\.sst");
+  /** RocksDB's tables, and the files with their long values. */
+  private static final Pattern SST = Pattern.compile(".*\\.sst|[0-9]{6,20}\\.blob");
+
   private static final Pattern BLOB = Pattern.compile("[0-9a-f]{32}\\.blob");
   private static final Pattern JOURNAL = Pattern.compile(".*\\.journal");
   private static final Pattern WAL = Pattern.compile("[0-9]+\\.log");

@@ -85,6 +85,36 @@ final class RowDatabase implements AutoCloseable {
         .toList();
   }
 
+  /** Reads all tables and blob files, and compares them with their checksums. */
+  void verify() throws RocksDBException {
+    rocks.pauseBackgroundWork();
+    try {
+      for (var file : liveFiles()) {
+        RowFiles.verify(file);
+      }
+    } finally {
+      rocks.continueBackgroundWork();
+    }
+  }
+
+  /**
+   * Erases the earlier values of a kind of rows from the blob files, where they outlast the
+   * compaction of that kind, which must come first. Rewriting the files would need as much room
+   * again as the index has.
+   */
+  void eraseEarlierValues(byte kind) throws IOException, RocksDBException {
+    rocks.pauseBackgroundWork();
+    try {
+      for (var file : liveFiles()) {
+        if (BlobFile.is(file)) {
+          BlobFile.erase(file, kind, rocks::get);
+        }
+      }
+    } finally {
+      rocks.continueBackgroundWork();
+    }
+  }
+
   /** Flushes the memtable, so that everything written is durable. */
   void flush() throws RocksDBException {
     try (var flush = new FlushOptions().setWaitForFlush(true)) {

@@ -12,6 +12,7 @@ import coffer.node.rocksdb.BlobFile;
 import coffer.node.rocksdb.RowFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -129,9 +130,7 @@ final class RowDatabaseTest {
   @Test
   void everyChangedOrMissingByteOfABlobFileIsDamage() throws Exception {
     store(0, 4, 1024);
-    for (var file : database.tableFiles()) {
-      RowFiles.verify(file);
-    }
+    database.verify();
     var whole = Files.readAllBytes(blobFiles().getFirst());
     for (int at = 0; at < whole.length; at += at < 80 || at > whole.length - 120 ? 1 : 37) {
       var changed = whole.clone();
@@ -147,11 +146,39 @@ final class RowDatabaseTest {
   }
 
   @Test
+  void earlierValuesOfAKindAreErased() throws Exception {
+    var secret = "an earlier secret".repeat(100).getBytes(StandardCharsets.US_ASCII);
+    database.rocks.put(new byte[] {7, 1}, secret);
+    database.rocks.put(new byte[] {7, 2}, value(2, LONG));
+    store(0, 4, LONG);
+    database.rocks.put(new byte[] {7, 1}, value(1, LONG));
+    database.rocks.compactRange();
+    assertTrue(blobFilesHave("secret"));
+
+    database.eraseEarlierValues((byte) 7);
+
+    assertFalse(blobFilesHave("secret"));
+    database.verify();
+    assertArrayEquals(value(1, LONG), database.rocks.get(new byte[] {7, 1}));
+    assertArrayEquals(value(2, LONG), database.rocks.get(new byte[] {7, 2}));
+    assertArrayEquals(value(3, LONG), database.rocks.get(key(3)));
+  }
+
+  private boolean blobFilesHave(String text) throws IOException {
+    for (var file : blobFiles()) {
+      if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Test
   void missingBlobFileIsDamageAtTheStart() throws Exception {
     store(0, 4, LONG);
-    var file = blobFiles().getFirst();
+    Files.delete(blobFiles().getFirst());
+    assertTrue(RowDamage.in(assertThrows(RocksDBException.class, database::verify)));
     database.close();
-    Files.delete(file);
 
     assertTrue(RowDamage.in(assertThrows(RocksDBException.class, this::open)));
   }
