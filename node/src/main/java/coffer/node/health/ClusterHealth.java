@@ -80,33 +80,7 @@ public final class ClusterHealth implements NodeHealth {
       Healing healing,
       Quarantine quarantine,
       NodeClock time,
-      Pacing pacing) {
-    /** With a pace that no client slows. */
-    public Parts(
-        String cluster,
-        NodeSettings settings,
-        IndexNode index,
-        LocalBlobs disk,
-        PeerCalls calls,
-        ChunkCalls chunks,
-        ClusterStatusSource source,
-        Healing healing,
-        Quarantine quarantine,
-        NodeClock time) {
-      this(
-          cluster,
-          settings,
-          index,
-          disk,
-          calls,
-          chunks,
-          source,
-          healing,
-          quarantine,
-          time,
-          new Pacing(settings.upkeep().pace()));
-    }
-  }
+      Pacing pacing) {}
 
   public ClusterHealth(Parts parts) {
     this.parts = parts;
@@ -165,14 +139,15 @@ public final class ClusterHealth implements NodeHealth {
   private void startScrubs() {
     var grace = parts.settings().lifecycle().garbageGrace();
     work.start(HealingSettings.usual(grace).scrubPause());
+    parts.healing().scrubbedBy(work::scrubbed);
   }
 
   private void estimateRepair() {
-    var progress = parts.healing().progress();
+    var backlog = parts.healing().backlog();
     repair =
         estimate.next(
-            new RepairEstimate.Blobs(progress.healed(), 0),
-            new RepairEstimate.Blobs(progress.missing(), 0),
+            new RepairEstimate.Blobs(backlog.blobsDone(), backlog.bytesDone()),
+            new RepairEstimate.Blobs(backlog.blobsLeft(), backlog.bytesLeft()),
             parts.pacing().speed(Work.REPAIR).actual(),
             System.nanoTime());
   }

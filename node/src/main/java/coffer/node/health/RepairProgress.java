@@ -12,18 +12,15 @@ import java.util.function.Supplier;
 public final class RepairProgress implements Supplier<ClusterStatusSource.Copies> {
   private final Healing healing;
   private final Members members;
-  private final Clock clock;
-  private final Clock steady;
   private volatile long unmoved = 1;
 
-  /**
-   * @param steady the clock of the repair, which does not jump
-   */
   public RepairProgress(Healing healing, Members members, Clock clock, Clock steady) {
+    this(healing, members);
+  }
+
+  public RepairProgress(Healing healing, Members members) {
     this.healing = healing;
     this.members = members;
-    this.clock = clock;
-    this.steady = steady;
   }
 
   /** Counts the blobs that other nodes still lack, while this node leaves. */
@@ -41,10 +38,6 @@ public final class RepairProgress implements Supplier<ClusterStatusSource.Copies
         progress.healed(),
         members.self().state() == Member.State.LEAVING ? unmoved : 0,
         progress.lastFullComparison().isPresent(),
-        progress.scrubbed().map(this::byTheClock).orElse(0L));
-  }
-
-  private long byTheClock(Instant steadily) {
-    return clock.millis() - (steady.millis() - steadily.toEpochMilli());
+        progress.scrubbed().map(Instant::toEpochMilli).orElse(0L));
   }
 }
