@@ -5,6 +5,7 @@ import coffer.node.blob.disk.Disk;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.blob.disk.StandaloneBlobStore;
 import coffer.node.bucket.StandaloneBuckets;
+import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.part.StoreParts;
 import coffer.node.tls.ClusterAuthority;
@@ -71,13 +72,8 @@ final class StandaloneStart {
   /** Makes a new chunk store only if the index refers to no blob. */
   private Disk chunksOf(IndexNode index) {
     var parts = opened.parts();
-    if (parts.mayLackChunks()) {
-      index
-          .index()
-          .forEachBlob(
-              (group, blob) -> {
-                throw parts.refusal(List.of(StoreParts.NO_CHUNKS));
-              });
+    if (parts.mayLackChunks() && GroupRows.of(index).stream().anyMatch(GroupRows::hasBlobs)) {
+      throw parts.refusal(List.of(StoreParts.NO_CHUNKS));
     }
     return chunks();
   }
