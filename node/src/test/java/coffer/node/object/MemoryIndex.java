@@ -276,6 +276,7 @@ final class MemoryIndex implements ObjectIndex {
     throw new UnsupportedOperationException();
   }
 
+  @Deprecated
   @Override
   public void forEachBlob(BlobVisitor visitor) {
     throw new UnsupportedOperationException();
