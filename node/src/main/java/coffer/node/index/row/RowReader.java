@@ -129,12 +129,9 @@ public final class RowReader {
     return flag() ? Optional.of(read.get()) : Optional.empty();
   }
 
-  /** The map must not be modified, since it is often the shared empty one. */
+  /** The caller may modify the map. */
   Map<String, String> strings() {
     var left = count();
-    if (left == 0) {
-      return Map.of();
-    }
     var values = new LinkedHashMap<String, String>();
     for (; left > 0; left--) {
       values.put(string(), string());
