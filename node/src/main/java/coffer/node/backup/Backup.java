@@ -281,7 +281,7 @@ public final class Backup {
   private StoredFile withBlobs(
       String group, StoredFile table, Optional<StoredFile> listBefore, BlobCopy blobs)
       throws IOException {
-    var list = node.call(new NodeCall.ListBlobs(job, group, table.name()), SavedFile.class);
+    var list = listBlobs(group, table.name());
     if (list.bytes() == 0) {
       return table.with(null);
     }
@@ -293,6 +293,16 @@ public final class Backup {
       return table.with(same.filter(this::isSound).isPresent() ? same.get() : write(copy, same));
     } finally {
       Files.deleteIfExists(copy);
+    }
+  }
+
+  private SavedFile listBlobs(String group, String table) throws IOException {
+    for (var after = ""; ; ) {
+      var list = node.call(new NodeCall.ListBlobs(job, group, table, after), NodeCall.Listed.class);
+      after = list.next();
+      if (after == null) {
+        return new SavedFile(list.name(), list.bytes(), list.source());
+      }
     }
   }
 

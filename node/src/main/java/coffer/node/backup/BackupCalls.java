@@ -94,8 +94,7 @@ final class BackupCalls {
         yield NodeCall.JSON.writeValueAsBytes(
             new NodeCall.Frozen(frozen.freeze(job, group), secrets.recognition()));
       }
-      case NodeCall.ListBlobs(var job, var group, var table) when isHere(group) ->
-          NodeCall.JSON.writeValueAsBytes(frozen.listBlobs(job, group, table));
+      case NodeCall.ListBlobs list when isHere(list.group()) -> NodeCall.JSON.writeValueAsBytes(frozen.listBlobs(list));
       case NodeCall.ReadFile(var job, var group, var name, var offset, var length)
           when isHere(group) ->
           frozen.read(job, group, name, offset, length);
@@ -111,7 +110,7 @@ final class BackupCalls {
       case NodeCall.MarkRestore(var progress) -> changed(mark.write(progress));
       case NodeCall.EndRestore() -> changed(mark.remove());
       case NodeCall.Freeze(var job, var group) -> forward(received, job, group);
-      case NodeCall.ListBlobs(var job, var group, var table) -> forward(received, job, group);
+      case NodeCall.ListBlobs list -> forward(received, list.job(), list.group());
       case NodeCall.ReadFile read -> forward(received, read.job(), read.group());
       case NodeCall.IsEmpty(var group) -> forward(received, "", group);
       case NodeCall.ReadChunks(var group, var wanted) -> chunks.read(Scope.parse(group), wanted);

@@ -13,6 +13,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.util.HexFormat;
 
@@ -31,12 +32,12 @@ final class BlobList {
     void blob(String id, long storedBytes) throws IOException;
   }
 
-  /** A writer of a new list. */
+  /** A writer that adds to a list, or begins one. */
   static final class Writer implements AutoCloseable {
     private final DataOutputStream out;
 
     Writer(Path file) throws IOException {
-      out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
+      out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
     }
 
     void add(String id, long storedBytes) throws IOException {

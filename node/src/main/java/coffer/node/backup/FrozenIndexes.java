@@ -1,7 +1,11 @@
 package coffer.node.backup;
 
+import java.util.Optional;
+import java.util.HexFormat;
+import java.util.Objects;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.durable.ProcessUser;
+import coffer.node.backup.NodeCall.Listed;
 import coffer.node.backup.NodeCall.SavedFile;
 import coffer.node.config.DataFolder;
 import coffer.node.index.IndexBackup;
@@ -26,6 +30,9 @@ final class FrozenIndexes {
   private static final Pattern NAME = Pattern.compile("[0-9A-Za-z][0-9A-Za-z._-]{0,100}");
   private static final String LIST = ".blobs";
   private static final String FOLDER = "backup";
+
+ /** Few enough for a slow disk to read well within the time of a call between nodes. */
+ private static final long STEP_BYTES = 64L << 20;
 
   private final Path folder;
   private final IndexBackup index;
@@ -75,28 +82,42 @@ final class FrozenIndexes {
     return files;
   }
 
-  /** Writes the list of a table's blobs beside it. */
-  SavedFile listBlobs(String job, String group, String table) throws IOException {
-    var saved = folder(job, group);
-    var list = saved.resolve(checked(table) + LIST);
+  /** Writes the list of a table's blobs beside it, or its next part. */
+  Listed listBlobs(NodeCall.ListBlobs call) throws IOException {
+    var saved = folder(call.job(), call.group());
+    var list = saved.resolve(checked(call.table()) + LIST);
+    var after = HexFormat.of().parseHex(Objects.requireNonNullElse(call.after(), ""));
+    if (after.length == 0) {
+      Files.deleteIfExists(list);
+    } else if (!Files.exists(list)) {
+      throw new IOException("the list of " + call.table() + " is gone: start the backup again");
+    }
+    Optional<byte[]> next;
     try (var rows = new SavedIndex(saved);
         var writer = new BlobList.Writer(list)) {
-      rows.forEachBlobOf(
-          saved.resolve(table),
-          blob -> {
-            try {
-              writer.add(blob.blobId(), blob.storedLength());
-            } catch (IOException failed) {
-              throw new UncheckedIOException(failed);
-            }
-          });
+      next =
+          rows.forSomeBlobsOf(
+              saved.resolve(call.table()),
+              after,
+              call.after() == null ? Long.MAX_VALUE : STEP_BYTES,
+              blob -> {
+                try {
+                  writer.add(blob.blobId(), blob.storedLength());
+                } catch (IOException failed) {
+                  throw new UncheckedIOException(failed);
+                }
+              });
     } catch (UncheckedIOException failed) {
-      throw new IOException("cannot list the blobs of " + table, failed.getCause());
+      throw new IOException("cannot list the blobs of " + call.table(), failed.getCause());
     }
-    return new SavedFile(list.getFileName().toString(), Files.size(list), "");
+    return new Listed(
+        list.getFileName().toString(),
+        Files.size(list),
+        "",
+        next.map(HexFormat.of()::formatHex).orElse(null));
   }
 
-  byte[] read(String job, String group, String name, long offset, int length) throws IOException {
+byte[] read(String job, String group, String name, long offset, int length) throws IOException {
     if (length < 0 || length > NodeCall.DATA_BYTES_MAX || offset < 0) {
       throw new IOException("cannot read " + length + " bytes at once");
     }

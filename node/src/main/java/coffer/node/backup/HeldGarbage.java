@@ -17,6 +17,9 @@ final class HeldGarbage implements AutoCloseable {
           Thread.ofPlatform().daemon().name("coffer-hold").factory());
   private volatile long renewed = System.nanoTime();
 
+ /** Whether the hold has ended at some time, as while the machine slept. */
+ private volatile boolean lapsed;
+
   private HeldGarbage(NodeConnection node, String job) {
     this.node = node;
     this.job = job;
@@ -41,7 +44,8 @@ final class HeldGarbage implements AutoCloseable {
   private void renew() throws IOException {
     long now = System.nanoTime();
     node.call(new NodeCall.Hold(job, false));
-    renewed = now;
+    lapsed |= isOverdue();
+ renewed = now;
   }
 
   private void renewOrRetry() {
@@ -52,9 +56,13 @@ final class HeldGarbage implements AutoCloseable {
     }
   }
 
-  /** Checks that no garbage can have been deleted since the hold began. */
+  private boolean isOverdue() {
+ return System.nanoTime() - renewed > GarbageHold.LASTS.toNanos();
+ }
+
+ /** Checks that no garbage can have been deleted since the hold began. */
   void requireHeld() throws IOException {
-    if (System.nanoTime() - renewed > GarbageHold.LASTS.toNanos()) {
+    if (isOverdue() || lapsed) {
       throw new IOException("the node was not reached for too long: start the command again");
     }
   }

@@ -41,10 +41,23 @@ sealed interface NodeCall {
   /** Saves the rows of a group as they are now; the answer is a {@link Frozen}. */
   record Freeze(String job, String group) implements NodeCall {}
 
-  /** Lists the blobs that rows of a saved table refer to, see {@link BlobList}, in a new file. */
-  record ListBlobs(String job, String group, String table) implements NodeCall {}
+  /**
+   * Lists the blobs that rows of a saved table refer to, see {@link BlobList}, in a new file; the
+   * answer is a {@link Listed}. In steps, since a table may stand for gigabytes of long values.
+   *
+   * @param after empty at first, then {@link Listed#next}; null, from earlier releases, for all
+   */
+  record ListBlobs(String job, String group, String table, @Nullable String after)
+      implements NodeCall {}
 
-  /** Reads a part of a saved file. */
+  /**
+   * A list of blobs so far; earlier releases read it as a {@link SavedFile}.
+   *
+   * @param next null when it is whole
+   */
+  record Listed(String name, long bytes, String source, @Nullable String next) {}
+
+/** Reads a part of a saved file. */
   record ReadFile(String job, String group, String name, long offset, int length)
       implements NodeCall {}
 

@@ -65,6 +65,19 @@ public final class SavedIndex implements AutoCloseable {
     rows.forEachOf(table, RowKeys.kind(RowKeys.EXTENT), (key, stored) -> blob(stored, visitor));
   }
 
+  /**
+   * As {@link #forEachBlobOf}, in steps.
+   *
+   * @param after what the last step returned; empty for the first
+   * @param bytes of the rows that one step reads
+   * @return empty after the last step
+   */
+  public Optional<byte[]> forSomeBlobsOf(
+      Path table, byte[] after, long bytes, Consumer<Extent.Blob> visitor) throws IOException {
+    return rows.forSomeOf(
+        table, RowKeys.kind(RowKeys.EXTENT), after, bytes, (key, stored) -> blob(stored, visitor));
+  }
+
   private static void blob(byte[] stored, Consumer<Extent.Blob> visitor) {
     ExtentCodec.blobOf(RowBinding.unchecked(stored)).ifPresent(visitor);
   }

@@ -19,10 +19,9 @@ import org.rocksdb.SstFileReader;
 public final class SavedRows implements AutoCloseable {
   private static final long READAHEAD_BYTES = 2L << 20;
 
-  /** So many rows are passed one by one before a seek is cheaper. */
-  private static final int STEPS_MAX = 16;
+  
 
-  static {
+static {
     RocksDB.loadLibrary();
   }
 
@@ -72,9 +71,8 @@ public final class SavedRows implements AutoCloseable {
 
   /** As {@link #forEach(byte[], Visitor)}, for the rows after a key. */
   public void forEach(byte[] prefix, byte[] after, Visitor visitor) throws IOException {
-    var next = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
     try (var rows = rocks.newIterator(reading)) {
-      for (rows.seek(Arrays.compareUnsigned(prefix, next) > 0 ? prefix : next);
+      for (rows.seek(first(prefix, after));
           rows.isValid();
           rows.next()) {
         var key = rows.key();
@@ -96,46 +94,49 @@ public final class SavedRows implements AutoCloseable {
    * @param table of this folder
    */
   public void forEachOf(Path table, byte[] prefix, Visitor visitor) throws IOException {
+    forSomeOf(table, prefix, new byte[0], Long.MAX_VALUE, visitor);
+  }
+
+  /**
+   * As {@link #forEachOf}, for the rows after a key.
+   *
+   * @param bytes it stops when the values that it has read are so long
+   * @return the last key, if it has stopped before the end
+   */
+  public Optional<byte[]> forSomeOf(
+      Path table, byte[] prefix, byte[] after, long bytes, Visitor visitor) throws IOException {
     try (var reader = new SstFileReader(options)) {
       reader.open(table.toString());
-      try (var found = reader.newIterator(reading);
-          var plain = new ReadOptions().setFillCache(false);
-          var live = rocks.newIterator(plain)) {
-        live.seek(prefix);
-        for (found.seek(prefix); found.isValid(); found.next()) {
+      try (var found = reader.newIterator(reading)) {
+        long read = 0;
+        for (found.seek(first(prefix, after)); found.isValid(); found.next()) {
           var key = found.key();
           if (!RowKeys.startsWith(key, prefix)) {
             break;
           }
-          if (advance(live, key)) {
-            visitor.row(key, live.value());
+          var stored = rocks.get(key);
+          if (stored != null) {
+            visitor.row(key, stored);
+            read += stored.length;
+          }
+          if (read >= bytes) {
+            return Optional.of(key);
           }
         }
         found.status();
-        live.status();
+        return Optional.empty();
       }
     } catch (RocksDBException damaged) {
       throw new IOException("the table " + table + " cannot be read", damaged);
     }
   }
 
-  /** Moves to the first row that is not before a key; returns whether it has that key. */
-  private static boolean advance(RocksIterator rows, byte[] key) {
-    for (int steps = 0; rows.isValid(); steps++) {
-      int order = Arrays.compareUnsigned(rows.key(), key);
-      if (order >= 0) {
-        return order == 0;
-      }
-      if (steps < STEPS_MAX) {
-        rows.next();
-      } else {
-        rows.seek(key);
-      }
-    }
-    return false;
+  private static byte[] first(byte[] prefix, byte[] after) {
+    var next = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
+    return Arrays.compareUnsigned(prefix, next) > 0 ? prefix : next;
   }
 
-  @Override
+@Override
   public void close() {
     rocks.close();
     reading.close();

@@ -1,6 +1,7 @@
 package coffer.node.index.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +43,13 @@ final class SavedRowsTest {
       var after = new ArrayList<Integer>();
       rows.forEach(KIND, new byte[] {3, 97}, (key, stored) -> after.add((int) stored[0]));
       assertEquals(List.of(98, 99), after);
+
+      var steps = new ArrayList<Integer>();
+      SavedRows.Visitor adding = (key, stored) -> steps.add((int) stored[0]);
+      var next = rows.forSomeOf(tables.getFirst(), KIND, new byte[0], 60, adding);
+      assertEquals(60, steps.size());
+      assertTrue(rows.forSomeOf(tables.getFirst(), KIND, next.orElseThrow(), 60, adding).isEmpty());
+      assertEquals(values(rows, tables.getFirst()), steps);
     }
   }
 
