@@ -94,7 +94,8 @@ final class BackupCalls {
         yield NodeCall.JSON.writeValueAsBytes(
             new NodeCall.Frozen(frozen.freeze(job, group), secrets.recognition()));
       }
-      case NodeCall.ListBlobs list when isHere(list.group()) -> NodeCall.JSON.writeValueAsBytes(frozen.listBlobs(list));
+      case NodeCall.ListBlobs list when isHere(list.group()) ->
+          NodeCall.JSON.writeValueAsBytes(frozen.listBlobs(list));
       case NodeCall.ReadFile(var job, var group, var name, var offset, var length)
           when isHere(group) ->
           frozen.read(job, group, name, offset, length);

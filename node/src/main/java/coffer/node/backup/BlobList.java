@@ -37,7 +37,11 @@ final class BlobList {
     private final DataOutputStream out;
 
     Writer(Path file) throws IOException {
-      out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
+      out =
+          new DataOutputStream(
+              new BufferedOutputStream(
+                  Files.newOutputStream(
+                      file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
     }
 
     void add(String id, long storedBytes) throws IOException {

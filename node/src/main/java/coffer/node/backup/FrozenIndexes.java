@@ -1,8 +1,5 @@
 package coffer.node.backup;
 
-import java.util.Optional;
-import java.util.HexFormat;
-import java.util.Objects;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.durable.ProcessUser;
 import coffer.node.backup.NodeCall.Listed;
@@ -18,7 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -31,8 +31,8 @@ final class FrozenIndexes {
   private static final String LIST = ".blobs";
   private static final String FOLDER = "backup";
 
- /** Few enough for a slow disk to read well within the time of a call between nodes. */
- private static final long STEP_BYTES = 64L << 20;
+  /** Few enough for a slow disk to read well within the time of a call between nodes. */
+  private static final long STEP_BYTES = 64L << 20;
 
   private final Path folder;
   private final IndexBackup index;
@@ -117,7 +117,7 @@ final class FrozenIndexes {
         next.map(HexFormat.of()::formatHex).orElse(null));
   }
 
-byte[] read(String job, String group, String name, long offset, int length) throws IOException {
+  byte[] read(String job, String group, String name, long offset, int length) throws IOException {
     if (length < 0 || length > NodeCall.DATA_BYTES_MAX || offset < 0) {
       throw new IOException("cannot read " + length + " bytes at once");
     }

@@ -17,8 +17,8 @@ final class HeldGarbage implements AutoCloseable {
           Thread.ofPlatform().daemon().name("coffer-hold").factory());
   private volatile long renewed = System.nanoTime();
 
- /** Whether the hold has ended at some time, as while the machine slept. */
- private volatile boolean lapsed;
+  /** Whether the hold has ended at some time, as while the machine slept. */
+  private volatile boolean lapsed;
 
   private HeldGarbage(NodeConnection node, String job) {
     this.node = node;
@@ -45,7 +45,7 @@ final class HeldGarbage implements AutoCloseable {
     long now = System.nanoTime();
     node.call(new NodeCall.Hold(job, false));
     lapsed |= isOverdue();
- renewed = now;
+    renewed = now;
   }
 
   private void renewOrRetry() {
@@ -57,10 +57,10 @@ final class HeldGarbage implements AutoCloseable {
   }
 
   private boolean isOverdue() {
- return System.nanoTime() - renewed > GarbageHold.LASTS.toNanos();
- }
+    return System.nanoTime() - renewed > GarbageHold.LASTS.toNanos();
+  }
 
- /** Checks that no garbage can have been deleted since the hold began. */
+  /** Checks that no garbage can have been deleted since the hold began. */
   void requireHeld() throws IOException {
     if (isOverdue() || lapsed) {
       throw new IOException("the node was not reached for too long: start the command again");

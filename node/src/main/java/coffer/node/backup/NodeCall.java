@@ -57,7 +57,7 @@ sealed interface NodeCall {
    */
   record Listed(String name, long bytes, String source, @Nullable String next) {}
 
-/** Reads a part of a saved file. */
+  /** Reads a part of a saved file. */
   record ReadFile(String job, String group, String name, long offset, int length)
       implements NodeCall {}
 

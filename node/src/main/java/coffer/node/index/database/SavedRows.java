@@ -9,7 +9,6 @@ import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 import org.rocksdb.SstFileReader;
 
 /**
@@ -19,9 +18,7 @@ import org.rocksdb.SstFileReader;
 public final class SavedRows implements AutoCloseable {
   private static final long READAHEAD_BYTES = 2L << 20;
 
-  
-
-static {
+  static {
     RocksDB.loadLibrary();
   }
 
@@ -72,9 +69,7 @@ static {
   /** As {@link #forEach(byte[], Visitor)}, for the rows after a key. */
   public void forEach(byte[] prefix, byte[] after, Visitor visitor) throws IOException {
     try (var rows = rocks.newIterator(reading)) {
-      for (rows.seek(first(prefix, after));
-          rows.isValid();
-          rows.next()) {
+      for (rows.seek(first(prefix, after)); rows.isValid(); rows.next()) {
         var key = rows.key();
         if (!RowKeys.startsWith(key, prefix)) {
           break;
@@ -136,7 +131,7 @@ static {
     return Arrays.compareUnsigned(prefix, next) > 0 ? prefix : next;
   }
 
-@Override
+  @Override
   public void close() {
     rocks.close();
     reading.close();
