@@ -32,7 +32,7 @@ final class ClusterPace implements PeerHandler, Pacing.Peers {
   private static final String LOAD = "load";
   private static final String LIMITS = "limits";
   private static final byte[] NOTHING = {};
-  private static final Duration LOAD_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration LOAD_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration LIMITS_TIMEOUT = Duration.ofSeconds(5);
 
   private final Pacing pacing;
@@ -72,7 +72,7 @@ final class ClusterPace implements PeerHandler, Pacing.Peers {
     return calls
         .call(node, PATH + LOAD, NOTHING, LOAD_TIMEOUT)
         .thenApply(Optional::of)
-        .exceptionally(failure -> isOutdated(failure) ? Optional.of(NOTHING) : Optional.empty())
+        .exceptionally(failure -> wasReached(failure) ? Optional.of(NOTHING) : Optional.empty())
         .thenApply(answer -> answer.map(report -> Map.entry(node.nodeId(), report)));
   }
 
@@ -112,6 +112,11 @@ final class ClusterPace implements PeerHandler, Pacing.Peers {
     var asked = nodes.map(node -> call.apply(node).toCompletableFuture()).toList();
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
         .thenApply(done -> asked.stream().map(CompletableFuture::resultNow).toList());
+  }
+
+  private static boolean wasReached(Throwable failure) {
+    return StageFailure.cause(failure) instanceof PeerException failed
+        && failed.kind() != PeerException.Kind.UNREACHED;
   }
 
   private static boolean isOutdated(Throwable failure) {

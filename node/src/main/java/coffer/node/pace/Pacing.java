@@ -36,7 +36,7 @@ public final class Pacing {
 
   private static final long PROBE_MS = 3_000;
 
-  /** The fixed rate of releases that do not report on their clients. */
+  /** The most while a node runs without reporting on its clients: the rate of earlier releases. */
   private static final long BLIND_BYTES_PER_SECOND = 64L << 20;
 
   private final ClientLatency clients = new ClientLatency();
@@ -58,8 +58,8 @@ public final class Pacing {
   @FunctionalInterface
   public interface Peers {
     /**
-     * The {@link #report} of each that answers soon, by its id; no bytes for one that runs an
-     * earlier release. Does not block.
+     * The {@link #report} of each that is reached, by its id; no bytes for one that is too busy to
+     * answer in time, or runs an earlier release. Does not block.
      */
     CompletionStage<Map<String, byte[]>> reports();
   }
@@ -232,9 +232,14 @@ public final class Pacing {
   private synchronized void measured(Map<String, byte[]> reports) {
     long now = time.nanos().getAsLong();
     var before = totals;
-    var after = new HashMap<String, Load>();
-    reports.forEach((node, report) -> Load.decode(report).ifPresent(load -> after.put(node, load)));
-    blind = after.size() < reports.size();
+    // A node that misses a window keeps its totals, so that its requests count in a later one.
+    var after = new HashMap<>(before);
+    blind = false;
+    for (var report : reports.entrySet()) {
+      var load = Load.decode(report.getValue());
+      load.ifPresent(total -> after.put(report.getKey(), total));
+      blind |= load.isEmpty();
+    }
     after.put("", own());
     totals = after;
     measuring = false;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** The rates that follow from the latency of clients, in simulated time. */
@@ -93,6 +94,19 @@ final class PacingTest {
   void nodeOfAnEarlierReleaseKeepsItsRate() throws InterruptedException {
     store.repairing.watchPeers(() -> CompletableFuture.completedStage(Map.of("b", new byte[0])));
     assertEquals(64, store.run(20).mibPerSecond(), 2);
+  }
+
+  @Test
+  void nodeThatAnswersOnlyNowAndThenDoesNotLookIdle() throws InterruptedException {
+    var calls = new AtomicInteger();
+    store.repairing.watchPeers(
+        () ->
+            CompletableFuture.completedStage(
+                calls.getAndIncrement() % 3 == 0 ? Map.of("b", store.serving.report()) : Map.of()));
+    store.requests = 5;
+    store.latency = rate -> 1 + rate / 8;
+    store.run(10);
+    assertTrue(store.run(60).mibPerSecond() < 30);
   }
 
   @Test
