@@ -14,10 +14,6 @@ public final class RepairProgress implements Supplier<ClusterStatusSource.Copies
   private final Members members;
   private volatile long unmoved = 1;
 
-  public RepairProgress(Healing healing, Members members, Clock clock, Clock steady) {
-    this(healing, members);
-  }
-
   public RepairProgress(Healing healing, Members members) {
     this.healing = healing;
     this.members = members;

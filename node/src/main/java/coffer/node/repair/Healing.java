@@ -146,7 +146,7 @@ public final class Healing implements DamageReports, AutoCloseable {
         settings.interval(),
         workers());
     var scrub =
-        new Scrub(local, Scrub.allOf(local), settings.scrubBytesPerSecond(), parts.copies(), clock);
+        new Scrub(local, local::catalogue, settings.scrubBytesPerSecond(), parts.copies(), clock);
     ownScrub = Optional.of(scrub);
     scrubbed = scrub::last;
   }

@@ -53,21 +53,6 @@ public final class Scrub implements AutoCloseable {
     this(local, catalogue, copies, fixed(bytesPerSecond), Optional.empty(), clock);
   }
 
-  Scrub(LocalBlobs local, RateLimit limit, Consumer<String> damaged, InstantSource clock) {
-    this(
-        new ScrubbedBlobs(
-            local,
-            local::catalogue,
-            (blobId, verdict) -> {
-              if (verdict instanceof CopyVerdict.Damaged) {
-                damaged.accept(blobId);
-              }
-            }),
-        new Pacing(PaceLimits.USUAL),
-        Optional.empty(),
-        clock);
-  }
-
   private Scrub(Scrubbed blobs, Pacing pacing, Optional<Path> data, InstantSource clock) {
     this.blobs = blobs;
     this.pacing = pacing;
@@ -79,10 +64,6 @@ public final class Scrub implements AutoCloseable {
     var usual = PaceLimits.USUAL;
     long rate = PaceLimits.RATES.nearest(bytesPerSecond);
     return new Pacing(new PaceLimits(usual.repair(), new Rates(rate, rate), usual.scrubPeriod()));
-  }
-
-  static Supplier<Catalogue> allOf(LocalBlobs local) {
-    return local::catalogue;
   }
 
   /**

@@ -120,7 +120,7 @@ final class ClusterServices implements AutoCloseable {
                 pacing.throttle(Work.REPAIR)),
             HealingSettings.usual(settings.lifecycle().garbageGrace()),
             steady);
-    repaired = new RepairProgress(healing, members, clock, steady);
+    repaired = new RepairProgress(healing, members);
     files =
         new FileSupport(
             node -> FeatureCheck.ask(node, peering.calls(), FeatureCheck.BLOB_FILES),

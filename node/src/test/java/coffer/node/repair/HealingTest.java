@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -249,14 +250,13 @@ final class HealingTest {
     var blob = write(100);
     var node = holder(blob, 0);
     node.disk.damaged.add(blob);
-    var found = new ArrayList<String>();
-    var scrub = new Scrub(node.disk, unlimited(), found::add, InstantSource.system());
+    var copies = new LocalCopies(node.disk, Optional.empty());
+    var scrub = new Scrub(node.disk, node.disk::catalogue, 1 << 20, copies, InstantSource.system());
     scrub.pass();
-    assertEquals(List.of(blob), found);
+    assertEquals(Set.of(blob), copies.damaged());
     assertEquals(new BlobCopier.Copied(100), copy(node, blob, holder(blob, 1)));
-    found.clear();
     scrub.pass();
-    assertEquals(List.of(), found);
+    assertEquals(Set.of(), copies.damaged());
   }
 
   @Test
@@ -302,10 +302,6 @@ final class HealingTest {
       limit.take(100);
     }
     assertEquals(1_000_000_000L, time[0]);
-  }
-
-  private static RateLimit unlimited() {
-    return new RateLimit(Long.MAX_VALUE, () -> 0, nanos -> {});
   }
 
   private static BlobCopier.Outcome copy(Node node, String blob, Node source)
