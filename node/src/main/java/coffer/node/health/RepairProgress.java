@@ -4,7 +4,6 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.repair.Healing;
 import coffer.node.status.ClusterStatusSource;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.function.Supplier;
 

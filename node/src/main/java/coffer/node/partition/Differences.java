@@ -1,6 +1,5 @@
 package coffer.node.partition;
 
-import coffer.node.blob.BlobId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,8 +65,8 @@ public final class Differences {
   public Optional<Difference> single(int partition, Digest digest) {
     return digest
         .single()
-        .filter(blobId -> Partitions.of(blobId) == partition && isBlobId(blobId))
-        .map(blobId -> difference(blobId, list.find(blobId), catalogue.find(blobId)))
+        .filter(blobId -> Partitions.of(blobId) == partition)
+        .flatMap(this::lookUp)
         .filter(found -> found.listed().isPresent() || found.held().isPresent());
   }
 
@@ -121,12 +120,12 @@ public final class Differences {
     return new Difference(blobId, row, row.filter(wanted).isPresent(), copy);
   }
 
-  private static boolean isBlobId(String hex) {
+  private Optional<Difference> lookUp(String blobId) {
     try {
-      BlobId.parse(hex);
-      return true;
-    } catch (IllegalArgumentException sumOfSeveral) {
-      return false;
+      return Optional.of(difference(blobId, list.find(blobId), catalogue.find(blobId)));
+    } catch (IllegalArgumentException noId) {
+      // The XOR of several ids need not have the form of one.
+      return Optional.empty();
     }
   }
 
