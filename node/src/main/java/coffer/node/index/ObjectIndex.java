@@ -198,7 +198,10 @@ public interface ObjectIndex {
   /**
    * Visits every blob that an object, part or garbage row of {@link #groups} refers to, as applied
    * on this node; a full scan. Blocks.
+   *
+   * @deprecated reads every extent; use {@link GroupBlobLists}
    */
+  @Deprecated
   void forEachBlob(BlobVisitor visitor);
 
   /** Whether the blob is garbage in the group, as applied on this node. */

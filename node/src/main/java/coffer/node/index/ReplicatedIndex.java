@@ -369,6 +369,7 @@ final class ReplicatedIndex implements ObjectIndex {
         .thenAccept(done -> {});
   }
 
+  @Deprecated
   @Override
   public void forEachBlob(BlobVisitor visitor) {
     own.forEach(
