@@ -6,6 +6,7 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST
 import coffer.bench.expiry.ExpiryRates;
 import coffer.bench.large.LargeBucket;
 import coffer.bench.micro.Benchmarks;
+import coffer.bench.micro.InlineRows;
 import coffer.bench.option.BenchmarkOptions;
 import coffer.bench.option.NumberRange;
 import coffer.bench.option.Plan;
@@ -23,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.runner.RunnerException;
+import org.rocksdb.RocksDBException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.MissingParameterException;
@@ -271,6 +273,32 @@ public final class Main implements Callable<Integer> {
             NumberRange.check("--objects", count, 2_000, 100_000_000),
             NumberRange.check("--bytes", bytes, 0, 1 << 30))
         .run(3, NumberRange.check("--connections", connections, 1, 64));
+    return 0;
+  }
+
+  @Command(
+      description =
+          "Counts the bytes that small objects make the index write and read, with and without"
+              + " RocksDB's blob files.")
+  int rows(
+      @Mixin HelpOption help,
+      @Option(
+              names = "--objects",
+              paramLabel = "N",
+              defaultValue = "30000",
+              description = "objects of 4 KiB (default: ${DEFAULT-VALUE})")
+          int objects,
+      @Option(
+              names = "--scale",
+              paramLabel = "N",
+              defaultValue = "32",
+              description = "divides the sizes of RocksDB's files (default: ${DEFAULT-VALUE})")
+          int scale)
+      throws IOException, RocksDBException {
+    InlineRows.run(
+        NumberRange.check("--objects", objects, 1_000, 100_000_000),
+        NumberRange.check("--scale", scale, 1, 128),
+        System.out);
     return 0;
   }
 

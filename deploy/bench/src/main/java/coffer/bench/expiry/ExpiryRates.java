@@ -143,7 +143,8 @@ public final class ExpiryRates {
   private static void awaitGone(Client client, String prefix, Duration patience)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
-    while (client.request("GET", "", "list-type=2&max-keys=1&prefix=" + prefix, "")
+    while (client
+        .request("GET", "", "list-type=2&max-keys=1&prefix=" + prefix, "")
         .contains("<Key>")) {
       if (System.nanoTime() - start > patience.toNanos()) {
         throw new IOException(

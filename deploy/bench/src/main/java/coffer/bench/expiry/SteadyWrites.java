@@ -10,7 +10,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
-/** A client that writes a small object again and again, with pauses, and notes how long it takes. */
+/**
+ * A client that writes a small object again and again, with pauses, and notes how long it takes.
+ */
 final class SteadyWrites implements AutoCloseable {
   static final String KEY = "steady";
 
@@ -48,7 +50,8 @@ final class SteadyWrites implements AutoCloseable {
       var nanos = sortedNanos.join();
       return nanos[(nanos.length - 1) * 99 / 100] / 1e6;
     } catch (CompletionException failed) {
-      throw new IOException("a write beside the deletions has failed: " + failed.getCause(), failed);
+      throw new IOException(
+          "a write beside the deletions has failed: " + failed.getCause(), failed);
     }
   }
 

@@ -10,12 +10,9 @@ import coffer.node.index.IndexNode;
 import coffer.node.index.database.RowCache;
 import coffer.node.part.Part;
 import coffer.node.rotation.FolderBinding;
-import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The index and the blobs of a standalone node's data folder, opened in this process. */
 final class OpenStore implements AutoCloseable {

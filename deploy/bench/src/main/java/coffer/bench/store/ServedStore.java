@@ -65,7 +65,13 @@ final class ServedStore implements AutoCloseable {
 
   Target target(String bucket) {
     return new Target(
-        "node", Endpoint.list(url), bucket, "us-east-1", launcher.root(), new Encryption.BucketDefault(), false);
+        "node",
+        Endpoint.list(url),
+        bucket,
+        "us-east-1",
+        launcher.root(),
+        new Encryption.BucketDefault(),
+        false);
   }
 
   /** Ends the node as {@code kill -9} does. */
