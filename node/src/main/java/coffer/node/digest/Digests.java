@@ -27,9 +27,8 @@ public final class Digests {
     for (var group : new String[] {"region", "zone"}) {
       var folder = data.resolve("index").resolve(group);
       if (Files.isDirectory(folder)) {
-        var rows = RowContents.of(folder);
+        var rows = RowContents.visit(folder, blob -> out.println("refers " + group + " " + blob));
         out.println("rows " + group + " " + rows.applied() + " " + rows.digest());
-        rows.blobs().forEach(blob -> out.println("refers " + group + " " + blob));
       }
     }
     BlobContents.visit(

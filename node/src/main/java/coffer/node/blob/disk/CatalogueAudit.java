@@ -88,7 +88,7 @@ final class CatalogueAudit {
     madeUpFor = missed;
     if (builds) {
       step(db -> rows.reached(new BuildStage.Complete()));
-      LOG.info("the catalogue of this node's blobs is built: {} entries", rows.totals().blobs());
+      LOG.info("the catalogue of this node's blobs is built");
     }
     return listed;
   }

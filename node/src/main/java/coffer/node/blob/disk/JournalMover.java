@@ -1,5 +1,7 @@
 package coffer.node.blob.disk;
 
+import java.util.Objects;
+import coffer.node.journal.Place;
 import coffer.node.blob.BlobId;
 import coffer.node.blob.ChunkStoreException;
 import coffer.node.blob.ChunkStoreException.Kind;
@@ -101,10 +103,11 @@ final class JournalMover implements AutoCloseable {
 
   private Move writeTable(ChunkDatabase db, long number) throws IOException, RocksDBException {
     var lost = new HashSet<Chunk>();
-    var chunks = packed.chunksIn(number);
+    var places = packed.chunksIn(number);
+    var chunks = List.copyOf(places.keySet());
     long weight =
         PackedTables.write(
-            db, pending, number, chunks, packed.pace(), (chunk, into) -> body(chunk, into, lost));
+            db, pending, number, chunks, packed.pace(), (chunk, into) -> body(chunk, Objects.requireNonNull(places.get(chunk)), into, lost));
     // In this order the sum of each partition is written about once.
     var blobs =
         chunks.stream()
@@ -116,10 +119,10 @@ final class JournalMover implements AutoCloseable {
   }
 
   /** Null when the chunk was deleted meanwhile or is damaged, which adds it to {@code lost}. */
-  private @Nullable ByteBuffer body(Chunk chunk, ByteBuffer into, Set<Chunk> lost)
+  private @Nullable ByteBuffer body(Chunk chunk, Place place, ByteBuffer into, Set<Chunk> lost)
       throws IOException {
     try {
-      var body = packed.readJournaled(chunk, into);
+      var body = packed.readJournaled(chunk.blob(), place, into);
       if (body != null) {
         return body;
       }

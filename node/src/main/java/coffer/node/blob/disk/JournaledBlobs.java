@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The blobs with chunks in the journal. Their entries exist only here, where the replay restores
  * them, and take the place of any that the stored catalogue has. Guarded by {@link PackedBlobs},
- * except for {@link #entries} and the totals.
+ * except for the entries and the totals.
  */
 final class JournaledBlobs {
   /**

@@ -35,7 +35,7 @@ final class PackedBlobs implements AutoCloseable {
 
   /** The number of records limits the heap and the replay of a start, if blobs are tiny. */
   static final Journal.Limits LIMITS =
-      new Journal.Limits(64 << 20, ChunkLayout.CHUNK_BYTES, 16_384);
+      new Journal.Limits(64 << 20, ChunkLayout.CHUNK_BYTES, 8192);
 
   private static final long COMPACTED_BYTES_MIN = 64L << 20;
   private static final long COMPACTED_BYTES_MAX = 4L << 30;
@@ -294,24 +294,22 @@ final class PackedBlobs implements AutoCloseable {
   }
 
   /** The live chunks in a journal file. */
-  synchronized List<PackedTables.Chunk> chunksIn(long number) {
-    var chunks = new ArrayList<PackedTables.Chunk>();
+  synchronized Map<PackedTables.Chunk, Place> chunksIn(long number) {
+    var chunks = new HashMap<PackedTables.Chunk, Place>();
     for (var blob : journaled.all()) {
       for (int chunk : blob.chunksIn(number)) {
-        chunks.add(new PackedTables.Chunk(blob.id(), chunk));
+        chunks.put(new PackedTables.Chunk(blob.id(), chunk), Objects.requireNonNull(blob.place(chunk)));
       }
     }
     return chunks;
   }
 
-  /** Reads a chunk to be moved; null when it was deleted meanwhile. */
-  @Nullable ByteBuffer readJournaled(PackedTables.Chunk chunk, ByteBuffer into) throws IOException {
-    Place place;
-    synchronized (this) {
-      var blob = journaled.get(chunk.blob());
-      place = blob == null ? null : blob.place(chunk.number());
-    }
-    return place == null ? null : journal.readChecked(place, into);
+  /**
+   * Reads a chunk to be moved; null when it was deleted meanwhile. Takes no lock, for which the
+   * mover would queue behind all writers.
+   */
+  @Nullable ByteBuffer readJournaled(BlobId id, Place place, ByteBuffer into) throws IOException {
+    return journaled.entry(id) == null ? null : journal.readChecked(place, into);
   }
 
   /** Writes the rows of blobs whose chunks in a journal file are in its table now, or lost. */
