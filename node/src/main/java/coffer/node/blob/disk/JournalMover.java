@@ -1,19 +1,19 @@
 package coffer.node.blob.disk;
 
-import java.util.Objects;
-import coffer.node.journal.Place;
 import coffer.node.blob.BlobId;
 import coffer.node.blob.ChunkStoreException;
 import coffer.node.blob.ChunkStoreException.Kind;
 import coffer.node.blob.catalogue.Entry;
 import coffer.node.blob.disk.PackedTables.Chunk;
 import coffer.node.journal.DamagedJournalException;
+import coffer.node.journal.Place;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -107,7 +107,12 @@ final class JournalMover implements AutoCloseable {
     var chunks = List.copyOf(places.keySet());
     long weight =
         PackedTables.write(
-            db, pending, number, chunks, packed.pace(), (chunk, into) -> body(chunk, Objects.requireNonNull(places.get(chunk)), into, lost));
+            db,
+            pending,
+            number,
+            chunks,
+            packed.pace(),
+            (chunk, into) -> body(chunk, Objects.requireNonNull(places.get(chunk)), into, lost));
     // In this order the sum of each partition is written about once.
     var blobs =
         chunks.stream()

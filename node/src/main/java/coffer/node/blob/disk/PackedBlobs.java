@@ -10,7 +10,6 @@ import coffer.node.partition.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +33,7 @@ final class PackedBlobs implements AutoCloseable {
   static final int STEP = 256;
 
   /** The number of records limits the heap and the replay of a start, if blobs are tiny. */
-  static final Journal.Limits LIMITS =
-      new Journal.Limits(64 << 20, ChunkLayout.CHUNK_BYTES, 8192);
+  static final Journal.Limits LIMITS = new Journal.Limits(64 << 20, ChunkLayout.CHUNK_BYTES, 8192);
 
   private static final long COMPACTED_BYTES_MIN = 64L << 20;
   private static final long COMPACTED_BYTES_MAX = 4L << 30;
@@ -298,7 +296,8 @@ final class PackedBlobs implements AutoCloseable {
     var chunks = new HashMap<PackedTables.Chunk, Place>();
     for (var blob : journaled.all()) {
       for (int chunk : blob.chunksIn(number)) {
-        chunks.put(new PackedTables.Chunk(blob.id(), chunk), Objects.requireNonNull(blob.place(chunk)));
+        chunks.put(
+            new PackedTables.Chunk(blob.id(), chunk), Objects.requireNonNull(blob.place(chunk)));
       }
     }
     return chunks;

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -129,7 +130,9 @@ final class TableCompaction {
       }
     }
     if (!alive.isEmpty()) {
-      rewrite(db, pending, alive);
+      // After a crash the catalogue may name a table that does not exist, and is dropped below.
+      long number = Math.max(PackedTables.nextCompacted(db), Collections.max(tables) + 1);
+      rewrite(db, pending, alive, number);
     }
     // Also for deletions: a row that a power cut brings back must find its table.
     blobs.sync(db);
@@ -142,9 +145,9 @@ final class TableCompaction {
   /**
    * @param alive the present table of each chunk
    */
-  private void rewrite(ChunkDatabase db, Path pending, Map<PackedTables.Chunk, Long> alive)
+  private void rewrite(
+      ChunkDatabase db, Path pending, Map<PackedTables.Chunk, Long> alive, long number)
       throws IOException, RocksDBException {
-    var number = PackedTables.nextCompacted(db);
     // Noted first, so that a later compaction finds the table if this one does not get to its end.
     blobs.written(db, number, 0);
     blobs.sync(db);

@@ -90,6 +90,24 @@ final class StoredCatalogueTest {
     }
   }
 
+  @Test
+  void compactionKeepsBlobsAfterCrashBeforeItsTableWasWritten() throws Exception {
+    var packed = fill();
+    try (var db = ChunkDatabase.open(folder)) {
+      for (var blob : packed.subList(1, packed.size())) {
+        PackedRows.delete(db, blob);
+      }
+      db.catalogue().written(PackedTables.nextCompacted(db), 0);
+    }
+    try (var store = open()) {
+      StoreFolders.await(
+          () ->
+              store.use(db -> db.catalogue().tables(0, 9)).stream()
+                  .allMatch(table -> table.live() == table.written()));
+      assertEquals(1, store.readVerified(packed.getFirst(), 0).length);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"2\n", "3\n"})
   void storeOfEarlierReleaseGetsNewCatalogue(String format) throws IOException {
