@@ -60,7 +60,7 @@ final class S3ApiPageTest {
       In stores that commit 3bcc319 or an earlier one created, tags also give access to buckets whose status has never been set. Tags of directory buckets always count.
       CreateBucket takes tags for both kinds of buckets, and then also needs the action `TagResource`.
 
-      In a cluster, blocking SSE-C and enabling ABAC need an answer from every node, because [earlier releases](../operate/upgrade.md) would ignore them.
+      In a cluster, blocking SSE-C and enabling ABAC need [feature level 3](../design/decisions/0037-a-stored-feature-level.md), because [earlier releases](../operate/upgrade.md) would ignore them.
 
       """;
 
