@@ -78,7 +78,8 @@ final class StoredCatalogueTest {
   @Test
   void journalHoldsLimitedNumberOfTinyBlobsAndTheirSpaceIsFreed() {
     try (var store = open()) {
-      var tiny = blobs.writeTiny(store, PackedBlobs.LIMITS.fileRecords() + 10);
+      // Two files, since the deletion of one weighs too little to start a compaction.
+      var tiny = blobs.writeTiny(store, 2 * PackedBlobs.LIMITS.fileRecords() + 10);
       awaitMoved(store);
       assertEquals(10, store.packed().journaled.all().size());
       blobs.assertIn(store);
