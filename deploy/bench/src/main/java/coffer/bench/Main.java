@@ -229,7 +229,7 @@ public final class Main implements Callable<Integer> {
       least = size + 1;
     }
     var coffer = Path.of(System.getProperty("bench.coffer", "coffer"));
-    return new StoreGrowth(coffer, folder, System.out).run(sizes) ? 0 : FAILED;
+    return StoreGrowth.run(coffer, folder, sizes, System.out) ? 0 : FAILED;
   }
 
   @Command(

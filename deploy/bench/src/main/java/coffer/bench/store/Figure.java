@@ -10,7 +10,7 @@ enum Figure {
   COMPARISON_BYTES("comparison that finds nothing, bytes read", 1.2),
   REPAIR_ENTRIES("100 missing blobs, entries read", Double.POSITIVE_INFINITY),
   REPAIR_TIME("100 missing blobs, found and repaired, ms", 2),
-  FILL_TIME("fill, µs for each new blob", Double.POSITIVE_INFINITY),
+  FILL_TIME("fill, µs for each blob", Double.POSITIVE_INFINITY),
   SCRUB_TIME("scrub, µs for each blob", Double.POSITIVE_INFINITY),
   BACKUP_TIME("backup, µs for each blob", Double.POSITIVE_INFINITY);
 

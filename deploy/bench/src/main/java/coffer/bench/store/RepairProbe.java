@@ -18,13 +18,12 @@ import coffer.node.repair.Scrub;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * Comparison, repair and scrub of a stopped store, by the classes of a cluster's node. Each
@@ -50,37 +49,51 @@ final class RepairProbe {
     this.peer = peer;
   }
 
-  /** Prints the figures of the data folder that is named; a JVM of its own shows their heap. */
+  enum Task {
+    REPAIR,
+    /** With one comparison and one repair before it. */
+    SCRUB
+  }
+
+  /** Does a {@link Task} on a data folder, and prints its figures. */
   public static void main(String[] arguments) throws InterruptedException {
-    var data = Path.of(arguments[0]);
+    var data = Path.of(arguments[1]);
     var chunks = data.resolveSibling("peer");
     try (var store = new OpenStore(data);
         var peer = OpenDisk.in(chunks)) {
-      var figures = new RepairProbe(store, peer.disk()).figures();
+      var probe = new RepairProbe(store, peer.disk());
+      var figures =
+          switch (Task.valueOf(arguments[0])) {
+            case REPAIR -> probe.repairFigures();
+            case SCRUB -> probe.scrubFigures();
+          };
       // A small store is done before a collection is forced from outside.
       System.gc();
       figures.forEach((figure, value) -> System.out.println(figure + " " + value));
-    } finally {
-      DataFolder.delete(chunks);
     }
+    DataFolder.delete(chunks);
   }
 
-  private Map<Figure, Double> figures() throws InterruptedException {
-    var figures = new EnumMap<Figure, Double>(Figure.class);
-    figures.put(Figure.COMPARISON_BYTES, (double) compare(0).bytes());
-    var rounds = new ArrayList<Cost>();
-    for (int round = 0; round < WARM_ROUNDS + ROUNDS; round++) {
-      rounds.add(compare(MISSING));
-    }
-    var measured = rounds.subList(WARM_ROUNDS, rounds.size());
-    figures.put(
-        Figure.REPAIR_TIME, Spread.of(measured.stream().map(Cost::millis).toList()).median());
-    figures.put(
-        Figure.REPAIR_ENTRIES, measured.stream().mapToLong(Cost::entries).average().orElseThrow());
+  private Map<Figure, Double> repairFigures() {
+    var rounds =
+        Stream.generate(() -> compare(MISSING))
+            .limit(WARM_ROUNDS + ROUNDS)
+            .toList()
+            .subList(WARM_ROUNDS, WARM_ROUNDS + ROUNDS);
+    return Map.of(
+        Figure.REPAIR_TIME,
+        Spread.of(rounds.stream().map(Cost::millis).toList()).median(),
+        Figure.REPAIR_ENTRIES,
+        rounds.stream().mapToLong(Cost::entries).average().orElseThrow());
+  }
+
+  private Map<Figure, Double> scrubFigures() throws InterruptedException {
+    double compared = compare(0).bytes();
+    compare(MISSING);
     long start = System.nanoTime();
     long blobs = scrub();
-    figures.put(Figure.SCRUB_TIME, (System.nanoTime() - start) / 1e3 / blobs);
-    return figures;
+    double each = (System.nanoTime() - start) / 1e3 / blobs;
+    return Map.of(Figure.COMPARISON_BYTES, compared, Figure.SCRUB_TIME, each);
   }
 
   /** Deletes so many blobs, then compares, and checks that they are back. */
