@@ -185,13 +185,18 @@ public final class Quarantine {
     if (!named.isEmpty()) {
       LOG.warn("rows name {} blobs whose quarantine is over; they stay", named.size());
     }
+    // The scan can take hours, and a restore may have begun and ended behind it.
+    index.catchUp();
     long deleted = 0;
     for (int from = 0; from < unnamed.size(); from += BATCH) {
       if (held.getAsBoolean()) {
         // The next review finds what is left.
         return deleted;
       }
-      var batch = closed(unnamed.subList(from, Math.min(unnamed.size(), from + BATCH)));
+      var batch =
+          closed(unnamed.subList(from, Math.min(unnamed.size(), from + BATCH))).stream()
+              .filter(blob -> index.find(blob).isEmpty())
+              .toList();
       local.delete(batch).toCompletableFuture().join();
       deleted += batch.size();
     }

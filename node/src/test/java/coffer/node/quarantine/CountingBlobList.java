@@ -24,6 +24,7 @@ public final class CountingBlobList implements BlobList {
   public int scans;
   public int largestScan;
   public Runnable beforeScan = () -> {};
+  public Runnable afterScan = () -> {};
 
   private final Supplier<Collection<ListedBlob>> rows;
   private List<ListedBlob> listed = List.of();
@@ -72,10 +73,13 @@ public final class CountingBlobList implements BlobList {
     scans++;
     largestScan = Math.max(largestScan, blobIds.size());
     beforeScan.run();
-    return rows.get().stream()
-        .map(ListedBlob::blobId)
-        .filter(blobIds::contains)
-        .collect(Collectors.toSet());
+    var named =
+        rows.get().stream()
+            .map(ListedBlob::blobId)
+            .filter(blobIds::contains)
+            .collect(Collectors.toSet());
+    afterScan.run();
+    return named;
   }
 
   private BlobList whole() {

@@ -97,6 +97,15 @@ final class QuarantineTest {
   }
 
   @Test
+  void blobThatIsRestoredBehindTheScanStays() {
+    var blob = write(1);
+    sweep();
+    index.afterScan = () -> rows.addAll(blob);
+    assertEquals(Set.of(), sweepAfter(DAY));
+    assertEquals(0, state().blobs());
+  }
+
+  @Test
   void rowsThatLagDeleteNothing() {
     var blob = write(1);
     sweep();
