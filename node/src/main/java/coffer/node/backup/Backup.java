@@ -122,13 +122,14 @@ public final class Backup {
 
   /** Copies all but the manifest, which it returns. */
   private Manifest copyAll(Path data, Consumer<String> progress) throws IOException {
+    // First: the lists of a backup that was frozen later may lack blobs that this one needs.
+    readBefore(progress);
+    Copied.in(place).forEach(this::buildOn);
     var began = clock.instant();
     var frozen = new ArrayList<Frozen>();
     for (var group : about.groups()) {
       frozen.add(freeze(group));
     }
-    readBefore(progress);
-    Copied.in(place).forEach(this::buildOn);
     try (var blobs = new BlobCopy(node, files, pace, progress)) {
       var groups = new ArrayList<Group>();
       for (int at = 0; at < frozen.size(); at++) {
