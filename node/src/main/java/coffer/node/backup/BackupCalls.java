@@ -5,6 +5,7 @@ import coffer.kms.stage.StageFailure;
 import coffer.node.backup.NodeCall.Description;
 import coffer.node.blob.replica.ChunkCalls;
 import coffer.node.index.ObjectRestore;
+import coffer.node.index.SavedIndex;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.placement.Scope;
@@ -31,6 +32,8 @@ final class BackupCalls {
   private static final String WAY_OUT =
       "start the nodes that are down, or use coffer recover if they are gone for good";
   private static final String NOT_WRITTEN = "the rows were not written";
+  private static final String OVERTAKEN =
+      "another command or a client has written to this cluster meanwhile: this restore has stopped";
 
   private final BackupService.Dependencies node;
   private final GarbageHold hold;
@@ -108,7 +111,13 @@ final class BackupCalls {
         var begun = mark.read();
         yield begun.isEmpty() ? NOTHING : NodeCall.JSON.writeValueAsBytes(begun.get());
       }
-      case NodeCall.MarkRestore(var progress) -> changed(mark.write(progress));
+      case NodeCall.MarkRestore(var progress) -> {
+        awaitIndex();
+        if (!mark.admits(progress, node.index().backup().isEmpty(Restore.REGION))) {
+          throw new IOException(OVERTAKEN);
+        }
+        yield changed(mark.write(progress));
+      }
       case NodeCall.EndRestore() -> changed(mark.remove());
       case NodeCall.Freeze(var job, var group) -> forward(received, job, group);
       case NodeCall.ListBlobs list -> forward(received, list.job(), list.group());
@@ -119,9 +128,15 @@ final class BackupCalls {
       case NodeCall.FileKey(var stored, var rootKey) -> secrets.of(rootKey).fileKey(stored);
       case NodeCall.Seal(var digest, var rootKey) ->
           NodeCall.JSON.writeValueAsBytes(secrets.of(rootKey).seal(digest));
-      case NodeCall.WriteRows(var from, var to, var unbound) ->
-          refused(node.index().backup().restore(from, to, unbound, call.bytes()));
+      case NodeCall.WriteRows(var from, var to, var unbound) -> {
+        var rows = call.bytes();
+        if (!SavedIndex.isNameBatch(rows)) {
+          requireDataTaken();
+        }
+        yield refused(node.index().backup().restore(from, to, unbound, rows));
+      }
       case NodeCall.HideObjects(var from, var to, var unbound) -> {
+        requireDataTaken();
         done(node.index().backup().hide(from, to, unbound, call.bytes()), NOT_WRITTEN);
         yield NOTHING;
       }
@@ -143,6 +158,13 @@ final class BackupCalls {
         yield NOTHING;
       }
     };
+  }
+
+  private void requireDataTaken() throws IOException {
+    awaitIndex();
+    if (!mark.takesData()) {
+      throw new IOException(OVERTAKEN);
+    }
   }
 
   private ObjectRestore objects(NodeCall.From from) {

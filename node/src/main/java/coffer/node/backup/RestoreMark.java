@@ -53,6 +53,25 @@ final class RestoreMark {
         : Optional.empty();
   }
 
+  /**
+   * Whether rows of objects may be written. Not once buckets can appear: a second command that is
+   * slower would bring back what clients have deleted, with blobs that are garbage.
+   */
+  boolean takesData() throws IOException {
+    return read().filter(begun -> !begun.dataWritten()).isPresent();
+  }
+
+  /**
+   * Whether a command may note this, and so go on.
+   *
+   * @param empty whether the cluster is; without a mark it is not after another command has ended
+   */
+  boolean admits(Progress next, boolean empty) throws IOException {
+    return read()
+        .map(now -> now.backup().equals(next.backup()) && (next.dataWritten() || !now.dataWritten()))
+        .orElse(empty);
+  }
+
   /** Completes with false when another command has changed the mark meanwhile. */
   CompletionStage<Boolean> write(Progress progress) throws IOException {
     var value = NodeCall.JSON.writeValueAsBytes(progress);

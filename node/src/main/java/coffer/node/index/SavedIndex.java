@@ -157,6 +157,12 @@ public final class SavedIndex implements AutoCloseable {
     batch.end();
   }
 
+  /** Whether a batch is one of {@link #forEachNameBatch}. */
+  public static boolean isNameBatch(byte[] batch) {
+    var rows = RowChanges.decode(batch);
+    return rows.touches(RowKeys.KEY_RING) || rows.touches(RowKeys.BUCKET);
+  }
+
   /** The objects, versions and uploads that consist of any of these blobs. */
   public SavedDamage damage(Predicate<String> lost, Scratch scratch) throws IOException {
     return new SavedDamage(rows, lost, scratch);

@@ -34,6 +34,24 @@ final class RestoreMarkTest {
     assertFalse(done(mark.write(new Progress("a", false))));
   }
 
+  @Test
+  void slowerCommandWritesNoDataOnceBucketsCanAppear() throws IOException {
+    var begun = new Progress("a", false);
+    assertTrue(mark.admits(begun, true));
+    done(mark.write(begun));
+    assertTrue(mark.takesData());
+    assertTrue(mark.admits(begun, false));
+    assertFalse(mark.admits(new Progress("b", false), false));
+
+    done(mark.write(new Progress("a", true)));
+    assertFalse(mark.takesData());
+    assertFalse(mark.admits(begun, false));
+
+    done(mark.remove());
+    assertFalse(mark.takesData());
+    assertFalse(mark.admits(begun, false));
+  }
+
   private static boolean done(CompletionStage<Boolean> stage) {
     return stage.toCompletableFuture().join();
   }

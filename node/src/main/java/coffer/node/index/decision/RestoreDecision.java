@@ -3,6 +3,7 @@ package coffer.node.index.decision;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.node.index.row.BucketCodec;
+import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.ObjectVersion;
@@ -13,7 +14,7 @@ import java.util.Optional;
 
 /**
  * The decision about rows of a backup. Buckets, KMS keys and identities that exist stay as they
- * are, and so do locked objects: an interrupted restore is repeated while clients may already use
+ * are, and so do extents and locked objects: an interrupted restore is repeated while clients may already use
  * what it has restored. A pure function.
  */
 public final class RestoreDecision {
@@ -44,6 +45,9 @@ public final class RestoreDecision {
   }
 
   private static boolean isNew(IndexView view, byte[] key, byte[] value) {
+    if (key[0] == RowKeys.EXTENT) {
+      return isNewExtent(view, key, value);
+    }
     if (key[0] == RowKeys.OBJECT || key[0] == RowKeys.VERSION) {
       return view.get(key).filter(present -> isLocked(key[0], present)).isEmpty();
     }
@@ -57,6 +61,17 @@ public final class RestoreDecision {
       throw new S3Exception(S3Error.BucketAlreadyExists);
     }
     return present.isEmpty();
+  }
+
+  /** One that is there may be a part that was replaced. Garbage is deleted whoever names it. */
+  private static boolean isNewExtent(IndexView view, byte[] key, byte[] value) {
+    if (view.get(key).isPresent()) {
+      return false;
+    }
+    if (ExtentCodec.blobId(value).filter(id -> GarbageDecisions.isGarbage(view, id)).isPresent()) {
+      throw new S3Exception(S3Error.InvalidRequest, "The data was restored and deleted already.");
+    }
+    return true;
   }
 
   private static boolean isLocked(byte kind, byte[] row) {

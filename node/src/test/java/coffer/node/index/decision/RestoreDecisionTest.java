@@ -37,6 +37,28 @@ final class RestoreDecisionTest {
   }
 
   @Test
+  void extentNeitherReplacesAPartNorNamesGarbage() {
+    view.apply(BucketDecisions.create(view, bucket));
+    view.apply(UploadDecisions.create(view, bucket, Samples.upload("k", "u")));
+    putPart(1);
+    var key = RowKeys.extent(bucket.id(), RowKeys.uploadGroup("k", "u"), 1);
+    var saved = new RowChanges().put(key, view.get(key).orElseThrow()).encode();
+    putPart(2);
+    var replaced = view.get(key).orElseThrow();
+
+    view.apply(RestoreDecision.restore(view, saved));
+    assertArrayEquals(replaced, view.get(key).orElseThrow());
+
+    view.apply(UploadDecisions.abort(view, bucket, "k", "u", Samples.NOW));
+    assertRefused(S3Error.InvalidRequest, () -> RestoreDecision.restore(view, saved));
+  }
+
+  private void putPart(int blob) {
+    var part = Samples.extent(1, blob, 10, Samples.run(blob));
+    view.apply(UploadDecisions.putPart(view, bucket, "k", "u", part, Samples.NOW));
+  }
+
+  @Test
   void bucketOfClientIsNotReplaced() {
     view.apply(BucketDecisions.create(view, Samples.bucket("b", 2)));
     assertRefused(
