@@ -1,5 +1,6 @@
 package coffer.node.rocksdb;
 
+import coffer.kms.durable.DurableFile;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -34,6 +36,9 @@ public final class BlobFile {
   private static final int FOOTER_BYTES = 32;
   private static final int BUFFER_BYTES = 64 << 10;
   private static final int MASK = 0xa282ead8;
+
+  /** One name for all, so that the next erasure deletes what a crash has left. */
+  private static final String COPY = "erasing";
 
   private BlobFile() {}
 
@@ -78,10 +83,30 @@ public final class BlobFile {
 
   /**
    * Overwrites with zeros the values that keys with a given first byte no longer have. No table may
-   * refer to them any more. Durable when it returns, and can be repeated after a crash.
+   * refer to them any more. Durable when it returns, and can be repeated after a crash. Other
+   * hard links keep their content, since the tables beside them may still refer to it.
    */
   public static void erase(Path file, byte kind, Values present)
       throws IOException, RocksDBException {
+    var copy = file.resolveSibling(COPY);
+    Files.deleteIfExists(copy);
+    if (Files.getAttribute(file, "unix:nlink").equals(1)) {
+      eraseIn(file, kind, present, true);
+    } else if (eraseIn(file, kind, present, false)) {
+      Files.copy(file, copy);
+      eraseIn(copy, kind, present, true);
+      Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.forceFolder(file.resolveSibling(""));
+    }
+  }
+
+  /**
+   * @param write false to only look
+   * @return whether the file has had an earlier value that was not zeros yet
+   */
+  private static boolean eraseIn(Path file, byte kind, Values present, boolean write)
+      throws IOException, RocksDBException {
+    boolean found = false;
     try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       var in = Channels.newInputStream(channel);
       long end = channel.size() - FOOTER_BYTES;
@@ -96,14 +121,19 @@ public final class BlobFile {
         if (head.get(RECORD_HEAD_BYTES) == kind) {
           channel.position(at + RECORD_HEAD_BYTES);
           var key = read(in, keyBytes).array();
-          if (!Arrays.equals(read(in, valueBytes).array(), present.of(key))) {
-            writeZeros(channel.position(at + 28), key, valueBytes);
+          var value = read(in, valueBytes).array();
+          if (!Arrays.equals(value, present.of(key))) {
+            found |= !Arrays.equals(value, new byte[valueBytes]);
+            if (write) {
+              writeZeros(channel.position(at + 28), key, valueBytes);
+            }
           }
         }
         at += RECORD_HEAD_BYTES + keyBytes + valueBytes;
       }
       channel.force(false);
     }
+    return found;
   }
 
   /** Writes a record from its second checksum on. */

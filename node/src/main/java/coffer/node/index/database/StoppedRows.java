@@ -44,10 +44,10 @@ public final class StoppedRows implements AutoCloseable {
     }
   }
 
-  /** Reads all tables, and compares them with their checksums. */
+  /** Reads all tables and blob files, and compares them with their checksums. */
   public void verify() throws IOException {
     try {
-      database.rocks.verifyChecksum();
+      database.verify();
     } catch (RocksDBException e) {
       throw failed(e);
     }
@@ -99,7 +99,7 @@ public final class StoppedRows implements AutoCloseable {
   }
 
   /**
-   * Changes the rows of a kind, and rewrites the tables that have earlier forms of them.
+   * Changes the rows of a kind, and leaves no earlier form of them in tables or blob files.
    *
    * @param change gets a row's key and value, and returns its value
    */
@@ -124,6 +124,7 @@ public final class StoppedRows implements AutoCloseable {
           database.rocks.getDefaultColumnFamily(), prefix, RowKeys.prefixEnd(prefix), compaction);
       RowInstallation.dropLeftovers(directory);
       Folders.delete(FolderSwap.transfers(directory));
+      database.eraseEarlierValues(kind);
     } catch (RocksDBException | CorruptRowException e) {
       throw failed(e);
     }

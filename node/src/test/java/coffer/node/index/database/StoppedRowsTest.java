@@ -2,15 +2,19 @@ package coffer.node.index.database;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
 import coffer.node.log.DamagedLogException;
+import coffer.node.rocksdb.BlobFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StoppedRowsTest {
   private static final int ROWS = 100_002;
   private static final byte[] VALUE = {1, 2, 3};
+  private static final byte[] SECRET = RowKeys.keyRing("secret");
 
   private static RowBinding binding(String letter) {
     return new RowBinding(letter.repeat(RowBinding.KEY_BYTES).getBytes(StandardCharsets.US_ASCII));
@@ -54,6 +59,68 @@ final class StoppedRowsTest {
         }
         assertThrows(ForgedRowException.class, () -> next.open(forged, database.rocks.get(forged)));
       }
+    }
+  }
+
+  @Test
+  void replacedSecretLeavesNoTraceInBlobFiles(@TempDir Path folder) throws Exception {
+    var file = blobFileWithSecret(folder);
+
+    replaceSecret(folder);
+
+    assertFalse(hasSecret(file));
+  }
+
+  @Test
+  void erasureSparesOtherHardLinks(@TempDir Path folder) throws Exception {
+    var index = folder.resolve("index");
+    var file = blobFileWithSecret(index);
+    var link = Files.createLink(folder.resolve("link"), file);
+    var before = Files.readAllBytes(link);
+
+    replaceSecret(index);
+
+    assertFalse(hasSecret(file));
+    assertArrayEquals(before, Files.readAllBytes(link));
+  }
+
+  private static void replaceSecret(Path folder) throws Exception {
+    try (var rows = new StoppedRows(folder)) {
+      rows.replace(
+          RowKeys.KEY_RING, binding("o"), (key, value) -> Arrays.equals(key, SECRET) ? VALUE : value);
+      rows.verify();
+    }
+  }
+
+  private static boolean hasSecret(Path file) throws Exception {
+    return Files.readString(file, StandardCharsets.ISO_8859_1).contains("earlier secret");
+  }
+
+  @Test
+  void damagedBlobFileIsFound(@TempDir Path folder) throws Exception {
+    var file = blobFileWithSecret(folder);
+    var content = Files.readAllBytes(file);
+    content[content.length / 2] ^= 1;
+    Files.write(file, content);
+
+    try (var rows = new StoppedRows(folder)) {
+      assertThrows(DamagedLogException.class, rows::verify);
+    }
+  }
+
+  /** A second long value keeps the file alive; two tables overlap, or they would only be moved. */
+  private static Path blobFileWithSecret(Path folder) throws Exception {
+    var secret = "an earlier secret".repeat(100).getBytes(StandardCharsets.US_ASCII);
+    var other = RowKeys.keyRing("other");
+    try (var cache = new RowCache(1 << 20);
+        var database = RowDatabase.open(folder, cache.blocks)) {
+      for (int table = 0; table < 2; table++) {
+        database.rocks.put(SECRET, binding("o").bind(SECRET, secret));
+        database.rocks.put(other, binding("o").bind(other, new byte[2000]));
+        database.flush();
+      }
+      database.rocks.compactRange();
+      return database.tableFiles().stream().filter(BlobFile::is).findFirst().orElseThrow();
     }
   }
 }
