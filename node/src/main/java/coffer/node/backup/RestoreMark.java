@@ -68,7 +68,8 @@ final class RestoreMark {
    */
   boolean admits(Progress next, boolean empty) throws IOException {
     return read()
-        .map(now -> now.backup().equals(next.backup()) && (next.dataWritten() || !now.dataWritten()))
+        .map(
+            now -> now.backup().equals(next.backup()) && (next.dataWritten() || !now.dataWritten()))
         .orElse(empty);
   }
 

@@ -83,8 +83,8 @@ public final class BlobFile {
 
   /**
    * Overwrites with zeros the values that keys with a given first byte no longer have. No table may
-   * refer to them any more. Durable when it returns, and can be repeated after a crash. Other
-   * hard links keep their content, since the tables beside them may still refer to it.
+   * refer to them any more. Durable when it returns, and can be repeated after a crash. Other hard
+   * links keep their content, since the tables beside them may still refer to it.
    */
   public static void erase(Path file, byte kind, Values present)
       throws IOException, RocksDBException {

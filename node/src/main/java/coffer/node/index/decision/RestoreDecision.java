@@ -14,8 +14,8 @@ import java.util.Optional;
 
 /**
  * The decision about rows of a backup. Buckets, KMS keys and identities that exist stay as they
- * are, and so do extents and locked objects: an interrupted restore is repeated while clients may already use
- * what it has restored. A pure function.
+ * are, and so do extents and locked objects: an interrupted restore is repeated while clients may
+ * already use what it has restored. A pure function.
  */
 public final class RestoreDecision {
   private RestoreDecision() {}

@@ -87,7 +87,9 @@ final class StoppedRowsTest {
   private static void replaceSecret(Path folder) throws Exception {
     try (var rows = new StoppedRows(folder)) {
       rows.replace(
-          RowKeys.KEY_RING, binding("o"), (key, value) -> Arrays.equals(key, SECRET) ? VALUE : value);
+          RowKeys.KEY_RING,
+          binding("o"),
+          (key, value) -> Arrays.equals(key, SECRET) ? VALUE : value);
       rows.verify();
     }
   }
