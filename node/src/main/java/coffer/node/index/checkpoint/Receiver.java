@@ -39,6 +39,9 @@ final class Receiver {
   private final AtomicInteger working = new AtomicInteger();
   private volatile Instant worked;
 
+  /** Where damaged rows last stopped taking entries; 0 if none did. */
+  private volatile long frozenAt;
+
   private interface Attempt {
     void with(Source source) throws IOException;
   }
@@ -106,7 +109,8 @@ final class Receiver {
   }
 
   private void replaceFrom(Source source) throws IOException {
-    installer.install(source, 0, received -> overtake(source, received));
+    // A source that stays behind the frozen rows must show no progress, or it is never given up.
+    installer.install(source, Math.max(0, frozenAt - 1), received -> overtake(source, received));
     LOG.warn(
         "replaced the damaged index rows of {} by those of node {} at log entry {}",
         replica.group(),
@@ -119,6 +123,7 @@ final class Receiver {
     StagedRows.verify(received);
     replica.rows().health().freeze();
     long reached = replica.rows().applied().index();
+    frozenAt = reached;
     if (received.applied().index() < reached) {
       source.entries(
           received.applied().index(),

@@ -317,6 +317,19 @@ final class ReceiverTest {
   }
 
   @Test
+  void replacementGivesUpSourceThatStaysBehind() throws IOException {
+    int more = (int) (Receiver.WORTH_WAITING_BYTES / ENTRY_BYTES);
+    source.write(more - ENTRIES);
+    behind.write(more);
+    other.write(more + 1);
+    behind.knows(source, other);
+    assertThrows(IOException.class, () -> behind.receiver.replace(Optional.empty()));
+    behind.now = behind.now.plus(Duration.ofMinutes(1));
+    assertTrue(behind.receiver.replace(Optional.empty()));
+    assertEquals(SomeRows.digest(other.rows), SomeRows.digest(behind.rows));
+  }
+
+  @Test
   void replacementOvertakesRowsThatWentOnMeanwhile() throws IOException {
     behind.write(ENTRIES - 1);
     source.beforeAnswer =
