@@ -27,11 +27,22 @@ public record SegmentFile(Path path, long first, long last) {
   /** The non-empty segments in a folder, oldest first; none if the folder does not exist. */
   public static List<SegmentFile> in(Path folder) throws IOException {
     var found = new ArrayList<SegmentFile>();
+    for (var segment : named(folder)) {
+      if (Files.size(segment.path) > 0) {
+        found.add(segment);
+      }
+    }
+    return found;
+  }
+
+  /** As {@link #in}, by their names alone: it does not fail when a running log renames one. */
+  public static List<SegmentFile> named(Path folder) throws IOException {
+    var found = new ArrayList<SegmentFile>();
     if (Files.isDirectory(folder)) {
       try (var files = Files.newDirectoryStream(folder, "log_*")) {
         for (var file : files) {
           var name = NAME.matcher(file.getFileName().toString());
-          if (name.matches() && Files.size(file) > 0) {
+          if (name.matches()) {
             found.add(
                 name.group(3) == null
                     ? new SegmentFile(

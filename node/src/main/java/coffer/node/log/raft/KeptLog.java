@@ -94,7 +94,7 @@ public final class KeptLog {
       if (holds.isEmpty()) {
         return;
       }
-      for (var segment : SegmentFile.in(current)) {
+      for (var segment : SegmentFile.named(current)) {
         var name = kept.resolve(segment.path().getFileName());
         boolean purged = !segment.open() && segment.last() <= index;
         if (purged && segment.last() > holds.getFirst().after && Files.notExists(name)) {

@@ -60,6 +60,17 @@ final class KeptLogTest {
   }
 
   @Test
+  void segmentsAreKeptWhileRatisRenamesTheOpenOne() throws IOException {
+    var log = started(Long.MAX_VALUE);
+    log.hold("n", 2);
+    // Listed, and gone when it is looked at.
+    Files.createSymbolicLink(
+        segments.getLast().resolveSibling("log_inprogress_9"), raft.resolve("gone"));
+    log.beforePurge(5);
+    assertEquals(3, files.kept());
+  }
+
+  @Test
   void nothingIsKeptWithoutHold() throws IOException {
     var log = started(Long.MAX_VALUE);
     purge(log, 5);
