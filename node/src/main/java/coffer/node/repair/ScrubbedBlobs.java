@@ -42,7 +42,7 @@ record ScrubbedBlobs(
 
   private void verify(HeldBlob blob, Throttle throttle) throws InterruptedException {
     if (!local.isOpen(blob.blobId())) {
-      var verdict = CopyVerdict.of(local, blob.blobId(), throttle);
+      var verdict = CopyVerdict.of(local, blob.blobId(), 0, Math.max(1, blob.chunks()), throttle);
       // A part of a copy can show damage, but not soundness.
       if (blob.whole() || verdict instanceof CopyVerdict.Damaged) {
         verdicts.accept(blob.blobId(), verdict);
