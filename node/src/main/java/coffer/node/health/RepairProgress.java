@@ -6,9 +6,13 @@ import coffer.node.repair.Healing;
 import coffer.node.status.ClusterStatusSource;
 import java.time.Instant;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The progress of a node's repair, as its report to other nodes has it. */
 public final class RepairProgress implements Supplier<ClusterStatusSource.Copies> {
+  private static final Logger LOG = LoggerFactory.getLogger(RepairProgress.class);
+
   private final Healing healing;
   private final Members members;
   private volatile long unmoved = 1;
@@ -21,7 +25,14 @@ public final class RepairProgress implements Supplier<ClusterStatusSource.Copies
   /** Counts the blobs that other nodes still lack, while this node leaves. */
   public void countUnmoved() {
     if (members.self().state() == Member.State.LEAVING) {
-      healing.unmoved().thenAccept(left -> unmoved = left);
+      healing
+          .unmoved()
+          .thenAccept(left -> unmoved = left)
+          .exceptionally(
+              failed -> {
+                LOG.warn("cannot count the blobs that have yet to move: {}", failed.getMessage());
+                return null;
+              });
     }
   }
 
