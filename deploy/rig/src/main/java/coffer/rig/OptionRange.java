@@ -18,6 +18,13 @@ final class OptionRange {
     return value;
   }
 
+  /** As {@link #check}, but 0 is allowed. */
+  static void checkOrNone(String option, int value, int max) {
+    if (value < 0 || value > max) {
+      throw new IllegalArgumentException(option + " is from 0 to " + max);
+    }
+  }
+
   /**
    * Returns the duration that {@code --minutes} gives.
    *

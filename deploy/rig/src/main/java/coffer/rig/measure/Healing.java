@@ -22,17 +22,29 @@ public final class Healing {
   private static final int MIB = 1 << 20;
   private static final int LARGE = 8 * MIB;
   private static final int SMALL = MIB / 4;
-  private static final int FILLERS = 4;
+  private static final int TINY = 16 << 10;
+  private static final int FILLERS = 16;
   private static final int DISK_MIB = 1024;
   private static final int FREE_TIMES = 4;
 
-  /** The node's fixed limit for copying, in bytes per second. */
-  private static final long RATE_LIMIT = 64L * MIB;
+    /** For which the clients' latency is measured before and after the refill. */
+  private static final Duration CALM = Duration.ofSeconds(20);
 
   private final MeasuredCluster cluster;
 
   private Healing(MeasuredCluster cluster) {
     this.cluster = cluster;
+  }
+
+  /**
+   * What is measured. Sizes are the totals in MiB of objects of 8 MiB, 256 KiB and 16 KiB.
+   *
+   * @param clients at each of the two other nodes during the refill; 0 for an idle cluster
+   */
+  public record Plan(int large, int small, int tiny, int clients) {
+    long bytes() {
+      return ((long) large + small + tiny) * MIB;
+    }
   }
 
   /**
@@ -44,15 +56,19 @@ public final class Healing {
    */
   public static void run(Path folder, int largeMebibytes, int smallMebibytes)
       throws IOException, InterruptedException {
+    run(folder, new Plan(largeMebibytes, smallMebibytes, 0, 0));
+  }
+
+  /** Runs the measurement in a new folder, and prints the results. */
+  public static void run(Path folder, Plan plan) throws IOException, InterruptedException {
     Files.createDirectories(folder);
-    long wanted = (long) (largeMebibytes + smallMebibytes) * MIB;
     long free = Files.getFileStore(folder).getUsableSpace();
-    if (free < wanted * FREE_TIMES) {
+    if (free < plan.bytes() * FREE_TIMES) {
       throw new IOException("three replicas need more than the " + free + " B of free space");
     }
     printDisk(folder);
     try (var cluster = MeasuredCluster.start(folder)) {
-      new Healing(cluster).measure(largeMebibytes, smallMebibytes);
+      new Healing(cluster).measure(plan);
     }
     printDisk(folder);
   }
@@ -68,12 +84,32 @@ public final class Healing {
     return "%.0f MB/s".formatted(bytesPerSecond / 1e6);
   }
 
-  private void measure(int largeMebibytes, int smallMebibytes)
-      throws IOException, InterruptedException {
-    fill("large", LARGE, largeMebibytes / (LARGE / MIB));
-    fill("small", SMALL, smallMebibytes * (MIB / SMALL));
+  private void measure(Plan plan) throws IOException, InterruptedException {
+    long begun = System.nanoTime();
+    fill("large", LARGE, plan.large() / (LARGE / MIB));
+    fill("small", SMALL, plan.small() * (MIB / SMALL));
+    fill("tiny", TINY, plan.tiny() * (MIB / TINY));
+    double putSeconds = (System.nanoTime() - begun) / 1e9;
     cluster.awaitHealed();
-    var victim = cluster.all().getLast();
+    var others = cluster.all().subList(0, cluster.all().size() - 1);
+    try (var load = new SmallRequests(cluster, others, plan.clients())) {
+      var calm = plan.clients() > 0 ? CALM : Duration.ZERO;
+      Thread.sleep(calm);
+      long wiped = System.nanoTime();
+      var refill = refill(cluster.all().getLast());
+      System.out.printf("refill: %.2f times the rate of the PUTs%n", putSeconds / refill.seconds());
+      Thread.sleep(calm);
+      if (plan.clients() > 0) {
+        System.out.printf(
+            "clients' p99: %.1f ms before, %.1f ms during the refill, %.1f ms after%n",
+            load.p99(wiped - calm.toNanos() / 2, wiped),
+            load.p99(refill.from, refill.to),
+            load.p99(refill.to, System.nanoTime()));
+      }
+    }
+  }
+
+  private Progress refill(NodeId victim) throws IOException, InterruptedException {
     long before = bytes(cluster.nodes().data(victim));
     cluster.nodes().kill(victim);
     long begun = System.nanoTime();
@@ -83,19 +119,23 @@ public final class Healing {
     double total = (System.nanoTime() - begun) / 1e9;
     long after = bytes(cluster.nodes().data(victim));
     System.out.printf(
-        "healing: %,d B in %.1f s of copying, %s (limit %s); ready %.1f s after the wipe, whole"
+        "healing: %,d B in %.1f s of copying, %s; ready %.1f s after the wipe, whole"
             + " after %.1f s; data folder %,d B before, %,d B after%n",
         progress.bytes,
-        progress.seconds,
-        rate(progress.bytes / progress.seconds),
-        rate(RATE_LIMIT),
+        progress.seconds(),
+        rate(progress.bytes / progress.seconds()),
         (ready - begun) / 1e9,
         total,
         before,
         after);
+    return progress;
   }
 
-  private record Progress(long bytes, double seconds) {}
+  private record Progress(long bytes, long from, long to) {
+    double seconds() {
+      return (to - from) / 1e9;
+    }
+  }
 
   /**
    * Waits until all replicas are copied. The duration is counted from the last poll without
@@ -122,7 +162,7 @@ public final class Healing {
         System.out.printf("  %.0f s: %,d B%n", (now - ready) / 1e9, bytes);
       }
     } while (!cluster.nodes().awaitHealed(Duration.ofMillis(100)));
-    return new Progress(Math.max(last, healedBytes(url)), (to - from) / 1e9);
+    return new Progress(Math.max(last, healedBytes(url)), from, to);
   }
 
   private static long healedBytes(URI url) throws IOException {
@@ -152,6 +192,9 @@ public final class Healing {
   }
 
   private void fill(String name, int size, int count) throws IOException, InterruptedException {
+    if (count == 0) {
+      return;
+    }
     long begun = System.nanoTime();
     var next = new AtomicInteger();
     var tasks = new ArrayList<Callable<Boolean>>();
