@@ -13,4 +13,4 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ClusterTurn.class)
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@interface StartsCluster {}
+public @interface StartsCluster {}

@@ -41,8 +41,7 @@ final class HealingCommand implements Callable<Integer> {
   @Option(
       names = "--load",
       paramLabel = "N",
-      description =
-          "clients at each other node, whose p99 is reported (default: ${DEFAULT-VALUE})")
+      description = "clients at each other node, whose p99 is reported (default: ${DEFAULT-VALUE})")
   private int load = 0;
 
   /** Options of {@code rig failover}, accepted without effect. */

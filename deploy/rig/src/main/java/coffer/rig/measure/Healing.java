@@ -27,7 +27,7 @@ public final class Healing {
   private static final int DISK_MIB = 1024;
   private static final int FREE_TIMES = 4;
 
-    /** For which the clients' latency is measured before and after the refill. */
+  /** For which the clients' latency is measured before and after the refill. */
   private static final Duration CALM = Duration.ofSeconds(20);
 
   private final MeasuredCluster cluster;

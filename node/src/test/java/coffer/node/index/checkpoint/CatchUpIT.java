@@ -3,6 +3,7 @@ package coffer.node.index.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.clients.StartsCluster;
 import coffer.node.peer.PeerNode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * writes-kib} a second, {@code kept-mib} for the kept log, and {@code streams} to send rows as
  * earlier releases do and kill nobody: the replica then starts over until the test fails.
  */
+@StartsCluster
 @Timeout(1_800)
 final class CatchUpIT {
   static final long INDEX_BYTES = Long.getLong("coffer.catchup.index-mib", 32) << 20;
