@@ -122,11 +122,14 @@ final class StartedServer implements AutoCloseable {
     try (var reader =
         new BufferedReader(
             new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8))) {
+      boolean announced = false;
       for (var line = reader.readLine(); line != null; line = reader.readLine()) {
         synchronized (output) {
           output.add(line);
         }
-        if (line.startsWith("coffer ready ")) {
+        announced |= line.startsWith("coffer ready ");
+        // The hints come in the same write as the ready line, and tests read them at once.
+        if (announced && !reader.ready()) {
           ready.complete(true);
         }
       }

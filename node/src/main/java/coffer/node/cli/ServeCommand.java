@@ -9,6 +9,7 @@ import coffer.node.start.FolderRestore;
 import coffer.node.start.Node;
 import coffer.node.start.NodeSupervisor;
 import java.io.Console;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -59,18 +60,24 @@ public final class ServeCommand implements Runnable {
         .rootCredentials()
         .filter(kept -> kept.fresh() && !systemd.isPresent() && isTerminal() && kept.isCurrent())
         .ifPresent(ServeCommand::showNew);
+    // In one write: whoever waits for the ready line has the hints too, with no log line between.
+    System.out.println(String.join(System.lineSeparator(), readyLines(settings, started)));
+    systemd.ready();
+  }
+
+  private static List<String> readyLines(NodeSettings settings, Node.Started started) {
     var scheme = settings.tls() ? "https://" : "http://";
-    System.out.println("coffer ready " + scheme + settings.host() + ":" + started.port());
     var host = settings.clients().certificate().map(own -> own.host(settings.host()));
     var url = scheme + host.orElse(settings.host()) + ":" + started.port();
-    System.out.println("coffer: to use it with the AWS CLI and SDKs:");
-    System.out.println(
-        "  export AWS_ENDPOINT_URL=" + url + " AWS_DEFAULT_REGION=" + settings.region());
+    var lines = new ArrayList<String>();
+    lines.add("coffer ready " + scheme + settings.host() + ":" + started.port());
+    lines.add("coffer: to use it with the AWS CLI and SDKs:");
+    lines.add("  export AWS_ENDPOINT_URL=" + url + " AWS_DEFAULT_REGION=" + settings.region());
     started
         .rootCredentials()
-        .ifPresent(kept -> System.out.println("  set -a; . " + kept.file() + "; set +a"));
-    started.authority().ifPresent(file -> System.out.println("  export AWS_CA_BUNDLE=" + file));
-    systemd.ready();
+        .ifPresent(kept -> lines.add("  set -a; . " + kept.file() + "; set +a"));
+    started.authority().ifPresent(file -> lines.add("  export AWS_CA_BUNDLE=" + file));
+    return lines;
   }
 
   private Node.Started start(NodeSupervisor node, NodeSettings settings) {
