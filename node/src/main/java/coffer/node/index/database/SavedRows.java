@@ -22,9 +22,15 @@ public final class SavedRows implements AutoCloseable {
     RocksDB.loadLibrary();
   }
 
-  /** Each open table has its index in memory, and an opening that reads all would take long. */
+  /**
+   * Each open table has its index in memory, and an opening that reads all would take long. Cut
+   * into the usual 64 shards, so small a cache of tables would open some again for each row.
+   */
   private final Options options =
-      new Options().setMaxOpenFiles(64).setSkipStatsUpdateOnDbOpen(true);
+      new Options()
+          .setMaxOpenFiles(64)
+          .setTableCacheNumshardbits(0)
+          .setSkipStatsUpdateOnDbOpen(true);
 
   private final ReadOptions reading =
       new ReadOptions().setFillCache(false).setReadaheadSize(READAHEAD_BYTES);
@@ -102,14 +108,15 @@ public final class SavedRows implements AutoCloseable {
       Path table, byte[] prefix, byte[] after, long bytes, Visitor visitor) throws IOException {
     try (var reader = new SstFileReader(options)) {
       reader.open(table.toString());
-      try (var found = reader.newIterator(reading)) {
+      try (var found = reader.newIterator(reading);
+          var live = new RisingLookup(rocks)) {
         long read = 0;
         for (found.seek(first(prefix, after)); found.isValid(); found.next()) {
           var key = found.key();
           if (!RowKeys.startsWith(key, prefix)) {
             break;
           }
-          var stored = rocks.get(key);
+          var stored = live.get(key);
           if (stored != null) {
             visitor.row(key, stored);
             read += stored.length;
