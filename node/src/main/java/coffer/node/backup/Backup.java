@@ -10,6 +10,7 @@ import coffer.node.backup.NodeCall.SavedFile;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.BackupPlace.Content;
 import coffer.node.backup.place.PlaceFiles;
+import coffer.node.backup.progress.Heartbeat;
 import coffer.node.scratch.Scratch;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -132,8 +133,9 @@ public final class Backup {
     }
     try (var blobs = new BlobCopy(node, files, pace, progress)) {
       var groups = new ArrayList<Group>();
+      var heartbeat = new Heartbeat(progress);
       for (int at = 0; at < frozen.size(); at++) {
-        groups.add(copy(about.groups().get(at), frozen.get(at), blobs));
+        groups.add(copy(about.groups().get(at), frozen.get(at), blobs, heartbeat));
       }
       blobs.finish();
       var missing = blobs.missing();
@@ -237,9 +239,14 @@ public final class Backup {
     }
   }
 
-  private Group copy(String group, Frozen frozen, BlobCopy blobs) throws IOException {
+  private Group copy(String group, Frozen frozen, BlobCopy blobs, Heartbeat heartbeat)
+      throws IOException {
     var copies = new ArrayList<StoredFile>();
     for (var file : frozen.files()) {
+      heartbeat.offer(
+          () ->
+              "%,d of %,d files of the index of %s copied so far"
+                  .formatted(copies.size(), frozen.files().size(), group));
       var known = Optional.ofNullable(before.get(group + " " + file.source()));
       var copy =
           known.filter(this::isSound).isPresent()

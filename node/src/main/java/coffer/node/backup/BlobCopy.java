@@ -3,6 +3,7 @@ package coffer.node.backup;
 import coffer.node.backup.NodeCall.Chunk;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.place.UnreachablePlaceException;
+import coffer.node.backup.progress.Heartbeat;
 import coffer.node.blob.disk.ChunkLayout;
 import coffer.node.scratch.Scratch;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -23,11 +23,11 @@ import java.util.function.Consumer;
 final class BlobCopy implements AutoCloseable {
   private static final List<Duration> PAUSES =
       List.of(Duration.ofSeconds(1), Duration.ofSeconds(4));
-  private static final long PROGRESS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
   private final NodeConnection node;
   private final Pace pace;
   private final Consumer<String> progress;
+  private final Heartbeat heartbeat;
   private final PackWriter packs;
   private final Scratch scratch;
 
@@ -43,7 +43,6 @@ final class BlobCopy implements AutoCloseable {
   private String group = "";
   private long wantedBytes;
   private long count;
-  private long reportedAt = System.nanoTime();
 
   /**
    * @param files decides which copies in the place count, and learns of the new ones
@@ -53,6 +52,7 @@ final class BlobCopy implements AutoCloseable {
     this.node = node;
     this.pace = pace;
     this.progress = progress;
+    heartbeat = new Heartbeat(progress);
     scratch = files.scratch();
     known = new BlobIds(scratch);
     var damaged = new BlobIds(scratch);
@@ -135,15 +135,13 @@ final class BlobCopy implements AutoCloseable {
   }
 
   private void tell() {
-    if (System.nanoTime() - reportedAt > PROGRESS_INTERVAL_NS) {
-      reportedAt = System.nanoTime();
-      progress.accept(
-          "%,d blobs, %,d MiB copied so far%s"
-              .formatted(
-                  count,
-                  packs.bytes() >> 20,
-                  unread() == 0 ? "" : "; %,d blobs cannot be read".formatted(unread())));
-    }
+    heartbeat.offer(
+        () ->
+            "%,d blobs, %,d MiB copied so far%s"
+                .formatted(
+                    count,
+                    packs.bytes() >> 20,
+                    unread() == 0 ? "" : "; %,d blobs cannot be read".formatted(unread())));
   }
 
   /** Copies the blobs; returns when all that can be read are durable and listed. */

@@ -2,28 +2,27 @@ package coffer.node.backup;
 
 import coffer.node.backup.NodeCall.Chunk;
 import coffer.node.backup.place.PlaceFiles;
+import coffer.node.backup.progress.Heartbeat;
 import coffer.node.scratch.ScratchTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The way of blobs from a place to a node, each from the first of its copies that is whole. */
 final class BlobRestore {
-  private static final long PROGRESS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
   private final PlaceFiles files;
   private final PackReader reader;
   private final NodeConnection node;
   private final Consumer<String> progress;
+  private final Heartbeat heartbeat;
   private final ScratchTable told;
   private final List<Chunk> chunks = new ArrayList<>();
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private long count;
-  private long reportedAt = System.nanoTime();
 
   /** Called when a pack turns out to be damaged; ends the restore by throwing. */
   @FunctionalInterface
@@ -35,6 +34,7 @@ final class BlobRestore {
     this.files = files;
     this.node = node;
     this.progress = progress;
+    heartbeat = new Heartbeat(progress);
     told = files.scratch().table();
     reader = new PackReader(files, this::tell);
   }
@@ -147,10 +147,7 @@ final class BlobRestore {
       chunks.clear();
       bytes.reset();
     }
-    if (System.nanoTime() - reportedAt > PROGRESS_INTERVAL_NS) {
-      reportedAt = System.nanoTime();
-      progress.accept("%,d blobs restored so far".formatted(count));
-    }
+    heartbeat.offer(() -> "%,d blobs restored so far".formatted(count));
   }
 
   private void tell(String damage) {
