@@ -86,9 +86,12 @@ public interface ReplicatedLog {
     return 0;
   }
 
-  /** The index of the last entry that this replica has, and knows to be committed; 0 if unknown. */
-  default long committed() {
-    return 0;
+  /**
+   * The last entry that this replica has, and knows to be committed; {@link LogPosition#NONE} if
+   * unknown. The term is 0 once the entry is purged.
+   */
+  default LogPosition committed() {
+    return LogPosition.NONE;
   }
 
   /** The id of the leading {@link LogPeer}, as far as this replica knows. */

@@ -209,7 +209,7 @@ final class Receiver {
     boolean idle = working.get() == 0 && !replica.rows().health().damaged();
     boolean forgotten = idle && clock.instant().isAfter(worked.plus(Sender.LEASE));
     var source = begun(sources.apply(Optional.empty()));
-    long committed = idle ? replica.committed().getAsLong() : 0;
+    long committed = idle ? replica.committed().get().index() : 0;
     if (forgotten || (source.isPresent() && source.get().renew(committed))) {
       installer.clear();
       progress.end();

@@ -2,8 +2,10 @@ package coffer.node.index.checkpoint;
 
 import coffer.node.index.database.FolderSwap;
 import coffer.node.index.database.IndexRows;
+import coffer.node.log.LogPosition;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * This node's replica of a group, as sender and receiver of checkpoints see it.
@@ -12,7 +14,11 @@ import java.util.function.LongSupplier;
  * @param freeBytes of the disk of its rows
  */
 record Replica(
-    String group, IndexRows rows, RowKeyring keys, LongSupplier committed, LongSupplier freeBytes) {
+    String group,
+    IndexRows rows,
+    RowKeyring keys,
+    Supplier<LogPosition> committed,
+    LongSupplier freeBytes) {
 
   /** A folder for checkpoints, on the file system of the rows. */
   Path folder(String name) {

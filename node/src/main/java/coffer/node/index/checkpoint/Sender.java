@@ -59,8 +59,7 @@ final class Sender {
           FilePieces.send(outgoing.resolve(node).resolve(fingerprint), offset, to);
       case Request.Entries(var after) -> {
         var entries = new EntryStream(to);
-        entries.end(
-            holdLog(node, after) && log.read(after, replica.committed().getAsLong(), entries));
+        entries.end(holdLog(node, after) && log.read(after, replica.committed().get(), entries));
       }
       case Request.Renewal(var committed) -> to.write(renew(node, committed) ? 1 : 0);
       case Request.Doubt() -> doubt(node);

@@ -5,6 +5,7 @@ import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SnapshotHandler;
 import coffer.node.log.CatchUp;
 import coffer.node.log.LogGroup;
+import coffer.node.log.LogPosition;
 import coffer.node.log.ReplicatedLogs;
 import coffer.node.log.VoterTerms;
 import coffer.node.log.raft.KeptLog;
@@ -98,9 +99,9 @@ public final class Transfers implements PeerHandler, AutoCloseable {
         });
   }
 
-  private long committed(String group) {
+  private LogPosition committed(String group) {
     var open = logs;
-    return open == null ? 0 : open.replicatedLog(group).committed();
+    return open == null ? LogPosition.NONE : open.replicatedLog(group).committed();
   }
 
   private List<Source> sources(String group, Optional<String> leader) {

@@ -175,10 +175,16 @@ public final class KeptLog {
   /**
    * Reads the entries that change the state machine, from the kept log and that of Ratis.
    *
-   * @param upTo the last one; must be committed
+   * @param last must be committed; with the term 0 if Ratis has purged it
    * @return false when it stopped before that, at an entry that is missing or damaged
    */
-  public boolean read(long after, long upTo, CatchUp.Entries into) throws IOException {
+  public boolean read(long after, LogPosition last, CatchUp.Entries into) throws IOException {
+    long upTo = last.index();
+    // A follower learns of a commit while its files may still have the entries of a deposed leader,
+    // whose truncation is queued. Files that have the last entry agree on all before it.
+    if (upTo > after && last.term() != 0 && !isInFiles(last)) {
+      return false;
+    }
     long done = after;
     while (done < upTo) {
       var segment = open(done + 1);
@@ -194,6 +200,20 @@ public final class KeptLog {
       }
     }
     return true;
+  }
+
+  private boolean isInFiles(LogPosition at) throws IOException {
+    var segment = open(at.index());
+    if (segment.isEmpty()) {
+      return false;
+    }
+    try (var entries = segment.get()) {
+      var entry = entries.next();
+      while (entry.isPresent() && entry.get().getIndex() < at.index()) {
+        entry = entries.next();
+      }
+      return entry.isPresent() && entry.get().getTerm() == at.term();
+    }
   }
 
   private Optional<SegmentReader> open(long index) throws IOException {

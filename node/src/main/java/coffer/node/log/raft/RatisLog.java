@@ -341,7 +341,7 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   @Override
-  public long committed() {
+  public LogPosition committed() {
     return membership().committed();
   }
 

@@ -108,11 +108,14 @@ final class RatisMembers {
   }
 
   /** As {@link RatisLog#committed}. */
-  long committed() {
+  LogPosition committed() {
     try {
-      return Math.max(0, server.getDivision(group).getRaftLog().getLastCommittedIndex());
+      var log = server.getDivision(group).getRaftLog();
+      long index = Math.max(0, log.getLastCommittedIndex());
+      var entry = log.getTermIndex(index);
+      return new LogPosition(entry == null ? 0 : entry.getTerm(), index);
     } catch (IOException e) {
-      return 0;
+      return LogPosition.NONE;
     }
   }
 

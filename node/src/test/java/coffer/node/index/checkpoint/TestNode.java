@@ -68,7 +68,7 @@ final class TestNode implements PeerCalls, AutoCloseable {
 
   private void open() {
     rows = new IndexRows(folder.resolve("index"), cache, keys.strictGuard());
-    var replica = new Replica(GROUP, rows, keys, () -> rows.applied().index(), () -> freeBytes);
+    var replica = new Replica(GROUP, rows, keys, () -> rows.applied(), () -> freeBytes);
     kept = new KeptLog(folder.resolve("raft"), GROUP, keptLogBytes);
     sender = new Sender(replica, kept, () -> now);
     receiver = new Receiver(replica, leader -> sources(), () -> now);

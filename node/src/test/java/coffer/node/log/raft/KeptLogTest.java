@@ -41,7 +41,7 @@ final class KeptLogTest {
   }
 
   private boolean read(KeptLog log, long after, long upTo) throws IOException {
-    return log.read(after, upTo, (at, entry) -> read.add(at.index()));
+    return log.read(after, new LogPosition(2, upTo), (at, entry) -> read.add(at.index()));
   }
 
   @Test
@@ -103,6 +103,14 @@ final class KeptLogTest {
     Files.delete(segments.get(2));
     assertFalse(read(started(0), 1, 8));
     assertEquals(List.of(2L), read);
+  }
+
+  @Test
+  void entriesThatAwaitTheirTruncationAreNotSent() throws IOException {
+    for (var committed : List.of(new LogPosition(3, 8), new LogPosition(3, 9))) {
+      assertFalse(started(0).read(1, committed, (at, entry) -> read.add(at.index())));
+    }
+    assertEquals(List.of(), read);
   }
 
   @Test
