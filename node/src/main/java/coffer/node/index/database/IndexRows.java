@@ -321,7 +321,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       if (at.index() < applied.index()) {
         throw new IOException("the snapshot is older than the applied entries");
       }
-      database.replaceBy(staged);
+      database.replaceBy(staged, health::leftClosed);
       buckets.changing();
       buckets.changed(use.rocks().getLatestSequenceNumber());
       counters.replace();

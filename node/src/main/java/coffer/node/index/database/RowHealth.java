@@ -15,6 +15,7 @@ public final class RowHealth {
   private boolean damaged;
   private boolean stopping;
   private volatile boolean frozen;
+  private volatile Runnable restart = () -> {};
 
   /**
    * Sets the repair.
@@ -23,6 +24,19 @@ public final class RowHealth {
    */
   synchronized void onDamage(Predicate<Throwable> repair) {
     this.repair = repair;
+  }
+
+  /**
+   * Sets what follows a replacement that failed half way, and left no rows open.
+   *
+   * @param restart of the node; must not block
+   */
+  public void onLeftClosed(Runnable restart) {
+    this.restart = restart;
+  }
+
+  void leftClosed() {
+    restart.run();
   }
 
   /**

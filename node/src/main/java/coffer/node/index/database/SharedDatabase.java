@@ -99,16 +99,23 @@ final class SharedDatabase implements AutoCloseable {
   }
 
   /**
-   * Replaces the database by the closed one in a folder; needs exclusive use. If that fails half
-   * way, the database stays closed, and the next start completes it.
+   * Replaces the database by the closed one in a folder; needs exclusive use.
+   *
+   * @param leftClosed called if that fails half way; the next start completes it
    */
-  void replaceBy(Path staged) throws IOException, RocksDBException {
+  void replaceBy(Path staged, Runnable leftClosed) throws IOException, RocksDBException {
     FolderSwap.decide(directory, staged);
     closed = true;
-    database.close();
-    FolderSwap.finish(directory);
-    database = RowDatabase.open(directory, cache);
-    closed = false;
+    try {
+      database.close();
+      FolderSwap.finish(directory);
+      database = RowDatabase.open(directory, cache);
+      closed = false;
+    } finally {
+      if (closed) {
+        leftClosed.run();
+      }
+    }
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,26 @@ final class FolderSwapTest {
       log.join();
       rows.persist();
       assertAt(3, rows);
+    }
+  }
+
+  @Test
+  void swapThatFailsHalfWayAsksForTheRestartThatCompletesIt(@TempDir Path folder)
+      throws IOException {
+    var live = database(folder.resolve("live"), 1);
+    var staged = database(folder.resolve("staged"), 2);
+    Files.createFile(staged.resolve("blocked"));
+    var inTheWay = Files.createDirectory(live.resolve("blocked"));
+    var restarts = new AtomicInteger();
+    try (var rows = new IndexRows(live)) {
+      rows.health().onLeftClosed(restarts::incrementAndGet);
+      assertThrows(IOException.class, () -> rows.adopt(staged, new LogPosition(1, 2)));
+    }
+    assertEquals(1, restarts.get());
+
+    Files.delete(inTheWay);
+    try (var rows = new IndexRows(live)) {
+      assertAt(2, rows);
     }
   }
 
