@@ -39,6 +39,9 @@ public final class Pacing {
   /** The most while a node runs without reporting on its clients: the rate of earlier releases. */
   private static final long BLIND_BYTES_PER_SECOND = 64L << 20;
 
+  /** Silence, which does not say that other nodes have no clients. */
+  private static final Map<String, byte[]> NOBODY_REPORTS = Map.of("?", new byte[0]);
+
   private final ClientLatency clients = new ClientLatency();
   private final Time time;
   private final Map<Work, Lane> lanes = new EnumMap<>(Work.class);
@@ -209,7 +212,7 @@ public final class Pacing {
       var unused =
           CompletableFuture.completedStage(peers)
               .thenCompose(Peers::reports)
-              .exceptionally(failed -> Map.of())
+              .exceptionally(failed -> NOBODY_REPORTS)
               .thenAccept(this::measured);
     }
   }

@@ -110,11 +110,11 @@ final class PacingTest {
   }
 
   @Test
-  void failingCallsDoNotStopTheWork() throws InterruptedException {
+  void failingCallsNeitherStopTheWorkNorPassForIdleNodes() throws InterruptedException {
     store.repairing.watchPeers(
         () -> {
           throw new IllegalStateException("closed");
         });
-    assertTrue(store.run(5).mibPerSecond() > 900);
+    assertEquals(64, store.run(20).mibPerSecond(), 2);
   }
 }
