@@ -171,8 +171,11 @@ public final class Housekeeping implements AutoCloseable {
     after(
         interval,
         () -> {
-          new RepeatedTask(name, work).run();
-          every(interval, name, work);
+          try {
+            new RepeatedTask(name, work).run();
+          } finally {
+            every(interval, name, work);
+          }
         });
   }
 

@@ -39,4 +39,21 @@ final class HousekeepingTest {
       end.complete(true);
     }
   }
+
+  @Test
+  void taskIsRepeatedAfterAnError() throws InterruptedException {
+    var runs = new CountDownLatch(2);
+    try (var tasks = new Housekeeping()) {
+      tasks.every(
+          OFTEN,
+          "failing",
+          () -> {
+            runs.countDown();
+            if (runs.getCount() > 0) {
+              throw new StackOverflowError("of a test");
+            }
+          });
+      assertTrue(runs.await(30, TimeUnit.SECONDS));
+    }
+  }
 }
