@@ -27,7 +27,12 @@ import java.util.function.Consumer;
  */
 public record RowContents(long applied, String digest, SortedSet<String> blobs) {
 
-  /** As {@link #visit}; needs memory for each blob. */
+  /**
+   * Reads all rows, with memory for each blob.
+   *
+   * @deprecated use {@link #visit}
+   */
+  @Deprecated
   public static RowContents of(Path directory) {
     var blobs = new TreeSet<String>();
     var summary = visit(directory, blobs::add);
