@@ -3,28 +3,22 @@ package coffer.bench;
 import static java.util.Objects.requireNonNull;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
 
-import coffer.bench.expiry.ExpiryRates;
 import coffer.bench.large.LargeBucket;
 import coffer.bench.micro.Benchmarks;
-import coffer.bench.micro.InlineRows;
 import coffer.bench.option.BenchmarkOptions;
 import coffer.bench.option.NumberRange;
 import coffer.bench.option.Plan;
 import coffer.bench.option.ScaleOptions;
 import coffer.bench.option.SectionedOptionList;
 import coffer.bench.option.Sides;
-import coffer.bench.store.StoreGrowth;
 import coffer.bench.wire.Endpoint;
 import coffer.bench.wire.TrustedCertificates;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.runner.RunnerException;
-import org.rocksdb.RocksDBException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.MissingParameterException;
@@ -50,7 +44,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "       bench --work ceiling                  the client's own limit",
       "       bench COMMAND"
     },
-    subcommands = CommandLine.HelpCommand.class,
+    subcommands = {
+      CommandLine.HelpCommand.class,
+      GrowthCommand.class,
+      ExpiryCommand.class,
+      RowsCommand.class
+    },
     sortOptions = false,
     usageHelpAutoWidth = true,
     usageHelpWidth = 100,
@@ -73,7 +72,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "2:the command line is invalid"
     })
 public final class Main implements Callable<Integer> {
-  private static final int FAILED = 1;
+  static final int FAILED = 1;
   private static final int USAGE_ERROR = 2;
 
   /** Credentials for stub servers, which do not check them. */
@@ -198,107 +197,6 @@ public final class Main implements Callable<Integer> {
             NumberRange.check("--objects", objects, 2_000, 100_000_000),
             NumberRange.check("--versions", versions, 2_000, 1_000_000),
             NumberRange.check("--parts", parts, 2_000, 10_000));
-    return 0;
-  }
-
-  @Command(
-      description =
-          "Fills a store with tiny blobs, and reports how its heap, start, comparison and repair"
-              + " grow.",
-      sortOptions = false)
-  int growth(
-      @Mixin HelpOption help,
-      @Option(
-              names = "--blobs",
-              paramLabel = "N",
-              split = ",",
-              defaultValue = "100000,1000000,10000000",
-              description = "the sizes, rising (default: ${DEFAULT-VALUE})")
-          List<Integer> blobs,
-      @Option(
-              names = "--folder",
-              paramLabel = "DIR",
-              defaultValue = "${sys:java.io.tmpdir}",
-              description = "needs 2 GB for each million blobs (default: ${DEFAULT-VALUE})")
-          Path folder)
-      throws IOException, InterruptedException {
-    var sizes = new ArrayList<Long>();
-    int least = 10_000;
-    for (int size : blobs) {
-      sizes.add((long) NumberRange.check("--blobs", size, least, 1_000_000_000));
-      least = size + 1;
-    }
-    var coffer = Path.of(System.getProperty("bench.coffer", "coffer"));
-    return StoreGrowth.run(coffer, folder, sizes, System.out) ? 0 : FAILED;
-  }
-
-  @Command(
-      description =
-          "Compares the rate of a lifecycle rule with that of DeleteObjects. Start the server with"
-              + " lifecycle.interval = 1s.",
-      sortOptions = false)
-  int expiry(
-      @Mixin HelpOption help,
-      @Option(
-              names = "--endpoint",
-              paramLabel = "URL",
-              defaultValue = "http://127.0.0.1:9000",
-              description = "endpoint of the server (default: ${DEFAULT-VALUE})")
-          String url,
-      @Option(
-              names = "--objects",
-              paramLabel = "N",
-              defaultValue = "200000",
-              description = "objects to delete in each way (default: ${DEFAULT-VALUE})")
-          int count,
-      @Option(
-              names = "--bytes",
-              paramLabel = "N",
-              defaultValue = "1024",
-              description = "size of each (default: ${DEFAULT-VALUE})")
-          int bytes,
-      @Option(
-              names = "--connections",
-              paramLabel = "N",
-              defaultValue = "4",
-              description = "concurrent DeleteObjects of 1,000 keys (default: ${DEFAULT-VALUE})")
-          int connections)
-      throws IOException, InterruptedException {
-    var server =
-        Sides.of(new BenchmarkOptions(), System.getenv()).first().at("server", Endpoint.list(url));
-    new ExpiryRates(
-            server.in("bench-expiry"),
-            TrustedCertificates.ofJvm(),
-            System.out,
-            NumberRange.check("--objects", count, 2_000, 100_000_000),
-            NumberRange.check("--bytes", bytes, 0, 1 << 30))
-        .run(3, NumberRange.check("--connections", connections, 1, 64));
-    return 0;
-  }
-
-  @Command(
-      description =
-          "Counts the bytes that small objects make the index write and read, with and without"
-              + " RocksDB's blob files.")
-  int rows(
-      @Mixin HelpOption help,
-      @Option(
-              names = "--objects",
-              paramLabel = "N",
-              defaultValue = "30000",
-              description = "objects of 4 KiB (default: ${DEFAULT-VALUE})")
-          int objects,
-      @Option(
-              names = "--scale",
-              paramLabel = "N",
-              defaultValue = "32",
-              description = "divides the sizes of RocksDB's files (default: ${DEFAULT-VALUE})")
-          int scale)
-      throws IOException, RocksDBException {
-    InlineRows.run(
-        NumberRange.check("--objects", objects, 1_000, 100_000_000),
-        NumberRange.check("--scale", scale, 1, 128),
-        System.out);
     return 0;
   }
 
