@@ -1,5 +1,6 @@
 package coffer.clients;
 
+import coffer.node.status.BlobCounts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -51,7 +52,18 @@ final class BackupIT {
     try (var server = StartedServer.startIn(restored)) {
       StoredData.assertHeldBy(server);
       assertFitsABucket(server);
+      assertMissesLostBlob(server);
     }
+  }
+
+  /** Backups have neither the list of blobs nor a catalogue: a restore must build both. */
+  private static void assertMissesLostBlob(StartedServer server) throws Exception {
+    server.stop();
+    Files.delete(BlobDamage.files(server.data()).getFirst());
+    server.startAgain();
+    var pages = new HealthPages(server.endpoint());
+    var status = pages.await(counted -> counted.blobs().equals(new BlobCounts(0L, 0L, 1L)));
+    assertEquals(Map.of("BLOBS_LOST", 1L), HealthPages.conditions(status));
   }
 
   /** Signed requests, uploads in parts, listings: the store itself is a place, too. */
