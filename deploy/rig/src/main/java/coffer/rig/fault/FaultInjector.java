@@ -168,20 +168,26 @@ final class FaultInjector {
     return () -> cluster.resume(node);
   }
 
-  private Ending restart(NodeId node) throws IOException, InterruptedException {
+  private void stop(NodeId node) throws IOException, InterruptedException {
     if (!cluster.terminate(node)) {
       log.accept(node + " did not stop on SIGTERM and was killed");
     }
+  }
+
+  private Ending restart(NodeId node) throws IOException, InterruptedException {
+    stop(node);
     cluster.restart(node);
     return NOTHING;
   }
 
   private Ending restartAll() throws IOException, InterruptedException {
     for (var node : cluster.nodesByZone().nodes()) {
+      // First, or what the earlier version reports while it stops would count as the new one's.
+      stop(node);
       if (cluster.versions().upgrade(node)) {
         log.accept(node + " is upgraded");
       }
-      restart(node);
+      cluster.restart(node);
       if (!healthy.await(HEALED_MAX)) {
         log.accept(
             "rolling restart: stopped after %s: not healthy within %s or before the load ended"
