@@ -4,6 +4,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern>
     </encoder>
   </appender>
+  <logger name="coffer" level="${coffer.test.log:-WARN}"/>
   <!-- Ratis prints each of its settings. -->
   <root level="WARN">
     <appender-ref ref="STDOUT"/>

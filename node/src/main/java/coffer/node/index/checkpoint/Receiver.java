@@ -70,7 +70,7 @@ final class Receiver {
 
   private void catchUp(Source source, long needed, CatchUp.Entries into) throws IOException {
     var rows = replica.rows();
-    for (int installed = 0; !follow(source, into); installed++) {
+    for (int installed = 0; !approach(source, into); installed++) {
       // Where the kept log does not last for a reading of all rows, this would never end. The last
       // few files then have their rows verified as all others are: whenever they are read.
       installer.install(
@@ -80,6 +80,25 @@ final class Receiver {
     }
     if (rows.applied().index() < needed) {
       throw new IOException("node " + source.node() + " is itself behind the leader's log");
+    }
+  }
+
+  /**
+   * Follows the source in rounds, each of which fetches what was written during the one before,
+   * until little is left or the rounds no longer get shorter. Ratis is slow at a long way: its
+   * leader would purge the rest meanwhile.
+   */
+  private boolean approach(Source source, CatchUp.Entries into) throws IOException {
+    for (long before = Long.MAX_VALUE; ; ) {
+      long from = replica.rows().applied().index();
+      if (!follow(source, into)) {
+        return false;
+      }
+      long entries = replica.rows().applied().index() - from;
+      if (entries <= replica.nearEntries() || entries >= before) {
+        return true;
+      }
+      before = entries;
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
  * This node's replica of a group, as sender and receiver of checkpoints see it.
  *
  * @param committed the last entry of its log that is known to be committed
+ * @param nearEntries a replica that lacks no more than so many finds them in any leader's log
  * @param freeBytes of the disk of its rows
  */
 record Replica(
@@ -18,6 +19,7 @@ record Replica(
     IndexRows rows,
     RowKeyring keys,
     Supplier<LogPosition> committed,
+    long nearEntries,
     LongSupplier freeBytes) {
 
   /** A folder for checkpoints, on the file system of the rows. */

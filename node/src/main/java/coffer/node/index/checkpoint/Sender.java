@@ -144,9 +144,16 @@ final class Sender {
     return present;
   }
 
-  /** A node has caught up when its log has all that could be purged here. */
+  /**
+   * A node has caught up when its log has all that could be purged: here, and on the leader, which
+   * purges at other times.
+   */
   private synchronized boolean renew(String node, long committed) throws IOException {
-    if (committed > 0 && committed >= replica.rows().durable().index()) {
+    long needed =
+        Math.max(
+            replica.rows().durable().index(),
+            replica.committed().get().index() - replica.nearEntries());
+    if (committed > 0 && committed >= needed) {
       release(node);
       return true;
     }

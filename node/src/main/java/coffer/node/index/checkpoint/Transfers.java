@@ -9,6 +9,7 @@ import coffer.node.log.LogPosition;
 import coffer.node.log.ReplicatedLogs;
 import coffer.node.log.VoterTerms;
 import coffer.node.log.raft.KeptLog;
+import coffer.node.log.raft.RatisSettings;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
@@ -40,6 +41,9 @@ public final class Transfers implements PeerHandler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Transfers.class);
   private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration UPKEEP_PAUSE = Duration.ofSeconds(10);
+
+  /** Half of what a purge leaves, since writes go on. */
+  private static final long NEAR_ENTRIES = RatisSettings.PRESERVED_ENTRIES / 2;
 
   /** The other nodes that may have a replica of a group. */
   @FunctionalInterface
@@ -92,7 +96,12 @@ public final class Transfers implements PeerHandler, AutoCloseable {
           var disk = of.directory().toFile();
           var replica =
               new Replica(
-                  group, of, keys.apply(group), () -> committed(group), disk::getUsableSpace);
+                  group,
+                  of,
+                  keys.apply(group),
+                  () -> committed(group),
+                  NEAR_ENTRIES,
+                  disk::getUsableSpace);
           var kept = new KeptLog(raft, group, keptLogBytes);
           var receiver = new Receiver(replica, leader -> sources(group, leader), clock);
           groups.put(group, new Group(of, kept, new Sender(replica, kept, clock), receiver));

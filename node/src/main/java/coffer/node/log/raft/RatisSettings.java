@@ -24,7 +24,7 @@ public final class RatisSettings {
   public static final long SNAPSHOT_BYTES = 128L << 20;
 
   /** Number of entries kept before a snapshot, for followers that lag. */
-  static final long PRESERVED_ENTRIES = 2_000;
+  public static final long PRESERVED_ENTRIES = 2_000;
 
   private RatisSettings() {}
 

@@ -16,9 +16,11 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -131,6 +133,40 @@ final class ReceiverTest {
     assertEquals(0, source.log.kept());
     assertEquals(List.of(), Folders.list(source.folder.resolve("index/transfer/outgoing")));
     assertEquals(List.of(), Folders.list(behind.folder.resolve("index/transfer")));
+  }
+
+  /** The source's own purges say nothing about the leader's. */
+  @Test
+  void logIsKeptUntilTheReplicaIsNearItsEnd() throws IOException {
+    assertCatchesUpWith(source);
+    writeWithoutPurge(TestNode.NEAR_ENTRIES + 1);
+    behind.receiver.renew();
+
+    source.write(3);
+    source.beforeAnswer = request -> assertEquals(Request.Entries.class, request.getClass());
+    assertCatchesUpWith(source);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {TestNode.NEAR_ENTRIES, 12})
+  void entriesAreFetchedWhileTheRoundsAreLongAndGetShorter(int third) throws IOException {
+    assertCatchesUpWith(source);
+    var written = new ArrayDeque<>(List.of(20, 10, third, 1));
+    source.beforeAnswer = request -> writeWithoutPurge(written.remove());
+
+    assertCatchesUpWith(source);
+
+    assertEquals(List.of(1), List.copyOf(written));
+  }
+
+  private void writeWithoutPurge(int entries) {
+    try {
+      for (int left = entries; left > 0; left--) {
+        source.write(SomeRows.changes(new Random(source.rows.applied().index()), 1, 16));
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   @Test

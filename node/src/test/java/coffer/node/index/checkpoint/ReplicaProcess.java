@@ -49,6 +49,7 @@ final class ReplicaProcess implements AutoCloseable {
     if (CatchUpIT.INDEX_BYTES < 64 << 20) {
       command.add("-XX:TieredStopAtLevel=1");
     }
+    command.add("-Dcoffer.test.log=INFO");
     // A killed process leaves the native libraries that it has unpacked.
     command.add("-Djava.io.tmpdir=" + folder);
     System.getProperties().stringPropertyNames().stream()

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 /** A node's rows, log files and sender without Raft, and the link by which others reach it. */
 final class TestNode implements PeerCalls, AutoCloseable {
   static final int ENTRY_BYTES = 256 << 10;
+  static final int NEAR_ENTRIES = 4;
 
   private static final String GROUP = "zone/z";
 
@@ -68,7 +69,8 @@ final class TestNode implements PeerCalls, AutoCloseable {
 
   private void open() {
     rows = new IndexRows(folder.resolve("index"), cache, keys.strictGuard());
-    var replica = new Replica(GROUP, rows, keys, () -> rows.applied(), () -> freeBytes);
+    var replica =
+        new Replica(GROUP, rows, keys, () -> rows.applied(), NEAR_ENTRIES, () -> freeBytes);
     kept = new KeptLog(folder.resolve("raft"), GROUP, keptLogBytes);
     sender = new Sender(replica, kept, () -> now);
     receiver = new Receiver(replica, leader -> sources(), () -> now);
