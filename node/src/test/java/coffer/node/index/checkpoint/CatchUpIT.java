@@ -62,6 +62,7 @@ final class CatchUpIT {
       await("two thirds", () -> c.number("received") > INDEX_BYTES * 2 / 3);
       restart(source);
       await("catching up", () -> caughtUp(c, source));
+      var took = Duration.ofNanos(System.nanoTime() - began);
       all.forEach(replica -> replica.ask("write 0"));
       await("one position", () -> answers("applied").size() == 1 && answers("digest").size() == 1);
 
@@ -70,7 +71,7 @@ final class CatchUpIT {
       System.out.printf(
           "caught up in %d s with identical rows: index %d MiB, checkpoint %d MiB,"
               + " written meanwhile %d MiB, transferred %d MiB (%.2f times both)%n",
-          Duration.ofNanos(System.nanoTime() - began).toSeconds(),
+          took.toSeconds(),
           INDEX_BYTES >> 20,
           checkpoint >> 20,
           written >> 20,
