@@ -44,9 +44,13 @@ final class CompactionThrottle {
   /** Reports copied bytes; pauses when it is time. */
   void copied(int bytes) {
     copied += bytes;
-    if (copied < STEP_BYTES) {
-      return;
+    if (copied >= STEP_BYTES) {
+      pause();
     }
+  }
+
+  /** Ends a step of work. */
+  void pause() {
     copied = 0;
     if (!hurried.getAsBoolean()) {
       long worked = nanoTime.getAsLong() - since;

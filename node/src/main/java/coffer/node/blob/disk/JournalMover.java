@@ -92,9 +92,9 @@ final class JournalMover implements AutoCloseable {
       unfinished = move;
     }
     packed.written(db, move.number(), move.weight());
-    for (var some : PackedBlobs.steps(move.blobs())) {
-      packed.settle(db, move.number(), some, move.lost());
-    }
+    long number = move.number();
+    var lost = move.lost();
+    packed.inSteps(move.blobs(), some -> packed.settle(db, number, some, lost));
     packed.sync(db);
     unfinished = null;
     packed.retire(move.number());

@@ -280,9 +280,21 @@ final class PackedBlobs implements AutoCloseable {
     deleted.drop(number);
   }
 
-  /** Cuts work into parts of {@link #STEP}. */
-  static <T> List<List<T>> steps(List<T> all) {
-    return all.stream().gather(Gatherers.windowFixed(STEP)).toList();
+  /** A change of rows under the lock. */
+  interface Step<T> {
+    void with(List<T> some) throws RocksDBException;
+  }
+
+  /**
+   * Does work in parts of {@link #STEP}, with pauses. The lock is not fair: taken again at once, it
+   * would keep writers out until the end.
+   */
+  <T> void inSteps(List<T> all, Step<T> step) throws RocksDBException {
+    var pace = pace();
+    for (var some : all.stream().gather(Gatherers.windowFixed(STEP)).toList()) {
+      step.with(some);
+      pace.pause();
+    }
   }
 
   /** The throttle for writing a table, which is off while more than one full journal file waits. */

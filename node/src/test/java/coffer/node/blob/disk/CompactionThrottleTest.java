@@ -36,6 +36,13 @@ final class CompactionThrottleTest {
   }
 
   @Test
+  void stepWithoutBytesIsFollowedByItsPauseToo() {
+    now += 100;
+    pace.pause();
+    assertEquals(List.of(300L), rests);
+  }
+
+  @Test
   void pauseIsLimitedOnSlowDisk() {
     copy(STEP, CompactionThrottle.REST_NANOS_MAX);
     assertEquals(List.of(CompactionThrottle.REST_NANOS_MAX), rests);
