@@ -1,8 +1,11 @@
 package coffer.node.blob.disk;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Gatherers;
+import org.rocksdb.RocksDBException;
 
 /**
  * The throttle of background copies to tables, so that they do not occupy a core and the disk:
@@ -49,8 +52,23 @@ final class CompactionThrottle {
     }
   }
 
-  /** Ends a step of work. */
-  void pause() {
+  /** A change of rows under the lock of {@link PackedBlobs}. */
+  interface Step<T> {
+    void with(List<T> some) throws RocksDBException;
+  }
+
+  /**
+   * Does work in parts of {@link PackedBlobs#STEP}, with pauses. The lock is not fair: taken again
+   * at once, it would keep writers out until the end.
+   */
+  <T> void inSteps(List<T> all, Step<T> step) throws RocksDBException {
+    for (var some : all.stream().gather(Gatherers.windowFixed(PackedBlobs.STEP)).toList()) {
+      step.with(some);
+      pause();
+    }
+  }
+
+  private void pause() {
     copied = 0;
     if (!hurried.getAsBoolean()) {
       long worked = nanoTime.getAsLong() - since;

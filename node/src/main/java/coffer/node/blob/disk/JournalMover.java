@@ -94,7 +94,7 @@ final class JournalMover implements AutoCloseable {
     packed.written(db, move.number(), move.weight());
     long number = move.number();
     var lost = move.lost();
-    packed.inSteps(move.blobs(), some -> packed.settle(db, number, some, lost));
+    packed.pace().inSteps(move.blobs(), some -> packed.settle(db, number, some, lost));
     packed.sync(db);
     unfinished = null;
     packed.retire(move.number());

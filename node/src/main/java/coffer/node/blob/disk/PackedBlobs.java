@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -278,23 +277,6 @@ final class PackedBlobs implements AutoCloseable {
     journal.retire(number);
     room.released();
     deleted.drop(number);
-  }
-
-  /** A change of rows under the lock. */
-  interface Step<T> {
-    void with(List<T> some) throws RocksDBException;
-  }
-
-  /**
-   * Does work in parts of {@link #STEP}, with pauses. The lock is not fair: taken again at once, it
-   * would keep writers out until the end.
-   */
-  <T> void inSteps(List<T> all, Step<T> step) throws RocksDBException {
-    var pace = pace();
-    for (var some : all.stream().gather(Gatherers.windowFixed(STEP)).toList()) {
-      step.with(some);
-      pace.pause();
-    }
   }
 
   /** The throttle for writing a table, which is off while more than one full journal file waits. */

@@ -160,7 +160,7 @@ final class TableCompaction {
             blobs.pace(),
             (chunk, into) -> body(db, alive.getOrDefault(chunk, 0L), chunk, into));
     blobs.written(db, number, weight);
-    blobs.inSteps(List.copyOf(alive.entrySet()), some -> blobs.exchange(db, some, number));
+    blobs.pace().inSteps(List.copyOf(alive.entrySet()), some -> blobs.exchange(db, some, number));
   }
 
   private static @Nullable ByteBuffer body(

@@ -3,6 +3,7 @@ package coffer.node.blob.disk;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,10 +37,9 @@ final class CompactionThrottleTest {
   }
 
   @Test
-  void stepWithoutBytesIsFollowedByItsPauseToo() {
-    now += 100;
-    pace.pause();
-    assertEquals(List.of(300L), rests);
+  void eachStepUnderTheLockIsFollowedByItsPause() throws Exception {
+    pace.inSteps(Collections.nCopies(PackedBlobs.STEP + 1, "row"), some -> now += some.size());
+    assertEquals(List.of(3L * PackedBlobs.STEP, 3L), rests);
   }
 
   @Test
