@@ -4,7 +4,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern>
     </encoder>
   </appender>
-  <logger name="coffer" level="${coffer.test.log:-WARN}"/>
+  <logger name="coffer" level="${coffer.test.log:-INHERITED}"/>
   <!-- Ratis prints each of its settings. -->
   <root level="WARN">
     <appender-ref ref="STDOUT"/>
