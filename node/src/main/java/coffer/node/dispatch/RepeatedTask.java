@@ -16,6 +16,8 @@ public record RepeatedTask(String name, Runnable work) implements Runnable {
       work.run();
     } catch (RuntimeException failed) {
       LOG.warn("{} failed and will be retried: {}", name, failed.toString());
+    } catch (Error failed) {
+      LOG.error("{} failed and will be retried", name, failed);
     }
   }
 }

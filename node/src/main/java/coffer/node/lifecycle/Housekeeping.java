@@ -171,11 +171,8 @@ public final class Housekeeping implements AutoCloseable {
     after(
         interval,
         () -> {
-          try {
-            new RepeatedTask(name, work).run();
-          } finally {
-            every(interval, name, work);
-          }
+          new RepeatedTask(name, work).run();
+          every(interval, name, work);
         });
   }
 
