@@ -1,0 +1,2 @@
+/** Runs the code blocks of the manual against a node, as a reader would type them. */
+package coffer.manual;
