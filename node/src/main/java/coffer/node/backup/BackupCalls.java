@@ -113,7 +113,7 @@ final class BackupCalls {
       }
       case NodeCall.MarkRestore(var progress) -> {
         awaitIndex();
-        if (!mark.admits(progress, node.index().backup().isEmpty(Restore.REGION))) {
+        if (!mark.admits(progress, node.index().backup().isEmpty(Manifest.REGION))) {
           throw new IOException(OVERTAKEN);
         }
         yield changed(mark.write(progress));

@@ -164,7 +164,7 @@ public final class BucketRestore {
                   node,
                   manifest,
                   request,
-                  groups.index(manifest, Restore.REGION),
+                  groups.index(manifest, Manifest.REGION),
                   groups.index(manifest, group).bucket(request.bucket).orElseThrow(),
                   group,
                   unused,

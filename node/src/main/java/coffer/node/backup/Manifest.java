@@ -60,6 +60,9 @@ public record Manifest(
   /** Of a backup with rows under earlier root keys, which earlier releases would leave out. */
   static final int VERSION_ROTATING = 2;
 
+  /** The name of the group that has the keys and the general purpose buckets. */
+  static final String REGION = "region";
+
   static final String FOLDER = "backups";
   static final int MISSING_MAX = 1000;
 

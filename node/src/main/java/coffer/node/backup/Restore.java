@@ -29,8 +29,6 @@ import java.util.function.Consumer;
  * its {@link RestoreMark} names.
  */
 public final class Restore {
-  static final String REGION = "region";
-
   /** Batches of rows between two marks, each of about 1 MiB. */
   private static final int MARKED = 16;
 
@@ -214,9 +212,9 @@ public final class Restore {
       throws IOException {
     var targets = new LinkedHashMap<String, String>();
     // The region first, since it has the keys.
-    targets.put(REGION, REGION);
+    targets.put(Manifest.REGION, Manifest.REGION);
     for (var group : manifest.groups()) {
-      if (group.name().equals(REGION)) {
+      if (group.name().equals(Manifest.REGION)) {
         continue;
       }
       if (!about.alone() && !about.groups().contains(group.name())) {
@@ -270,11 +268,13 @@ public final class Restore {
     try {
       sources.add(new Source(from, to, saved.index(manifest, from), new BlobIds(files.scratch())));
     } catch (SavedGroups.DamagedFileException lost) {
-      if (from.equals(REGION) || !skipDamaged) {
+      if (from.equals(Manifest.REGION) || !skipDamaged) {
         throw new IOException(
             lost.getMessage()
                 + ": --backup takes another backup"
-                + (from.equals(REGION) ? "" : ", and --skip-damaged goes on without that zone"),
+                + (from.equals(Manifest.REGION)
+                    ? ""
+                    : ", and --skip-damaged goes on without that zone"),
             lost);
       }
       leftOut++;

@@ -76,7 +76,7 @@ record RestoredBuckets(IndexNode index) {
 
   /** Whether the cluster has the key of this saved row now. */
   boolean ensureKey(NodeCall.EnsureKey call, byte[] row) throws IOException {
-    var saved = index.backup().objects(Restore.REGION, call.unbound()).keyRow(row);
+    var saved = index.backup().objects(Manifest.REGION, call.unbound()).keyRow(row);
     // Twice, since a client's first write makes Coffer's own key, too.
     for (int attempt = 0; attempt < 2 && saved.isPresent(); attempt++) {
       var there = KeyRestore.ensure(index.keyRing(), saved.get(), call.restore());

@@ -58,7 +58,7 @@ final class SavedGroups implements AutoCloseable {
   /** The name of the group that has a bucket; fails with a sentence when none does. */
   String holding(Manifest manifest, String bucket) throws IOException {
     boolean general = BucketNames.kindOf(bucket) == BucketKind.GENERAL_PURPOSE;
-    var named = BucketNames.zone(bucket).map(zone -> "zone/" + zone).orElse(Restore.REGION);
+    var named = BucketNames.zone(bucket).map(zone -> "zone/" + zone).orElse(Manifest.REGION);
     // A standalone node has the directory buckets of every zone in its own.
     for (var name : general ? List.of(named) : List.of(named, "zone/" + manifest.zone())) {
       if (manifest.groups().stream().anyMatch(group -> group.name().equals(name))

@@ -125,7 +125,7 @@ public final class Verification {
     }
     for (var group : manifest.groups()) {
       var buckets =
-          group.name().equals(Restore.REGION)
+          group.name().equals(Manifest.REGION)
               ? "all buckets"
               : "the directory buckets of " + group.name();
       for (var table : group.files()) {
