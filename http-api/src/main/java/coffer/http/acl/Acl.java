@@ -19,10 +19,10 @@ public record Acl(String owner, List<Grant> grants) {
   public static final String HEADER = "x-amz-acl";
 
   /** Maximum number of grants. */
-  static final int GRANTS_MAX = 100;
+  public static final int GRANTS_MAX = 100;
 
   /** The owner of objects that were stored without a signature, as on AWS. */
-  static final String ANONYMOUS = "65a011a29cdf8ec533ec3d1ccaae921c";
+  public static final String ANONYMOUS = "65a011a29cdf8ec533ec3d1ccaae921c";
 
   /** A permission of one grantee. */
   public record Grant(Grantee grantee, Permission permission) {}

@@ -48,7 +48,7 @@ public sealed interface Grantee {
       return this != LOG_DELIVERY;
     }
 
-    static Optional<Group> ofUri(String uri) {
+    public static Optional<Group> ofUri(String uri) {
       for (var group : values()) {
         if (group.uri.equals(uri)) {
           return Optional.of(group);

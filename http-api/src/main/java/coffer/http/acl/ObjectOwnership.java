@@ -61,7 +61,7 @@ public enum ObjectOwnership {
    * Whether ACLs were disabled by the owner, instead of never having been enabled. Such a bucket
    * refuses all ACLs that AWS refuses.
    */
-  static boolean isDisabled(Bucket bucket) {
+  public static boolean isDisabled(Bucket bucket) {
     return bucket.document(DOCUMENT).filter(BUCKET_OWNER_ENFORCED.value::equals).isPresent();
   }
 

@@ -241,7 +241,7 @@ public record LifecycleConfiguration(List<Rule> rules) {
   }
 
   /** Parses a date; fails with MalformedXML, and with InvalidArgument unless it is midnight. */
-  static Instant midnight(String text) {
+  public static Instant midnight(String text) {
     Instant date;
     try {
       date =

@@ -9,10 +9,10 @@ import java.util.Properties;
 import java.util.Set;
 
 /** The reader of this package's resources, which list names of parameters by operation. */
-final class ParameterTable {
+public final class ParameterTable {
   private ParameterTable() {}
 
-  static Map<String, Set<String>> read(String api) {
+  public static Map<String, Set<String>> read(String api) {
     var rows = new Properties();
     try (var text = ParameterTable.class.getResourceAsStream(api + ".properties")) {
       rows.load(Objects.requireNonNull(text, api));

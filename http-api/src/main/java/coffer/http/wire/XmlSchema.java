@@ -36,32 +36,32 @@ public record XmlSchema(String name, int min, int max, Content content) {
   private record OneOf(List<XmlSchema> kinds, boolean required) implements Content {}
 
   /** A required element with text. */
-  static XmlSchema text(String name, XmlType type) {
+  public static XmlSchema text(String name, XmlType type) {
     return new XmlSchema(name, 1, 1, new Text(type));
   }
 
   /** A required element with child elements. */
-  static XmlSchema element(String name, XmlSchema... fields) {
+  public static XmlSchema element(String name, XmlSchema... fields) {
     return new XmlSchema(name, 1, 1, new Fields(List.of(fields)));
   }
 
   /** A required element with exactly one of the given children. */
-  static XmlSchema choice(String name, XmlSchema... kinds) {
+  public static XmlSchema choice(String name, XmlSchema... kinds) {
     return new XmlSchema(name, 1, 1, new OneOf(List.of(kinds), true));
   }
 
   /** A required element with at most one of the given children. */
-  static XmlSchema choiceOrNothing(String name, XmlSchema... kinds) {
+  public static XmlSchema choiceOrNothing(String name, XmlSchema... kinds) {
     return new XmlSchema(name, 1, 1, new OneOf(List.of(kinds), false));
   }
 
   /** Returns a copy that may be omitted. */
-  XmlSchema optional() {
+  public XmlSchema optional() {
     return times(0, 1);
   }
 
   /** Returns a copy with the given number of occurrences. */
-  XmlSchema times(int least, int most) {
+  public XmlSchema times(int least, int most) {
     return new XmlSchema(name, least, most, content);
   }
 

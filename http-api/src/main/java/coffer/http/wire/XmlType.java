@@ -11,7 +11,7 @@ import java.util.Locale;
  * The types of text content, as in XML Schema part 2. Leading and trailing white space is ignored,
  * except in strings.
  */
-sealed interface XmlType {
+public sealed interface XmlType {
 
   /** Any text, verbatim. */
   XmlType STRING = new Words();

@@ -48,7 +48,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
   /** The path of calls between nodes. */
   public static final String PATH = "/backup";
 
-  static final int DONE = 0;
+  public static final int DONE = 0;
   static final int REFUSED = 1;
   static final int CALL_BYTES_MAX = 8 << 20;
 

@@ -6,23 +6,23 @@ import java.io.IOException;
 import java.util.HexFormat;
 
 /** A set of blobs on disk, in the order of their ids. Not safe for use by several threads. */
-final class BlobIds {
+public final class BlobIds {
   private final Scratch scratch;
   private final ScratchTable lengths;
   private long size;
 
-  BlobIds(Scratch scratch) {
+  public BlobIds(Scratch scratch) {
     this.scratch = scratch;
     lengths = scratch.table();
   }
 
   /** Adds a blob whose length does not matter; returns whether it is new. */
-  boolean add(String id) {
+  public boolean add(String id) {
     return add(id, 0);
   }
 
   /** Returns whether the blob is new. */
-  boolean add(String id, long storedBytes) {
+  public boolean add(String id, long storedBytes) {
     var key = HexFormat.of().parseHex(id);
     if (lengths.contains(key)) {
       return false;
@@ -32,20 +32,20 @@ final class BlobIds {
     return true;
   }
 
-  boolean contains(String id) {
+  public boolean contains(String id) {
     return size > 0 && lengths.contains(HexFormat.of().parseHex(id));
   }
 
-  long size() {
+  public long size() {
     return size;
   }
 
-  void forEach(BlobList.Visitor visitor) throws IOException {
+  public void forEach(BlobList.Visitor visitor) throws IOException {
     lengths.forEach((id, storedBytes) -> visitor.blob(HexFormat.of().formatHex(id), storedBytes));
   }
 
   /** The blobs that another set lacks. */
-  BlobIds without(BlobIds other) throws IOException {
+  public BlobIds without(BlobIds other) throws IOException {
     var rest = new BlobIds(scratch);
     forEach(
         (id, storedBytes) -> {

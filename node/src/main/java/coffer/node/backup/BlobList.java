@@ -21,22 +21,22 @@ import java.util.HexFormat;
  * The list of the blobs that rows of one table refer to: for each its id (16 bytes) and its stored
  * length (u64, big-endian).
  */
-final class BlobList {
-  static final int ENTRY_BYTES = 24;
+public final class BlobList {
+  public static final int ENTRY_BYTES = 24;
 
   private BlobList() {}
 
   /** A receiver of blobs. */
   @FunctionalInterface
-  interface Visitor {
+  public interface Visitor {
     void blob(String id, long storedBytes) throws IOException;
   }
 
   /** A writer that adds to a list, or begins one. */
-  static final class Writer implements AutoCloseable {
+  public static final class Writer implements AutoCloseable {
     private final DataOutputStream out;
 
-    Writer(Path file) throws IOException {
+    public Writer(Path file) throws IOException {
       out =
           new DataOutputStream(
               new BufferedOutputStream(
@@ -44,7 +44,7 @@ final class BlobList {
                       file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
     }
 
-    void add(String id, long storedBytes) throws IOException {
+    public void add(String id, long storedBytes) throws IOException {
       out.write(HexFormat.of().parseHex(id));
       out.writeLong(storedBytes);
     }
@@ -56,7 +56,7 @@ final class BlobList {
   }
 
   /** A list on disk, for writing it to a place. */
-  static BackupPlace.Content content(FileChannel list, long bytes) {
+  public static BackupPlace.Content content(FileChannel list, long bytes) {
     return new BackupPlace.Content() {
       @Override
       public long length() {
@@ -77,7 +77,7 @@ final class BlobList {
    *
    * @throws IOException when it is missing or damaged, which may show only after the last visit
    */
-  static void read(BackupPlace place, StoredFile list, Visitor visitor) throws IOException {
+  public static void read(BackupPlace place, StoredFile list, Visitor visitor) throws IOException {
     var digest = Manifest.digest();
     read(new DigestInputStream(place.read(list.stored()), digest), visitor);
     if (!HexFormat.of().formatHex(digest.digest()).equals(list.sha256())) {
@@ -86,7 +86,7 @@ final class BlobList {
   }
 
   /** Reads a list to its end, and closes it. */
-  static void read(InputStream list, Visitor visitor) throws IOException {
+  public static void read(InputStream list, Visitor visitor) throws IOException {
     var id = new byte[16];
     try (var in = new DataInputStream(new BufferedInputStream(list, 64 << 10))) {
       for (int first = in.read(); first >= 0; first = in.read()) {

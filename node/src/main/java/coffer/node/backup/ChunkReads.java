@@ -26,7 +26,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param cluster empty for a standalone node
  */
-record ChunkReads(LocalBlobs local, Optional<Others> cluster) {
+public record ChunkReads(LocalBlobs local, Optional<Others> cluster) {
 
   /** Requests of clients wait behind so many short chunks at most, or behind one long one. */
   private static final int READS_MAX = 32;
@@ -148,7 +148,7 @@ record ChunkReads(LocalBlobs local, Optional<Others> cluster) {
   }
 
   /** Length of a chunk: all but the last are full. */
-  static int lengthOf(Chunk chunk) {
+  public static int lengthOf(Chunk chunk) {
     long before = (long) chunk.number() * ChunkLayout.CHUNK_BYTES;
     return (int) Math.min(ChunkLayout.CHUNK_BYTES, chunk.storedBytes() - before);
   }

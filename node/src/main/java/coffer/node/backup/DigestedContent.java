@@ -7,16 +7,16 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 
 /** A content whose SHA-256 is computed while it is read. */
-final class DigestedContent implements Content {
+public final class DigestedContent implements Content {
   private final Content content;
   private final MessageDigest digest = Manifest.digest();
 
-  DigestedContent(Content content) {
+  public DigestedContent(Content content) {
     this.content = content;
   }
 
   /** Copies a content; returns its digest. */
-  static String copy(Content content, OutputStream to) throws IOException {
+  public static String copy(Content content, OutputStream to) throws IOException {
     var digested = new DigestedContent(content);
     for (long at = 0; at < content.length(); ) {
       var slice = digested.read(at, (int) Math.min(1 << 20, content.length() - at));
@@ -39,7 +39,7 @@ final class DigestedContent implements Content {
   }
 
   /** In hex; call once, when all bytes are read. */
-  String sha256() {
+  public String sha256() {
     return HexFormat.of().formatHex(digest.digest());
   }
 }

@@ -19,7 +19,7 @@ import javax.crypto.spec.SecretKeySpec;
  * empty. Each is stored as its AES-256-GCM ciphertext and tag; the nonce is 7 zero bytes, the
  * segment's number (u32) and 1 for the last segment, else 0 (u8).
  */
-final class FileCipher {
+public final class FileCipher {
   static final int SEGMENT_BYTES = 1 << 20;
   private static final int TAG_BYTES = 16;
 
@@ -28,7 +28,7 @@ final class FileCipher {
   /**
    * @param key 32 bytes, for one file
    */
-  FileCipher(byte[] key) {
+  public FileCipher(byte[] key) {
     this.key = new SecretKeySpec(key, "AES");
   }
 
@@ -46,7 +46,7 @@ final class FileCipher {
   }
 
   /** The encrypted content. */
-  Content encrypted(Content plain) {
+  public Content encrypted(Content plain) {
     long segments = plain.length() / SEGMENT_BYTES + 1;
     return new Content() {
       private byte[] segment = {};
@@ -79,7 +79,7 @@ final class FileCipher {
   }
 
   /** Decrypts a whole file. */
-  void decrypt(InputStream from, OutputStream to) throws IOException {
+  public void decrypt(InputStream from, OutputStream to) throws IOException {
     var segment = from.readNBytes(SEGMENT_BYTES + TAG_BYTES);
     for (int number = 0; ; number++) {
       boolean last = segment.length < SEGMENT_BYTES + TAG_BYTES;

@@ -29,13 +29,13 @@ public final class FolderSocket {
     T at(UnixDomainSocketAddress address) throws IOException;
   }
 
-  static ServerSocketChannel listen(Path data) throws IOException {
+  public static ServerSocketChannel listen(Path data) throws IOException {
     delete(data);
     return with(
         data, address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
   }
 
-  static void delete(Path data) throws IOException {
+  public static void delete(Path data) throws IOException {
     Files.deleteIfExists(data.resolve(NAME));
   }
 

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * The index tables that running backups copy: folders of hard links in {@code backup/} of the data
  * folder, which the next start empties. Blocks.
  */
-final class FrozenIndexes {
+public final class FrozenIndexes {
   private static final Pattern NAME = Pattern.compile("[0-9A-Za-z][0-9A-Za-z._-]{0,100}");
   private static final String LIST = ".blobs";
   private static final String FOLDER = "backup";
@@ -46,12 +46,12 @@ final class FrozenIndexes {
   }
 
   /** A folder for a job's temporary files, which is deleted when its {@link GarbageHold} ends. */
-  static Path folder(Path data, String job) {
+  public static Path folder(Path data, String job) {
     return data.resolve(FOLDER).resolve(checked(job));
   }
 
   /** Whether the node could delete what this process makes in its folder, and not as with sudo. */
-  static boolean isOwn(Path data) throws IOException {
+  public static boolean isOwn(Path data) throws IOException {
     return Files.isWritable(data) && Files.getOwner(data).getName().equals(ProcessUser.name());
   }
 

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  */
 public final class GarbageHold {
   /** Many times the pause between two renewals. */
-  static final Duration LASTS = Duration.ofMinutes(5);
+  public static final Duration LASTS = Duration.ofMinutes(5);
 
   private final LongSupplier nanoTime;
   private final Map<String, Long> renewed = new ConcurrentHashMap<>();
@@ -20,19 +20,19 @@ public final class GarbageHold {
     this(System::nanoTime);
   }
 
-  GarbageHold(LongSupplier nanoTime) {
+  public GarbageHold(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 
-  void renew(String job) {
+  public void renew(String job) {
     renewed.put(job, nanoTime.getAsLong());
   }
 
-  void end(String job) {
+  public void end(String job) {
     renewed.remove(job);
   }
 
-  boolean has(String job) {
+  public boolean has(String job) {
     var since = renewed.get(job);
     return since != null && nanoTime.getAsLong() - since < LASTS.toNanos();
   }

@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** The cluster's garbage, kept while a command runs; see {@link GarbageHold}. */
-final class HeldGarbage implements AutoCloseable {
+public final class HeldGarbage implements AutoCloseable {
   private static final Duration RENEWAL = Duration.ofSeconds(30);
 
   private final NodeConnection node;
@@ -28,7 +28,7 @@ final class HeldGarbage implements AutoCloseable {
   /**
    * @param near a connection to the node; renewals take another
    */
-  static HeldGarbage hold(NodeConnection near, String job) throws IOException {
+  public static HeldGarbage hold(NodeConnection near, String job) throws IOException {
     var held = new HeldGarbage(near.again(), job);
     try {
       held.renew();
@@ -61,7 +61,7 @@ final class HeldGarbage implements AutoCloseable {
   }
 
   /** Checks that no garbage can have been deleted since the hold began. */
-  void requireHeld() throws IOException {
+  public void requireHeld() throws IOException {
     if (isOverdue() || lapsed) {
       throw new IOException("the node was not reached for too long: start the command again");
     }

@@ -55,16 +55,16 @@ public record Manifest(
     List<String> missing,
     @Nullable String folder,
     @Nullable StoredFile allMissing) {
-  static final int VERSION = 1;
+  public static final int VERSION = 1;
 
   /** Of a backup with rows under earlier root keys, which earlier releases would leave out. */
-  static final int VERSION_ROTATING = 2;
+  public static final int VERSION_ROTATING = 2;
 
   /** The name of the group that has the keys and the general purpose buckets. */
-  static final String REGION = "region";
+  public static final String REGION = "region";
 
-  static final String FOLDER = "backups";
-  static final int MISSING_MAX = 1000;
+  public static final String FOLDER = "backups";
+  public static final int MISSING_MAX = 1000;
 
   private static final ObjectMapper JSON =
       new ObjectMapper()
@@ -108,13 +108,13 @@ public record Manifest(
       long bytes,
       String sha256,
       @Nullable StoredFile blobs) {
-    StoredFile with(@Nullable StoredFile list) {
+    public StoredFile with(@Nullable StoredFile list) {
       return new StoredFile(name, source, stored, bytes, sha256, list);
     }
 
     /** Whether this is a {@link BlobList}. */
     @JsonIgnore
-    boolean isList() {
+    public boolean isList() {
       return source.isEmpty();
     }
   }
@@ -123,8 +123,8 @@ public record Manifest(
    * A file that a backup has copied before it has a manifest. The next backup builds on it, and a
    * prune keeps it and the blobs of its list.
    */
-  record Copied(String rootKey, String group, StoredFile file) {
-    static PlaceNotes<Copied> in(BackupPlace place) {
+  public record Copied(String rootKey, String group, StoredFile file) {
+    public static PlaceNotes<Copied> in(BackupPlace place) {
       return new PlaceNotes<>(place, "unfinished", Copied.class);
     }
   }
@@ -145,7 +145,7 @@ public record Manifest(
   }
 
   /** The blobs that no node had; if their list is lost, those that the manifest names. */
-  BlobIds neverCopied(PlaceFiles files) throws IOException {
+  public BlobIds neverCopied(PlaceFiles files) throws IOException {
     var ids = new BlobIds(files.scratch());
     if (allMissing != null) {
       try {
@@ -161,7 +161,7 @@ public record Manifest(
   }
 
   /** The names of all files that belong to this backup alone or with others. */
-  List<StoredFile> files() {
+  public List<StoredFile> files() {
     var all = new ArrayList<StoredFile>();
     for (var group : groups) {
       for (var file : group.files) {
@@ -174,12 +174,12 @@ public record Manifest(
 
   /** A maker of seals: returns the HMAC of a text. */
   @FunctionalInterface
-  interface Sealer {
+  public interface Sealer {
     String seal(String digest) throws IOException;
   }
 
   /** Writes the manifest, which makes the backup exist. */
-  void write(BackupPlace place, Sealer sealer) throws IOException {
+  public void write(BackupPlace place, Sealer sealer) throws IOException {
     var json = JSON.writeValueAsString(this);
     var digest = sha256(json.getBytes(StandardCharsets.UTF_8));
     var text = json + "\n" + digest + " " + sealer.seal(digest) + "\n";
@@ -191,14 +191,14 @@ public record Manifest(
    *
    * @param seal verified by who has the root key
    */
-  record Sealed(Manifest manifest, String digest, String seal) {}
+  public record Sealed(Manifest manifest, String digest, String seal) {}
 
   /**
    * Reads a manifest.
    *
    * @throws IOException with a sentence when there is none, or it is damaged or of a later version
    */
-  static Sealed read(BackupPlace place, String id) throws IOException {
+  public static Sealed read(BackupPlace place, String id) throws IOException {
     byte[] bytes;
     try (var in = place.read(FOLDER + "/" + id)) {
       bytes = in.readAllBytes();
@@ -240,11 +240,11 @@ public record Manifest(
         .toList();
   }
 
-  static String sha256(byte[] bytes) {
+  public static String sha256(byte[] bytes) {
     return HexFormat.of().formatHex(digest().digest(bytes));
   }
 
-  static MessageDigest digest() {
+  public static MessageDigest digest() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException impossible) {

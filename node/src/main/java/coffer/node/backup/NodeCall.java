@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * ignored.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "t")
-sealed interface NodeCall {
+public sealed interface NodeCall {
   /** Limit of a call or an answer in bytes, with room for what surrounds the data. */
   int DATA_BYTES_MAX = 4 << 20;
 
@@ -187,11 +187,11 @@ sealed interface NodeCall {
       boolean rotating,
       boolean findsBlobs) {
     /** Whether the node has that root key, as the present one or an earlier one. */
-    boolean has(String key) {
+    public boolean has(String key) {
       return rootKey.equals(key) || (earlierRootKeys != null && earlierRootKeys.contains(key));
     }
 
-    boolean rotated() {
+    public boolean rotated() {
       return earlierRootKeys != null && !earlierRootKeys.isEmpty();
     }
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A connection of a command to the node that serves a data folder. One call at a time. */
-final class NodeConnection implements BackupKeys {
+public final class NodeConnection implements BackupKeys {
   private static final byte[] NOTHING = {};
 
   private final Path data;
@@ -33,7 +33,7 @@ final class NodeConnection implements BackupKeys {
   }
 
   /** Connects; empty when no node serves the folder. */
-  static Optional<NodeConnection> find(Path data) {
+  public static Optional<NodeConnection> find(Path data) {
     try {
       return Optional.of(new NodeConnection(data, FolderSocket.connect(data)));
     } catch (IOException none) {
@@ -44,7 +44,7 @@ final class NodeConnection implements BackupKeys {
   /**
    * @throws StartException when no node serves the folder
    */
-  static NodeConnection open(Path data) {
+  public static NodeConnection open(Path data) {
     return find(data)
         .orElseThrow(
             () ->
@@ -60,19 +60,19 @@ final class NodeConnection implements BackupKeys {
   }
 
   /** Asks for the file keys of that backup from now on, whose root key may be an earlier one. */
-  NodeConnection reading(Manifest manifest) {
+  public NodeConnection reading(Manifest manifest) {
     rootKey = manifest.rootKey();
     return this;
   }
 
-  byte[] call(NodeCall call) throws IOException {
+  public byte[] call(NodeCall call) throws IOException {
     return call(call, NOTHING);
   }
 
   /**
    * @throws IOException with the node's reason when it refuses
    */
-  synchronized byte[] call(NodeCall call, byte[] with) throws IOException {
+  public synchronized byte[] call(NodeCall call, byte[] with) throws IOException {
     var bytes = call.with(with);
     int status;
     byte[] answer;
@@ -90,7 +90,7 @@ final class NodeConnection implements BackupKeys {
     return answer;
   }
 
-  <T> T call(NodeCall call, Class<T> answer) throws IOException {
+  public <T> T call(NodeCall call, Class<T> answer) throws IOException {
     return NodeCall.JSON.readValue(call(call, NOTHING), answer);
   }
 

@@ -63,7 +63,7 @@ public final class NodeSecrets {
   }
 
   /** The key of one file of a backup. */
-  byte[] fileKey(String stored) {
+  public byte[] fileKey(String stored) {
     return rootKey.derive("coffer/backup-file/v1/" + stored, 32);
   }
 

@@ -26,9 +26,9 @@ import java.util.function.Consumer;
  * blob's stored length (u64), the number of the first chunk (u32), the offset in the pack (u32) and
  * the length (u32).
  */
-final class PackDirectory {
-  static final String FOLDER = "directories";
-  static final String PACKS = "packs";
+public final class PackDirectory {
+  public static final String FOLDER = "directories";
+  public static final String PACKS = "packs";
 
   private static final int MAGIC = 0x43504431;
   private static final int SLICE_BYTES = 256 << 10;
@@ -40,8 +40,8 @@ final class PackDirectory {
    *
    * @param name 32 hex digits
    */
-  record Pack(String name, long bytes, String sha256, List<Piece> pieces) {
-    String file() {
+  public record Pack(String name, long bytes, String sha256, List<Piece> pieces) {
+    public String file() {
       return PACKS + "/" + name;
     }
   }
@@ -51,8 +51,9 @@ final class PackDirectory {
    *
    * @param high the first half of the blob's id
    */
-  record Piece(long high, long low, long storedBytes, int firstChunk, int offset, int bytes) {
-    String blob() {
+  public record Piece(
+      long high, long low, long storedBytes, int firstChunk, int offset, int bytes) {
+    public String blob() {
       return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
     }
 
@@ -76,9 +77,9 @@ final class PackDirectory {
   }
 
   /** The writer of lists, which are short enough for memory. */
-  static final class Writer {
+  public static final class Writer {
     /** A list with this many pieces is full; it has 2.5 MiB, or 6 if each has a pack. */
-    static final int PIECES = 1 << 16;
+    public static final int PIECES = 1 << 16;
 
     private final BackupPlace place;
     private final BackupPlace.Visitor written;
@@ -88,13 +89,13 @@ final class PackDirectory {
     /**
      * @param written receives each list
      */
-    Writer(BackupPlace place, BackupPlace.Visitor written) {
+    public Writer(BackupPlace place, BackupPlace.Visitor written) {
       this.place = place;
       this.written = written;
     }
 
     /** Adds pieces of a pack. */
-    void add(Pack pack, List<Piece> of) {
+    public void add(Pack pack, List<Piece> of) {
       if (packs.isEmpty() || !packs.getLast().name.equals(pack.name)) {
         packs.add(new Pack(pack.name, pack.bytes, pack.sha256, new ArrayList<>()));
       }
@@ -102,12 +103,12 @@ final class PackDirectory {
       pieces += of.size();
     }
 
-    boolean isFull() {
+    public boolean isFull() {
       return pieces >= PIECES;
     }
 
     /** Writes what was added as one list. Only between blobs: a list has all of a blob. */
-    void end() throws IOException {
+    public void end() throws IOException {
       if (packs.isEmpty()) {
         return;
       }
@@ -143,7 +144,7 @@ final class PackDirectory {
 
   /** A receiver of packs, or of the blobs in them. */
   @FunctionalInterface
-  interface Visitor<T> {
+  public interface Visitor<T> {
     void visit(T found) throws IOException;
   }
 
@@ -153,7 +154,7 @@ final class PackDirectory {
    *
    * @return a sentence if it is damaged; nothing was visited then
    */
-  static Optional<String> read(PlaceFiles files, String name, Visitor<Pack> visitor)
+  public static Optional<String> read(PlaceFiles files, String name, Visitor<Pack> visitor)
       throws IOException {
     var copy = Files.createTempFile(files.scratch().folder(), "directory-", "");
     try {
@@ -221,8 +222,8 @@ final class PackDirectory {
    *
    * @param damage receives a sentence for each list that is damaged, and was passed over
    */
-  static void forEachBlob(PlaceFiles files, Consumer<String> damage, Visitor<PackedBlob> visitor)
-      throws IOException {
+  public static void forEachBlob(
+      PlaceFiles files, Consumer<String> damage, Visitor<PackedBlob> visitor) throws IOException {
     files.forEach(
         FOLDER,
         (name, bytes) -> read(files, name, PackedBlob.assembled(visitor)).ifPresent(damage));

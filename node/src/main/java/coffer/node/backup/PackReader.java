@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The reading of packs, each whole and verified. What it finds is noted in the place. */
-final class PackReader {
+public final class PackReader {
 
   private static final long WHOLE = 1;
   private static final long DAMAGED = 0;
@@ -34,7 +34,7 @@ final class PackReader {
 
   /** A receiver of chunks, which are valid during the call. */
   @FunctionalInterface
-  interface Chunks {
+  public interface Chunks {
     void chunk(int number, byte[] bytes, int length) throws IOException;
   }
 
@@ -42,14 +42,14 @@ final class PackReader {
    * @param damage receives a sentence for each pack that is missing or damaged
    * @param whole receives the others
    */
-  PackReader(PlaceFiles files, Consumer<String> damage, Consumer<Pack> whole) {
+  public PackReader(PlaceFiles files, Consumer<String> damage, Consumer<Pack> whole) {
     this.files = files;
     this.damage = damage;
     this.whole = whole;
     checked = files.scratch().table();
   }
 
-  PackReader(PlaceFiles files, Consumer<String> damage) {
+  public PackReader(PlaceFiles files, Consumer<String> damage) {
     this(files, damage, pack -> {});
   }
 
@@ -58,7 +58,7 @@ final class PackReader {
    *
    * @throws IOException when the place does not tell
    */
-  boolean read(PackedBlob.Part part, Chunks visitor) throws IOException {
+  public boolean read(PackedBlob.Part part, Chunks visitor) throws IOException {
     var pack = part.pack();
     if (!held.equals(pack.name())) {
       if (checked.get(pack.name()).orElse(WHOLE) == DAMAGED) {
@@ -83,13 +83,13 @@ final class PackReader {
   }
 
   /** Whether a pack matches its digest; reads it once. */
-  boolean isWhole(Pack pack) throws IOException {
+  public boolean isWhole(Pack pack) throws IOException {
     var known = checked.get(pack.name());
     return known.isPresent() ? known.getAsLong() == WHOLE : check(pack, Optional.empty());
   }
 
   /** Whether all packs of a copy do. */
-  boolean isWhole(PackedBlob blob) throws IOException {
+  public boolean isWhole(PackedBlob blob) throws IOException {
     boolean all = true;
     for (var part : blob.parts()) {
       all &= isWhole(part.pack());
@@ -135,7 +135,7 @@ final class PackReader {
   }
 
   /** Length of the whole packs that were read. */
-  long bytes() {
+  public long bytes() {
     return bytes;
   }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * their own, and listed at the first end of a blob after {@value #LISTED} packs or a minute, so
  * that a backup that was killed is continued from there. Used by one thread.
  */
-final class PackWriter implements AutoCloseable {
+public final class PackWriter implements AutoCloseable {
   static final int PACK_BYTES = 32 * ChunkLayout.CHUNK_BYTES;
 
   /** Tiny blobs would fill the heap with their pieces before they fill a pack. */
@@ -58,7 +58,7 @@ final class PackWriter implements AutoCloseable {
   /**
    * @param written receives each pack and each list, once it is durable
    */
-  PackWriter(BackupPlace place, BackupPlace.Visitor written) {
+  public PackWriter(BackupPlace place, BackupPlace.Visitor written) {
     this.place = place;
     this.written = written;
     directory = new PackDirectory.Writer(place, written);
@@ -69,7 +69,7 @@ final class PackWriter implements AutoCloseable {
    *
    * @param storedBytes length of the blob
    */
-  void add(String blob, long storedBytes, int chunk, byte[] bytes, int offset, int count)
+  public void add(String blob, long storedBytes, int chunk, byte[] bytes, int offset, int count)
       throws IOException {
     if (length + count > PACK_BYTES || pieces.size() >= PACK_PIECES) {
       writePack();
@@ -167,7 +167,7 @@ final class PackWriter implements AutoCloseable {
   }
 
   /** Returns when all chunks are durable and listed. A blob that lacks its end counts for none. */
-  void finish() throws IOException {
+  public void finish() throws IOException {
     writePack();
     while (!writing.isEmpty()) {
       awaitPack();
@@ -178,7 +178,7 @@ final class PackWriter implements AutoCloseable {
   }
 
   /** Length of the packs written so far. */
-  long bytes() {
+  public long bytes() {
     return packBytes;
   }
 

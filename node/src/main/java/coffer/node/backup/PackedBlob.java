@@ -13,12 +13,12 @@ import java.util.List;
  *
  * @param parts in the order of their chunks
  */
-record PackedBlob(List<Part> parts) {
+public record PackedBlob(List<Part> parts) {
   /** A piece, and the pack that has it. */
-  record Part(Pack pack, Piece piece) {}
+  public record Part(Pack pack, Piece piece) {}
 
   /** Visits the whole copies in the packs of one directory, where a copy's pieces are adjacent. */
-  static PackDirectory.Visitor<Pack> assembled(PackDirectory.Visitor<PackedBlob> visitor) {
+  public static PackDirectory.Visitor<Pack> assembled(PackDirectory.Visitor<PackedBlob> visitor) {
     var parts = new ArrayList<Part>();
     return pack -> {
       for (var piece : pack.pieces()) {
@@ -49,11 +49,11 @@ record PackedBlob(List<Part> parts) {
   }
 
   /** Whether all its packs are there, and not known to be damaged. */
-  boolean isSound(PlaceFiles files) {
+  public boolean isSound(PlaceFiles files) {
     return parts.stream().allMatch(part -> files.isSound(part.pack.file(), part.pack.bytes()));
   }
 
-  String id() {
+  public String id() {
     return parts.getFirst().piece.blob();
   }
 }

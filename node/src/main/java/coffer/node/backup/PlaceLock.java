@@ -20,9 +20,9 @@ import java.util.concurrent.TimeUnit;
  * that was not renewed for {@link #DEAD_AFTER} is that of a killed command, and so is at once one
  * whose {@link ProcessMark} says so.
  */
-final class PlaceLock implements AutoCloseable {
-  static final String FOLDER = "running";
-  static final Duration DEAD_AFTER = Duration.ofMinutes(15);
+public final class PlaceLock implements AutoCloseable {
+  public static final String FOLDER = "running";
+  public static final Duration DEAD_AFTER = Duration.ofMinutes(15);
   private static final Duration RENEWAL = Duration.ofMinutes(1);
 
   private final BackupPlace place;
@@ -48,12 +48,12 @@ final class PlaceLock implements AutoCloseable {
   }
 
   /** For work that only adds files, or reads them. */
-  static PlaceLock shared(BackupPlace place, Clock clock) throws IOException {
+  public static PlaceLock shared(BackupPlace place, Clock clock) throws IOException {
     return take(new PlaceLock(place, clock, false));
   }
 
   /** As {@link #shared}, for work that only reads, which needs no permission to write. */
-  static PlaceLock readOnly(BackupPlace place, Clock clock) throws IOException {
+  public static PlaceLock readOnly(BackupPlace place, Clock clock) throws IOException {
     var lock = new PlaceLock(place, clock, false);
     try {
       lock.renew();
@@ -66,7 +66,7 @@ final class PlaceLock implements AutoCloseable {
   }
 
   /** For work that deletes files which others may rely on. */
-  static PlaceLock exclusive(BackupPlace place, Clock clock) throws IOException {
+  public static PlaceLock exclusive(BackupPlace place, Clock clock) throws IOException {
     return take(new PlaceLock(place, clock, true));
   }
 
@@ -159,7 +159,7 @@ final class PlaceLock implements AutoCloseable {
   /**
    * Checks that nobody can have taken this command for dead, as after a long sleep of the machine.
    */
-  void requireHeld() throws IOException {
+  public void requireHeld() throws IOException {
     if (lapsed || isOverdue()) {
       throw new IOException(
           "this command stood still for too long, and files that it needs in "

@@ -9,14 +9,14 @@ import java.nio.charset.StandardCharsets;
  * The file {@code coffer-backups}, which says that a place has backups, in which version, and of
  * which cluster: three lines.
  */
-final class PlaceOwner {
+public final class PlaceOwner {
   private static final String FILE = "coffer-backups";
   private static final String VERSION = "version=1";
 
   private PlaceOwner() {}
 
   /** Checks that the place is the cluster's; an empty one becomes it. */
-  static void require(BackupPlace place, String cluster) throws IOException {
+  public static void require(BackupPlace place, String cluster) throws IOException {
     try {
       var owner = owner(place);
       if (!owner.equals(cluster)) {
@@ -34,7 +34,7 @@ final class PlaceOwner {
    *
    * @throws FileNotFoundException when it has no backups
    */
-  static String owner(BackupPlace place) throws IOException {
+  public static String owner(BackupPlace place) throws IOException {
     String[] lines;
     try (var in = place.read(FILE)) {
       lines = new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1);

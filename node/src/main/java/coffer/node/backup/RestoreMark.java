@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * While it is there, the cluster is not empty and only the same backup can be restored, so that an
  * interrupted restore is repeated and never mixed with another.
  */
-final class RestoreMark {
+public final class RestoreMark {
   /** The only row of the key ring that is no key and no identity. */
-  static final String ROW = "restore";
+  public static final String ROW = "restore";
 
   private final KeyRing ring;
 
@@ -28,9 +28,9 @@ final class RestoreMark {
    * @param refused number of the rows so far that had been changed on a disk
    * @param written the last row that is there, if nothing was left out before it
    */
-  record Progress(
+  public record Progress(
       String backup, boolean dataWritten, long leftOut, long refused, @Nullable Position written) {
-    Progress(String backup, boolean dataWritten) {
+    public Progress(String backup, boolean dataWritten) {
       this(backup, dataWritten, 0, 0, null);
     }
   }
@@ -40,7 +40,7 @@ final class RestoreMark {
    *
    * @param key in hex
    */
-  record Position(String group, String key) {}
+  public record Position(String group, String key) {}
 
   RestoreMark(KeyRing ring) {
     this.ring = ring;

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The index of a backup, decrypted in a temporary folder, where it can be read. */
-final class SavedGroups implements AutoCloseable {
+public final class SavedGroups implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 20;
 
   private final BackupPlace place;
@@ -35,13 +35,13 @@ final class SavedGroups implements AutoCloseable {
   private final List<Path> folders = new ArrayList<>();
 
   /** A file of the backup is not as it was written, so that trying again is of no use. */
-  static final class DamagedFileException extends IOException {
-    DamagedFileException(String message) {
+  public static final class DamagedFileException extends IOException {
+    public DamagedFileException(String message) {
       super(message);
     }
   }
 
-  SavedGroups(PlaceFiles files, BackupKeys keys) {
+  public SavedGroups(PlaceFiles files, BackupKeys keys) {
     this.place = files.place();
     this.scratch = files.scratch();
     this.keys = keys;
@@ -56,7 +56,7 @@ final class SavedGroups implements AutoCloseable {
   }
 
   /** The name of the group that has a bucket; fails with a sentence when none does. */
-  String holding(Manifest manifest, String bucket) throws IOException {
+  public String holding(Manifest manifest, String bucket) throws IOException {
     boolean general = BucketNames.kindOf(bucket) == BucketKind.GENERAL_PURPOSE;
     var named = BucketNames.zone(bucket).map(zone -> "zone/" + zone).orElse(Manifest.REGION);
     // A standalone node has the directory buckets of every zone in its own.
@@ -71,7 +71,7 @@ final class SavedGroups implements AutoCloseable {
   }
 
   /** As {@link #index(Group)}, by the group's name. */
-  SavedIndex index(Manifest manifest, String name) throws IOException {
+  public SavedIndex index(Manifest manifest, String name) throws IOException {
     return index(
         manifest.groups().stream()
             .filter(group -> group.name().equals(name))

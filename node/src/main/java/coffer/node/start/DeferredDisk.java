@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * The blobs of a standalone node that does not serve S3. The store is opened by the first backup or
  * restore that has blobs, which blocks; other nodes without S3 never need it.
  */
-final class DeferredDisk implements LocalBlobs, AutoCloseable {
+public final class DeferredDisk implements LocalBlobs, AutoCloseable {
   private final Supplier<Disk> opening;
   private @Nullable Disk opened;
   private boolean closed;
 
-  DeferredDisk(Supplier<Disk> opening) {
+  public DeferredDisk(Supplier<Disk> opening) {
     this.opening = opening;
   }
 

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * killed may know too few members until then: its rows date from their last flush, and later log
  * entries are applied only once a leader announces that they are committed.
  */
-final class IndexCatchUp {
+public final class IndexCatchUp {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final Supplier<CompletionStage<Void>> barrier;
@@ -19,20 +19,20 @@ final class IndexCatchUp {
   private final CompletableFuture<Void> done = new CompletableFuture<>();
 
   /** A scheduler of delayed tasks. */
-  interface Pauses {
+  public interface Pauses {
     void after(Duration pause, Runnable task);
   }
 
   /**
    * @param barrier completes when the rows are as new as at the time of the call, or fails
    */
-  IndexCatchUp(Supplier<CompletionStage<Void>> barrier, Pauses pauses) {
+  public IndexCatchUp(Supplier<CompletionStage<Void>> barrier, Pauses pauses) {
     this.barrier = barrier;
     this.pauses = pauses;
   }
 
   /** Retries until the barrier succeeds. */
-  void start() {
+  public void start() {
     barrier
         .get()
         .whenComplete(
@@ -45,7 +45,7 @@ final class IndexCatchUp {
             });
   }
 
-  boolean done() {
+  public boolean done() {
     return done.isDone();
   }
 
@@ -53,7 +53,7 @@ final class IndexCatchUp {
    * Completes when the rows have caught up, or after the given time, since other nodes may be
    * unreachable for long.
    */
-  CompletionStage<Void> within(Duration atMost) {
+  public CompletionStage<Void> within(Duration atMost) {
     return done.copy().completeOnTimeout(null, atMost.toNanos(), TimeUnit.NANOSECONDS);
   }
 }

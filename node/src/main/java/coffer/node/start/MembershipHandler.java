@@ -9,15 +9,15 @@ import java.util.concurrent.CompletionStage;
  * The handler of {@code /membership/leave/<node>} and {@code /membership/remove/<node>}, for
  * operators.
  */
-final class MembershipHandler implements PeerHandler {
-  static final String PATH = "/membership/";
-  static final String LEAVE = "leave/";
-  static final String REMOVE = "remove/";
+public final class MembershipHandler implements PeerHandler {
+  public static final String PATH = "/membership/";
+  public static final String LEAVE = "leave/";
+  public static final String REMOVE = "remove/";
   private static final byte[] NOTHING = {};
 
   private final IndexNode index;
 
-  MembershipHandler(IndexNode index) {
+  public MembershipHandler(IndexNode index) {
     this.index = index;
   }
 
