@@ -6,7 +6,7 @@ import re
 
 from .walk import samples
 
-TABLES = pathlib.Path(__file__).parents[5] / "http-api/src/main/resources/coffer/http/parameter"
+TABLES = pathlib.Path(__file__).parents[5] / "http-api/src/main/resources/coffer/http/wire/parameter"
 # These make a request one to another operation.
 SELECTORS = {"x-amz-copy-source", "?uploadId", "?partNumber", "?id"}
 

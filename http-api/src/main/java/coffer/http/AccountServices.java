@@ -1,15 +1,15 @@
 package coffer.http;
 
-import coffer.http.audit.AuditRecords;
-import coffer.http.authentication.Authentication;
+import coffer.http.auth.Authentication;
 import coffer.http.console.Console;
+import coffer.http.iam.QueryEndpoint;
+import coffer.http.iam.StsAnswer;
+import coffer.http.iam.StsException;
+import coffer.http.iam.StsForm;
+import coffer.http.iam.StsOperations;
 import coffer.http.kms.KmsEndpoint;
-import coffer.http.sts.QueryEndpoint;
-import coffer.http.sts.StsAnswer;
-import coffer.http.sts.StsException;
-import coffer.http.sts.StsForm;
-import coffer.http.sts.StsOperations;
-import coffer.http.trail.TrailEndpoint;
+import coffer.http.observe.audit.AuditRecords;
+import coffer.http.observe.trail.TrailEndpoint;
 import coffer.http.wire.Addressing;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;

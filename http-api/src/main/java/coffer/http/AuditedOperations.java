@@ -1,13 +1,13 @@
 package coffer.http;
 
-import coffer.http.audit.AuditRecords;
-import coffer.http.authentication.S3Call;
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.Buckets;
-import coffer.http.routing.Route;
+import coffer.http.auth.S3Call;
+import coffer.http.observe.audit.AuditRecords;
+import coffer.http.s3.routing.Route;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
 import coffer.kms.stage.StageFailure;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.Buckets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

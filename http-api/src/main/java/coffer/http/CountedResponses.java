@@ -1,10 +1,8 @@
 package coffer.http;
 
-import coffer.http.bucket.BucketNames;
-import coffer.http.encryption.KmsErrors;
+import coffer.http.error.KmsErrors;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.metrics.Metrics;
 import coffer.http.server.ErrorResponse;
 import coffer.http.server.ErrorSubjects;
 import coffer.http.wire.S3Request;
@@ -13,6 +11,8 @@ import coffer.iam.IamException;
 import coffer.kms.key.KmsException;
 import coffer.kms.stage.RequestScope;
 import coffer.kms.stage.StageFailure;
+import coffer.metrics.Metrics;
+import coffer.store.bucket.BucketNames;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,14 +1,14 @@
 package coffer.http;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.Buckets;
-import coffer.http.bucket.CorsConfiguration;
-import coffer.http.bucket.CorsConfiguration.Rule;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.http.s3.configuration.CorsConfiguration;
+import coffer.http.s3.configuration.CorsConfiguration.Rule;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.policy.ParsedDocuments;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.Buckets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

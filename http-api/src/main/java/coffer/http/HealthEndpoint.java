@@ -2,10 +2,10 @@ package coffer.http;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.metrics.Metrics;
 import coffer.http.server.ErrorResponse;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import coffer.metrics.Metrics;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,19 +1,19 @@
 package coffer.http;
 
-import coffer.http.audit.Audit;
-import coffer.http.audit.AuditRecords;
-import coffer.http.audit.AuditTrail;
-import coffer.http.authentication.Authentication;
-import coffer.http.authentication.SessionTickets;
+import coffer.http.auth.Authentication;
+import coffer.http.auth.SessionTickets;
+import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.identity.Identities;
-import coffer.http.metrics.Metrics;
-import coffer.http.sigv4.SigV4Verifier;
+import coffer.http.observe.audit.Audit;
+import coffer.http.observe.audit.AuditRecords;
+import coffer.http.observe.audit.AuditTrail;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.operation.IamService;
 import coffer.kms.service.KmsService;
+import coffer.metrics.Metrics;
+import coffer.store.identity.Identities;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

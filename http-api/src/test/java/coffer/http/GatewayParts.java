@@ -1,16 +1,16 @@
 package coffer.http;
 
-import coffer.http.audit.Audit;
-import coffer.http.audit.AuditTrail;
-import coffer.http.authentication.SessionTickets;
-import coffer.http.bucket.Buckets;
+import coffer.http.auth.SessionTickets;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
-import coffer.http.identity.ConfiguredIdentities;
-import coffer.http.metrics.Metrics;
-import coffer.http.object.Objects;
-import coffer.http.object.Uploads;
+import coffer.http.observe.audit.Audit;
+import coffer.http.observe.audit.AuditTrail;
+import coffer.metrics.Metrics;
+import coffer.store.bucket.Buckets;
+import coffer.store.identity.ConfiguredIdentities;
+import coffer.store.object.Objects;
+import coffer.store.object.Uploads;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.ZoneOffset;

@@ -13,7 +13,7 @@ import coffer.http.server.HttpServer;
 import coffer.http.wire.Connection;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.http.wire.XmlWriter;
+import coffer.store.text.XmlWriter;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;

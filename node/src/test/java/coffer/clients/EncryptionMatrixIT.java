@@ -3,12 +3,12 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.bucket.BucketKind;
-import coffer.http.encryption.EncryptionCase;
-import coffer.http.encryption.EncryptionCase.Setting;
-import coffer.http.encryption.EncryptionOutcome.Refuse;
-import coffer.http.encryption.EncryptionOutcome.Use;
-import coffer.http.encryption.EncryptionRules;
+import coffer.http.s3.encryption.EncryptionCase;
+import coffer.http.s3.encryption.EncryptionCase.Setting;
+import coffer.http.s3.encryption.EncryptionOutcome.Refuse;
+import coffer.http.s3.encryption.EncryptionOutcome.Use;
+import coffer.http.s3.encryption.EncryptionRules;
+import coffer.store.bucket.BucketKind;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;

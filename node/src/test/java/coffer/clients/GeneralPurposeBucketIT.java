@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.checksum.ChecksumMath;
-import coffer.http.checksum.RunningChecksum;
+import coffer.store.checksum.ChecksumMath;
+import coffer.store.checksum.RunningChecksum;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -238,7 +238,7 @@ final class GeneralPurposeBucketIT {
   /** Of an object, and of an upload in parts; the client computes none of them by itself. */
   @ParameterizedTest
   @EnumSource(names = {"SHA512", "MD5", "XXHASH64", "XXHASH3", "XXHASH128"})
-  void newerChecksumAlgorithmsAreSupported(coffer.http.checksum.ChecksumAlgorithm algorithm) {
+  void newerChecksumAlgorithmsAreSupported(coffer.store.checksum.ChecksumAlgorithm algorithm) {
     var bytes = Bytes.of(1, 3000);
     var running = RunningChecksum.of(algorithm);
     running.update(bytes, 0, bytes.length);
@@ -290,7 +290,7 @@ final class GeneralPurposeBucketIT {
   }
 
   private static Consumer<AwsRequestOverrideConfiguration.Builder> header(
-      coffer.http.checksum.ChecksumAlgorithm algorithm, String value) {
+      coffer.store.checksum.ChecksumAlgorithm algorithm, String value) {
     return override -> override.putHeader(algorithm.header(), value);
   }
 

@@ -85,7 +85,8 @@ final class DependenciesTest {
   void encryptionRulesDoNotUseActors() {
     noClasses()
         .that()
-        .resideInAnyPackage("coffer.http.encryption..", "coffer.policy..", "coffer.kms.envelope..")
+        .resideInAnyPackage(
+            "coffer.http.s3.encryption..", "coffer.policy..", "coffer.kms.envelope..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.pekko.actor..")

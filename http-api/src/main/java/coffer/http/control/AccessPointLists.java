@@ -1,12 +1,12 @@
 package coffer.http.control;
 
-import coffer.http.access.Access;
-import coffer.http.accesspoint.AccessPoint;
-import coffer.http.accesspoint.AccessPoints;
-import coffer.http.bucket.BucketKind;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.http.s3.access.Access;
+import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.wire.S3Response;
+import coffer.store.accesspoint.AccessPoint;
+import coffer.store.bucket.BucketKind;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;

@@ -4,7 +4,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.server.ErrorResponse;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.http.wire.XmlWriter;
+import coffer.store.text.XmlWriter;
 import java.util.TreeMap;
 
 /** The documents of the S3 Control API, which have a namespace and errors of their own. */

@@ -1,9 +1,9 @@
 package coffer.http.control;
 
-import coffer.http.authentication.S3Call;
-import coffer.http.operation.RequestBodies;
-import coffer.http.wire.XmlElement;
-import coffer.http.wire.XmlSchema;
+import coffer.http.auth.S3Call;
+import coffer.http.s3.operation.RequestBodies;
+import coffer.store.text.XmlElement;
+import coffer.store.text.XmlSchema;
 import java.util.concurrent.CompletionStage;
 
 /**

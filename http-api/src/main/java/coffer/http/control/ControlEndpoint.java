@@ -1,19 +1,19 @@
 package coffer.http.control;
 
-import coffer.http.audit.AuditRecords;
-import coffer.http.audit.AuditRecords.ErrorDetails;
-import coffer.http.audit.AuditRecords.ServiceCall;
-import coffer.http.authentication.Authentication;
-import coffer.http.authentication.Caller;
-import coffer.http.authentication.S3Call;
-import coffer.http.bucket.BucketNames;
+import coffer.http.auth.Authentication;
+import coffer.http.auth.Caller;
+import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.parameter.S3Parameters;
+import coffer.http.observe.audit.AuditRecords;
+import coffer.http.observe.audit.AuditRecords.ErrorDetails;
+import coffer.http.observe.audit.AuditRecords.ServiceCall;
+import coffer.http.s3.routing.S3Parameters;
 import coffer.http.wire.PercentCoding;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.StageFailure;
+import coffer.store.bucket.BucketNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package coffer.http.control;
 
-import coffer.http.access.Access;
-import coffer.http.accesspoint.AccessPoints;
-import coffer.http.accesspoint.FileSystems;
-import coffer.http.bucket.Buckets;
+import coffer.http.s3.access.Access;
+import coffer.http.s3.accesspoint.AccessPoints;
+import coffer.store.accesspoint.FileSystems;
+import coffer.store.bucket.Buckets;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;

@@ -1,17 +1,17 @@
 package coffer.http.control;
 
-import coffer.http.accesspoint.AccessPoint;
-import coffer.http.accesspoint.AccessPointNames;
-import coffer.http.accesspoint.FileSystems;
-import coffer.http.accesspoint.Scope;
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.BucketNames;
-import coffer.http.bucket.Buckets;
-import coffer.http.bucket.PublicAccessBlock;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.wire.XmlElement;
+import coffer.http.s3.accesspoint.AccessPointNames;
+import coffer.store.accesspoint.AccessPoint;
+import coffer.store.accesspoint.FileSystems;
+import coffer.store.accesspoint.Scope;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketNames;
+import coffer.store.bucket.Buckets;
+import coffer.store.bucket.PublicAccessBlock;
+import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 package coffer.http.kms;
 
-import coffer.http.authentication.Authentication;
+import coffer.http.auth.Authentication;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;

@@ -1,7 +1,7 @@
 package coffer.http.server;
 
-import coffer.http.socket.Acceptor;
-import coffer.http.socket.SocketStage;
+import coffer.http.server.socket.Acceptor;
+import coffer.http.server.socket.SocketStage;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;

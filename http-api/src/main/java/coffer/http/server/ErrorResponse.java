@@ -2,7 +2,7 @@ package coffer.http.server;
 
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Response;
-import coffer.http.wire.XmlWriter;
+import coffer.store.text.XmlWriter;
 import java.util.TreeMap;
 
 /**

@@ -1,6 +1,6 @@
 package coffer.http.server;
 
-import coffer.http.encryption.KmsErrors;
+import coffer.http.error.KmsErrors;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.RequestFacts;

@@ -1,6 +1,6 @@
 package coffer.http.server;
 
-import coffer.http.socket.Acceptor;
+import coffer.http.server.socket.Acceptor;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import java.io.IOException;

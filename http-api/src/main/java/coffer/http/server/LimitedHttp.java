@@ -1,7 +1,7 @@
 package coffer.http.server;
 
-import coffer.http.socket.Acceptor;
-import coffer.http.socket.SocketSelector;
+import coffer.http.server.socket.Acceptor;
+import coffer.http.server.socket.SocketSelector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.apache.pekko.NotUsed;

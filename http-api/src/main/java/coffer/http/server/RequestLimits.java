@@ -1,6 +1,6 @@
 package coffer.http.server;
 
-import coffer.http.socket.ReadSize;
+import coffer.http.server.socket.ReadSize;
 import java.time.Duration;
 import java.util.Objects;
 import org.apache.pekko.Done;

@@ -1,7 +1,7 @@
 package coffer.http.server;
 
-import coffer.http.wire.Ascii;
 import coffer.http.wire.S3Response;
+import coffer.store.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -1,9 +1,11 @@
 package coffer.http.wire;
 
-import static coffer.http.wire.XmlSchema.element;
-import static coffer.http.wire.XmlSchema.text;
-import static coffer.http.wire.XmlType.BOOLEAN;
-import static coffer.http.wire.XmlType.STRING;
+import static coffer.store.text.XmlSchema.element;
+import static coffer.store.text.XmlSchema.text;
+import static coffer.store.text.XmlType.BOOLEAN;
+import static coffer.store.text.XmlType.STRING;
+
+import coffer.store.text.XmlSchema;
 
 /** The schemas of the request bodies of the S3 Control API. */
 public final class ControlBodies {

@@ -2,6 +2,7 @@ package coffer.http.wire;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.store.text.Ascii;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;

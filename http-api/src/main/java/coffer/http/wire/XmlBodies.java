@@ -1,16 +1,19 @@
 package coffer.http.wire;
 
-import static coffer.http.wire.XmlSchema.choice;
-import static coffer.http.wire.XmlSchema.choiceOrNothing;
-import static coffer.http.wire.XmlSchema.element;
-import static coffer.http.wire.XmlSchema.text;
-import static coffer.http.wire.XmlType.BOOLEAN;
-import static coffer.http.wire.XmlType.BOOLEAN_IN_ANY_CASE;
-import static coffer.http.wire.XmlType.DATE;
-import static coffer.http.wire.XmlType.INT;
-import static coffer.http.wire.XmlType.LONG;
-import static coffer.http.wire.XmlType.STRING;
-import static coffer.http.wire.XmlType.oneOf;
+import static coffer.store.text.XmlSchema.choice;
+import static coffer.store.text.XmlSchema.choiceOrNothing;
+import static coffer.store.text.XmlSchema.element;
+import static coffer.store.text.XmlSchema.text;
+import static coffer.store.text.XmlType.BOOLEAN;
+import static coffer.store.text.XmlType.BOOLEAN_IN_ANY_CASE;
+import static coffer.store.text.XmlType.DATE;
+import static coffer.store.text.XmlType.INT;
+import static coffer.store.text.XmlType.LONG;
+import static coffer.store.text.XmlType.STRING;
+import static coffer.store.text.XmlType.oneOf;
+
+import coffer.store.text.XmlSchema;
+import coffer.store.text.XmlType;
 
 /**
  * The schemas of S3's XML request bodies. They contain all elements of the API, including those

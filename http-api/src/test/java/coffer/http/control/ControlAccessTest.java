@@ -1,22 +1,22 @@
 package coffer.http.control;
 
-import static coffer.http.access.AccessScene.OK;
-import static coffer.http.access.AccessScene.OPEN;
-import static coffer.http.access.AccessScene.alice;
-import static coffer.http.access.AccessScene.denial;
-import static coffer.http.access.AccessScene.policy;
-import static coffer.http.access.AccessScene.statement;
+import static coffer.http.s3.access.AccessScene.OK;
+import static coffer.http.s3.access.AccessScene.OPEN;
+import static coffer.http.s3.access.AccessScene.alice;
+import static coffer.http.s3.access.AccessScene.denial;
+import static coffer.http.s3.access.AccessScene.policy;
+import static coffer.http.s3.access.AccessScene.statement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.access.AccessScene;
-import coffer.http.authentication.Caller;
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.PublicAccessBlock;
+import coffer.http.auth.Caller;
 import coffer.http.error.S3Error;
 import coffer.http.fakes.Samples;
+import coffer.http.s3.access.AccessScene;
 import coffer.http.wire.Entity;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.PublicAccessBlock;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;

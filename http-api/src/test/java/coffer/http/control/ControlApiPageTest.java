@@ -1,12 +1,12 @@
 package coffer.http.control;
 
-import coffer.http.access.Access;
-import coffer.http.access.Permissions;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.ReferencePage;
 import coffer.http.fakes.Samples;
+import coffer.http.s3.access.Access;
+import coffer.http.s3.access.Permissions;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;

@@ -1,8 +1,8 @@
 package coffer.http.fakes;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.Buckets;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.Buckets;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

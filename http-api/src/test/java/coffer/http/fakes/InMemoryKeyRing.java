@@ -1,7 +1,7 @@
 package coffer.http.fakes;
 
-import coffer.http.access.UserPolicies;
-import coffer.http.accesspoint.AccessPoints;
+import coffer.http.s3.access.UserPolicies;
+import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.RootKeySealer;

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.authentication.Authentication;
-import coffer.http.authentication.SessionTickets;
+import coffer.http.auth.Authentication;
+import coffer.http.auth.SessionTickets;
+import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.fakes.InMemoryKeyRing;
-import coffer.http.identity.ConfiguredIdentities;
-import coffer.http.sigv4.SigV4Verifier;
 import coffer.http.wire.S3Response;
 import coffer.kms.key.KmsCallListener;
 import coffer.policy.Principal;
+import coffer.store.identity.ConfiguredIdentities;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;

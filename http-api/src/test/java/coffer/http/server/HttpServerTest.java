@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.authentication.Caller;
-import coffer.http.authentication.S3Call;
+import coffer.http.auth.Caller;
+import coffer.http.auth.S3Call;
+import coffer.http.auth.sigv4.PayloadSigning;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.operation.RequestBodies;
-import coffer.http.sigv4.PayloadSigning;
+import coffer.http.s3.operation.RequestBodies;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.policy.Principal;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.socket.ReadSize;
+import coffer.http.server.socket.ReadSize;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import java.net.InetAddress;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.store.text.XmlElement;
+import coffer.store.text.XmlSchema;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

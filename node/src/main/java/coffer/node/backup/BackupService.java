@@ -1,7 +1,6 @@
 package coffer.node.backup;
 
 import coffer.http.error.S3Exception;
-import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.StageFailure;
 import coffer.node.blob.BlobStore;
@@ -11,6 +10,7 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;

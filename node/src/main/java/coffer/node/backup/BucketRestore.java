@@ -1,6 +1,5 @@
 package coffer.node.backup;
 
-import coffer.http.bucket.BucketNames;
 import coffer.node.backup.NodeCall.Description;
 import coffer.node.backup.NodeCall.FoundBucket;
 import coffer.node.backup.NodeCall.From;
@@ -15,6 +14,7 @@ import coffer.node.index.SavedVersion;
 import coffer.node.index.record.RestorePlacement;
 import coffer.node.scratch.Scratch;
 import coffer.node.scratch.ScratchTable;
+import coffer.store.bucket.BucketNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

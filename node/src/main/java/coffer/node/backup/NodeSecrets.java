@@ -1,11 +1,11 @@
 package coffer.node.backup;
 
-import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.kms.mac.HmacSha256;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyCheck;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.RootCredentials;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

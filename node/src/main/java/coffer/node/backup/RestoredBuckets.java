@@ -1,12 +1,12 @@
 package coffer.node.backup;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketNames;
 import coffer.node.backup.NodeCall.FoundBucket;
 import coffer.node.backup.NodeCall.OpenBucket;
 import coffer.node.index.IndexNode;
 import coffer.node.index.KeyRestore;
 import coffer.node.placement.Scope;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketNames;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package coffer.node.backup;
 
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.BucketNames;
 import coffer.node.backup.Manifest.Group;
 import coffer.node.backup.Manifest.StoredFile;
 import coffer.node.backup.place.BackupPlace;
@@ -10,6 +8,8 @@ import coffer.node.config.DataFolder;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.SavedName;
 import coffer.node.scratch.Scratch;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketNames;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package coffer.node.bucket;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.stage.StageFailure;
 import coffer.node.bucket.BucketState.KeyUse;
 import coffer.node.index.ObjectIndex;
+import coffer.store.bucket.Bucket;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

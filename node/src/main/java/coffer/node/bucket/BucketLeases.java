@@ -1,6 +1,6 @@
 package coffer.node.bucket;
 
-import coffer.http.bucket.Bucket;
+import coffer.store.bucket.Bucket;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

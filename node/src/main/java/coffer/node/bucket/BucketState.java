@@ -1,7 +1,7 @@
 package coffer.node.bucket;
 
-import coffer.http.bucket.Bucket;
 import coffer.kms.envelope.SealedKey;
+import coffer.store.bucket.Bucket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package coffer.node.bucket;
 
-import coffer.http.bucket.Bucket;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.SealedKey.Purpose;
@@ -14,6 +13,7 @@ import coffer.node.bucket.ShardedBuckets.BucketActors;
 import coffer.node.object.BucketKeys;
 import coffer.policy.PermissionHolder;
 import coffer.policy.Principal;
+import coffer.store.bucket.Bucket;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

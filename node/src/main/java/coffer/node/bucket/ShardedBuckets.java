@@ -1,9 +1,5 @@
 package coffer.node.bucket;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.BucketNames;
-import coffer.http.bucket.Buckets;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
@@ -14,6 +10,10 @@ import coffer.node.bucket.BucketActor.Refused;
 import coffer.node.bucket.BucketActor.Reply;
 import coffer.node.bucket.BucketActor.Shown;
 import coffer.node.index.ObjectIndex;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketNames;
+import coffer.store.bucket.Buckets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

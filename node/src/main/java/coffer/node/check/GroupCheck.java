@@ -1,6 +1,5 @@
 package coffer.node.check;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.disk.ChunkLayout;
 import coffer.node.census.Holders;
@@ -10,6 +9,7 @@ import coffer.node.index.GroupRows;
 import coffer.node.index.GroupRows.BlobRow;
 import coffer.node.index.VersionBlobs;
 import coffer.node.peer.Member;
+import coffer.store.bucket.Bucket;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

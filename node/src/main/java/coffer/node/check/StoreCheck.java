@@ -1,7 +1,5 @@
 package coffer.node.check;
 
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.BucketNames;
 import coffer.node.census.Holders;
 import coffer.node.census.NodeCopies;
 import coffer.node.index.GroupRows;
@@ -12,6 +10,8 @@ import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.placement.Scope;
 import coffer.node.status.StatusPage;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

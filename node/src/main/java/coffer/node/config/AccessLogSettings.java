@@ -1,6 +1,6 @@
 package coffer.node.config;
 
-import coffer.http.logfile.Rotation;
+import coffer.http.observe.logfile.Rotation;
 import java.nio.file.Path;
 
 /**

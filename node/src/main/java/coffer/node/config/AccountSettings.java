@@ -1,10 +1,10 @@
 package coffer.node.config;
 
-import coffer.http.identity.ConfiguredIdentities.Account;
-import coffer.http.identity.ConfiguredIdentities.Credentials;
-import coffer.http.identity.ConfiguredIdentities.User;
 import coffer.policy.PolicyDocument;
 import coffer.policy.PolicySyntaxException;
+import coffer.store.identity.ConfiguredIdentities.Account;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
+import coffer.store.identity.ConfiguredIdentities.User;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;

@@ -1,11 +1,11 @@
 package coffer.node.config;
 
-import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.durable.ProcessUser;
 import coffer.node.mark.LaterVersionException;
 import coffer.node.mark.StoredVersion;
 import coffer.node.peer.Member;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

@@ -1,12 +1,12 @@
 package coffer.node.config;
 
-import coffer.http.acl.ObjectOwnership;
-import coffer.http.identity.ConfiguredIdentities.Account;
-import coffer.http.identity.ConfiguredIdentities.Credentials;
-import coffer.http.logfile.Rotation;
+import coffer.http.observe.logfile.Rotation;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.node.machine.Machine;
 import coffer.node.quarantine.Quarantine;
+import coffer.store.acl.ObjectOwnership;
+import coffer.store.identity.ConfiguredIdentities.Account;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package coffer.node.config;
 
-import coffer.http.identity.ConfiguredIdentities.Credentials;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package coffer.node.config;
 
-import coffer.http.acl.ObjectOwnership;
-import coffer.http.identity.ConfiguredIdentities.Account;
-import coffer.http.logfile.Rotation;
+import coffer.http.observe.logfile.Rotation;
 import coffer.kms.rootkey.OutsideSeal;
 import coffer.node.config.NodeSettings.Lifecycle;
+import coffer.store.acl.ObjectOwnership;
+import coffer.store.identity.ConfiguredIdentities.Account;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;

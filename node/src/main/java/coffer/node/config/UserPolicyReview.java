@@ -1,8 +1,8 @@
 package coffer.node.config;
 
-import coffer.http.access.UserPolicies;
-import coffer.http.identity.ConfiguredIdentities.Account;
+import coffer.http.s3.access.UserPolicies;
 import coffer.policy.PolicySyntaxException;
+import coffer.store.identity.ConfiguredIdentities.Account;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

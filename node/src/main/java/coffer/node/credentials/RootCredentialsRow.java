@@ -1,9 +1,9 @@
 package coffer.node.credentials;
 
-import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.RowCodec;
 import coffer.kms.rootkey.RootKey;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package coffer.node.credentials;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.identity.ConfiguredIdentities.Credentials;
-import coffer.http.identity.Identities;
 import coffer.kms.stage.StageFailure;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.dispatch.RepeatedTask;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
+import coffer.store.identity.Identities;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;

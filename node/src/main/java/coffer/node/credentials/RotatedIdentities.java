@@ -1,8 +1,8 @@
 package coffer.node.credentials;
 
-import coffer.http.identity.ConfiguredIdentities.Credentials;
-import coffer.http.identity.Identities;
 import coffer.policy.Principal;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
+import coffer.store.identity.Identities;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;

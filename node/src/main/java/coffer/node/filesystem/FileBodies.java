@@ -2,9 +2,9 @@ package coffer.node.filesystem;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Body;
-import coffer.http.object.Body.Digests;
-import coffer.http.object.Plaintext;
+import coffer.store.object.Body;
+import coffer.store.object.Body.Digests;
+import coffer.store.object.Plaintext;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

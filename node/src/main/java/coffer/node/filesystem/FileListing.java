@@ -1,8 +1,8 @@
 package coffer.node.filesystem;
 
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Objects.ListQuery;
-import coffer.http.object.Objects.Listing;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Objects.ListQuery;
+import coffer.store.object.Objects.Listing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;

@@ -2,9 +2,9 @@ package coffer.node.filesystem;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.ObjectInfo;
-import coffer.http.sse.ObjectEncryption;
 import coffer.kms.ring.RowCodec;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.ObjectInfo;
 import java.io.IOException;
 import java.net.URLConnection;
 import java.nio.ByteBuffer;

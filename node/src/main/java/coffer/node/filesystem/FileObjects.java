@@ -1,16 +1,16 @@
 package coffer.node.filesystem;
 
-import coffer.http.acl.Acl;
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.lock.LockChange;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Objects;
-import coffer.http.object.Plaintext;
-import coffer.http.object.Requester;
-import coffer.http.object.TagSet;
-import coffer.http.object.WriteCondition;
+import coffer.store.acl.Acl;
+import coffer.store.bucket.Bucket;
+import coffer.store.lock.LockChange;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Objects;
+import coffer.store.object.Plaintext;
+import coffer.store.object.Requester;
+import coffer.store.object.TagSet;
+import coffer.store.object.WriteCondition;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;

@@ -1,10 +1,10 @@
 package coffer.node.filesystem;
 
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumAlgorithm;
-import coffer.http.object.Body.Digests;
-import coffer.http.object.CompletionDigest;
-import coffer.http.object.Uploads.Complete;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
+import coffer.store.object.Body.Digests;
+import coffer.store.object.CompletionDigest;
+import coffer.store.object.Uploads.Complete;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

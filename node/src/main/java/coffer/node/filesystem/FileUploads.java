@@ -1,13 +1,13 @@
 package coffer.node.filesystem;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Body;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Requester;
-import coffer.http.object.Uploads;
 import coffer.policy.Principal;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Body;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Requester;
+import coffer.store.object.Uploads;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;

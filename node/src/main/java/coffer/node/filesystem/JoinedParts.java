@@ -1,16 +1,16 @@
 package coffer.node.filesystem;
 
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumAlgorithm;
-import coffer.http.checksum.ChecksumMath;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.PartChecksums;
-import coffer.http.object.Uploads.Complete;
-import coffer.http.object.Uploads.ListedPart;
-import coffer.http.object.Uploads.Part;
-import coffer.http.object.WholeChecksum;
 import coffer.node.filesystem.UploadFolder.StoredPart;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
+import coffer.store.checksum.ChecksumMath;
+import coffer.store.object.PartChecksums;
+import coffer.store.object.Uploads.Complete;
+import coffer.store.object.Uploads.ListedPart;
+import coffer.store.object.Uploads.Part;
+import coffer.store.object.WholeChecksum;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package coffer.node.filesystem;
 
-import coffer.http.accesspoint.AccessPoint;
-import coffer.http.accesspoint.FileSystems;
+import coffer.store.accesspoint.AccessPoint;
+import coffer.store.accesspoint.FileSystems;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

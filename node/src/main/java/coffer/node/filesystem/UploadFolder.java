@@ -1,16 +1,16 @@
 package coffer.node.filesystem;
 
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumAlgorithm;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Objects.EtagRule;
-import coffer.http.object.PartChecksums;
-import coffer.http.object.Uploads.Part;
-import coffer.http.object.Uploads.Upload;
-import coffer.http.sse.ObjectEncryption;
-import coffer.http.wire.Ascii;
 import coffer.kms.ring.RowCodec;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.Objects.EtagRule;
+import coffer.store.object.PartChecksums;
+import coffer.store.object.Uploads.Part;
+import coffer.store.object.Uploads.Upload;
+import coffer.store.text.Ascii;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package coffer.node.health;
 
-import coffer.http.metrics.Metrics;
+import coffer.metrics.Metrics;
 import coffer.node.status.BlobCounts;
 import coffer.node.status.ClusterStatus;
 import coffer.node.status.Condition;

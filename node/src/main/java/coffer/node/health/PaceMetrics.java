@@ -1,6 +1,6 @@
 package coffer.node.health;
 
-import coffer.http.metrics.Metrics;
+import coffer.metrics.Metrics;
 import coffer.node.pace.Pacing;
 import coffer.node.pace.Work;
 import coffer.node.status.Activity;

@@ -1,8 +1,8 @@
 package coffer.node.index;
 
-import coffer.http.bucket.BlockedEncryption;
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketAbac;
+import coffer.store.bucket.BlockedEncryption;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketAbac;
 import java.util.Optional;
 import java.util.function.Predicate;
 

@@ -1,9 +1,9 @@
 package coffer.node.index;
 
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.BucketNames;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

@@ -1,9 +1,9 @@
 package coffer.node.index;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
+import coffer.store.bucket.Bucket;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

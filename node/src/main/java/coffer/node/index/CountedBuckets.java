@@ -1,10 +1,10 @@
 package coffer.node.index;
 
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.BucketUsage;
-import coffer.http.bucket.BucketUsages;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.row.BucketCount;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketUsage;
+import coffer.store.bucket.BucketUsages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package coffer.node.index;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.index.database.GroupBlobs;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.row.BucketCodec;
@@ -11,6 +10,7 @@ import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
 import coffer.node.partition.Digest;
+import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

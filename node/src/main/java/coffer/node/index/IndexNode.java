@@ -1,6 +1,5 @@
 package coffer.node.index;
 
-import coffer.http.bucket.BucketUsages;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
@@ -23,6 +22,7 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.rocksdb.DatabaseState;
+import coffer.store.bucket.BucketUsages;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

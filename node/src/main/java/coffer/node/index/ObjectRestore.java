@@ -1,6 +1,5 @@
 package coffer.node.index;
 
-import coffer.http.bucket.Bucket;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.call.IndexCall;
@@ -19,6 +18,7 @@ import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.bucket.Bucket;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,11 +1,11 @@
 package coffer.node.index;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.index.database.SavedRows;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.Bucket;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

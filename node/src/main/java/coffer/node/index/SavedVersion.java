@@ -1,6 +1,5 @@
 package coffer.node.index;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.index.database.SavedRows;
 import coffer.node.index.record.Extent;
 import coffer.node.index.row.ExtentCodec;
@@ -8,6 +7,7 @@ import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.bucket.Bucket;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package coffer.node.join;
 
-import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.node.join.RootKeyShare.Form;
 import coffer.node.peer.Member;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

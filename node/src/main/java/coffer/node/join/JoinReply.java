@@ -1,7 +1,7 @@
 package coffer.node.join;
 
-import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.node.peer.Member;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;

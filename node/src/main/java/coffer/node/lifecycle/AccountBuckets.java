@@ -1,8 +1,8 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketKind;
 import coffer.node.index.ObjectIndex;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;

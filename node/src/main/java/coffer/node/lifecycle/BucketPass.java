@@ -1,7 +1,7 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.LifecycleConfiguration;
-import coffer.http.bucket.LifecycleConfiguration.Rule;
+import coffer.store.bucket.LifecycleConfiguration;
+import coffer.store.bucket.LifecycleConfiguration.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,20 +2,20 @@ package coffer.node.lifecycle;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Expiry;
-import coffer.http.object.Expiry.Action;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.TagSet;
-import coffer.http.object.WriteCondition;
-import coffer.http.operation.object.BoundedParallel;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.ObjectRecord;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.BoundedParallel;
+import coffer.store.object.Expiry;
+import coffer.store.object.Expiry.Action;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.TagSet;
+import coffer.store.object.WriteCondition;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package coffer.node.lifecycle;
 
-import coffer.http.object.ObjectInfo;
+import coffer.store.object.ObjectInfo;
 import java.time.Instant;
 import java.util.function.Predicate;
 

@@ -1,9 +1,9 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.LifecycleConfiguration.Rule;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.TagSet;
-import coffer.http.object.Uploads;
+import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.TagSet;
+import coffer.store.object.Uploads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

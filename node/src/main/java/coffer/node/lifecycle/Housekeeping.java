@@ -1,9 +1,8 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.metrics.Metrics;
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.ring.KeyRing;
+import coffer.metrics.Metrics;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.clock.DurationText;
@@ -16,6 +15,7 @@ import coffer.node.partition.ListedBlob;
 import coffer.node.partition.MemoryBlobList;
 import coffer.node.placement.Scope;
 import coffer.node.quarantine.Quarantine;
+import coffer.store.bucket.Bucket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;

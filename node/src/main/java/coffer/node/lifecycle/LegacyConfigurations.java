@@ -1,9 +1,9 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketKind;
-import coffer.http.operation.bucketconfig.ConfigurationReview;
+import coffer.http.s3.operation.bucketconfig.ConfigurationReview;
 import coffer.node.index.ObjectIndex;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;

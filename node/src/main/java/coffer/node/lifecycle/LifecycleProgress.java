@@ -1,6 +1,6 @@
 package coffer.node.lifecycle;
 
-import coffer.http.metrics.Metrics;
+import coffer.metrics.Metrics;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The metrics of lifecycle rules on this node. For any thread. */

@@ -1,10 +1,10 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketKind;
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.stage.StageFailure;
 import coffer.node.config.NodeSettings;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketKind;
-import coffer.http.lock.ObjectLock;
-import coffer.http.lock.ObjectLockConfiguration;
-import coffer.http.object.Objects;
-import coffer.http.object.Objects.ListedVersion;
 import coffer.kms.key.KmsCallListener;
 import coffer.node.index.ObjectIndex;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
+import coffer.store.lock.ObjectLock;
+import coffer.store.lock.ObjectLockConfiguration;
+import coffer.store.object.Objects;
+import coffer.store.object.Objects.ListedVersion;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.object.Objects;
 import coffer.node.index.ObjectIndex;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Objects;
 import java.util.List;
 
 /** The search for expired objects, where no rule is about versions. */

@@ -2,8 +2,8 @@ package coffer.node.lifecycle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.placement.Scope;
+import coffer.store.bucket.Bucket;
 import java.util.UUID;
 
 /**

@@ -1,6 +1,6 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.LifecycleConfiguration.Rule;
+import coffer.store.bucket.LifecycleConfiguration.Rule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

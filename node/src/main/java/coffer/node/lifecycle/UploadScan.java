@@ -1,8 +1,8 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.object.Uploads;
 import coffer.node.index.ObjectIndex;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Uploads;
 import java.util.ArrayList;
 import java.util.List;
 

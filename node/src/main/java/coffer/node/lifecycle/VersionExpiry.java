@@ -1,8 +1,8 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.LifecycleConfiguration.Rule;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Objects.ListedVersion;
+import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Objects.ListedVersion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

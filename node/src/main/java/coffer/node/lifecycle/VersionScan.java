@@ -1,13 +1,13 @@
 package coffer.node.lifecycle;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.LifecycleConfiguration.Rule;
-import coffer.http.lock.ObjectLock;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Objects;
-import coffer.http.object.Objects.ListedVersion;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Judged;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.lock.ObjectLock;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Objects;
+import coffer.store.object.Objects.ListedVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

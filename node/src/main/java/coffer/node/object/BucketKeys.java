@@ -1,8 +1,8 @@
 package coffer.node.object;
 
-import coffer.http.bucket.Bucket;
 import coffer.kms.envelope.SealedKey;
 import coffer.policy.Principal;
+import coffer.store.bucket.Bucket;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 

@@ -1,18 +1,18 @@
 package coffer.node.object;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Requester;
-import coffer.http.operation.object.UpdateObjectEncryption;
-import coffer.http.sse.ObjectEncryption;
+import coffer.http.s3.operation.object.UpdateObjectEncryption;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
+import coffer.store.bucket.Bucket;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Requester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

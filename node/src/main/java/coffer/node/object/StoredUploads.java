@@ -1,16 +1,16 @@
 package coffer.node.object;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Body;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Requester;
-import coffer.http.object.Uploads;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.UploadRecord;
 import coffer.policy.Principal;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Body;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Requester;
+import coffer.store.object.Uploads;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;

@@ -1,9 +1,7 @@
 package coffer.node.object;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Requester;
 import coffer.kms.envelope.CustomerKey;
 import coffer.kms.envelope.DataKey;
 import coffer.kms.envelope.DataKeys;
@@ -20,6 +18,8 @@ import coffer.kms.envelope.StreamHeader;
 import coffer.kms.envelope.TamperedException;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.StreamOrigin;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Requester;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,9 +1,6 @@
 package coffer.node.object;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Plaintext;
-import coffer.http.object.Requester;
 import coffer.kms.envelope.Segments;
 import coffer.kms.envelope.StreamDecryptor;
 import coffer.kms.envelope.TamperedException;
@@ -14,6 +11,9 @@ import coffer.node.blob.StorageFailures;
 import coffer.node.blob.SuspectChunks;
 import coffer.node.index.record.Extent;
 import coffer.node.placement.Scope;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Plaintext;
+import coffer.store.object.Requester;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,9 +1,5 @@
 package coffer.node.object;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.object.Body;
-import coffer.http.object.Objects.EtagRule;
-import coffer.http.object.Requester;
 import coffer.kms.envelope.KeyBinding;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.StreamEncryptor;
@@ -12,6 +8,10 @@ import coffer.node.blob.CiphertextBuffers;
 import coffer.node.index.record.Extent;
 import coffer.node.object.StreamSink.Written;
 import coffer.node.placement.Scope;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Body;
+import coffer.store.object.Objects.EtagRule;
+import coffer.store.object.Requester;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package coffer.node.object;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.sse.ObjectEncryption;
 import coffer.kms.envelope.CustomerKey;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.SealedKey.Purpose;
 import coffer.policy.Principal;
+import coffer.store.bucket.Bucket;
+import coffer.store.encryption.ObjectEncryption;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

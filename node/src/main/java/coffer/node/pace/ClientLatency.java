@@ -1,6 +1,6 @@
 package coffer.node.pace;
 
-import coffer.http.metrics.LatencyListener;
+import coffer.metrics.LatencyListener;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** The latencies of this node's clients. Recording one costs a single atomic addition. */

@@ -1,6 +1,6 @@
 package coffer.node.pace;
 
-import coffer.http.metrics.LatencyListener;
+import coffer.metrics.LatencyListener;
 import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.HashMap;

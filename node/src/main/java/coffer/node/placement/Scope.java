@@ -1,7 +1,7 @@
 package coffer.node.placement;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.peer.Member;
+import coffer.store.bucket.Bucket;
 import java.util.List;
 import java.util.Optional;
 

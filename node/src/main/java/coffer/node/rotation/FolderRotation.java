@@ -1,6 +1,6 @@
 package coffer.node.rotation;
 
-import coffer.http.audit.AuditRekey;
+import coffer.http.observe.audit.AuditRekey;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyRotation;
 import coffer.kms.rootkey.Rotation.Stage;

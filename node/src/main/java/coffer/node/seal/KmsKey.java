@@ -1,6 +1,6 @@
 package coffer.node.seal;
 
-import coffer.http.sigv4.RequestSigner;
+import coffer.http.auth.sigv4.RequestSigner;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.UnreachableKeyException;

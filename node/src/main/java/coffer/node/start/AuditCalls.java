@@ -1,8 +1,8 @@
 package coffer.node.start;
 
-import coffer.http.audit.AuditQuery;
-import coffer.http.audit.AuditSource;
-import coffer.http.audit.AuditStep;
+import coffer.http.observe.audit.AuditQuery;
+import coffer.http.observe.audit.AuditSource;
+import coffer.http.observe.audit.AuditStep;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;

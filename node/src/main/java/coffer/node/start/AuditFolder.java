@@ -1,10 +1,10 @@
 package coffer.node.start;
 
-import coffer.http.audit.AuditHistory;
-import coffer.http.audit.AuditLog;
-import coffer.http.audit.AuditVerification;
-import coffer.http.audit.AuditVerification.Report;
-import coffer.http.logfile.Rotation;
+import coffer.http.observe.audit.AuditHistory;
+import coffer.http.observe.audit.AuditLog;
+import coffer.http.observe.audit.AuditVerification;
+import coffer.http.observe.audit.AuditVerification.Report;
+import coffer.http.observe.logfile.Rotation;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;

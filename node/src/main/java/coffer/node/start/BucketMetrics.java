@@ -1,9 +1,9 @@
 package coffer.node.start;
 
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.BucketUsage;
-import coffer.http.bucket.BucketUsages;
-import coffer.http.metrics.Metrics;
+import coffer.metrics.Metrics;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketUsage;
+import coffer.store.bucket.BucketUsages;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package coffer.node.start;
 
-import coffer.http.audit.AuditSource;
+import coffer.http.observe.audit.AuditSource;
 import coffer.node.backup.BackupService;
 import coffer.node.blob.BlobStore;
 import coffer.node.blob.disk.Disk;

@@ -1,16 +1,16 @@
 package coffer.node.start;
 
-import coffer.http.bucket.Buckets;
-import coffer.http.delivery.DeliveredObjects;
-import coffer.http.delivery.LogDelivery;
-import coffer.http.encryption.EncryptionDecider;
-import coffer.http.inventory.InventoryRun;
-import coffer.http.metrics.Metrics;
-import coffer.http.object.Objects;
+import coffer.http.observe.delivery.DeliveredObjects;
+import coffer.http.observe.delivery.LogDelivery;
+import coffer.http.observe.inventory.InventoryRun;
+import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.kms.service.S3Keys;
+import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
 import coffer.node.dispatch.RepeatedTask;
 import coffer.node.placement.Scope;
+import coffer.store.bucket.Buckets;
+import coffer.store.object.Objects;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package coffer.node.start;
 
-import coffer.http.checksum.DigestWarmup;
 import coffer.kms.envelope.CipherWarmup;
+import coffer.store.checksum.DigestWarmup;
 import java.time.Duration;
 
 /**

@@ -1,9 +1,9 @@
 package coffer.node.start;
 
-import coffer.http.metrics.Metrics;
 import coffer.http.server.Traffic;
 import coffer.kms.actor.OpenedKeys;
 import coffer.kms.rootkey.RootKeySource;
+import coffer.metrics.Metrics;
 import coffer.node.repair.Healing.Progress;
 import coffer.node.tls.EndpointTls;
 import java.security.cert.X509Certificate;

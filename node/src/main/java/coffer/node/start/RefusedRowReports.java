@@ -1,7 +1,7 @@
 package coffer.node.start;
 
-import coffer.http.audit.Audit;
-import coffer.http.metrics.Metrics;
+import coffer.http.observe.audit.Audit;
+import coffer.metrics.Metrics;
 import coffer.node.index.RefusedRow;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;

@@ -1,6 +1,6 @@
 package coffer.node.start;
 
-import coffer.http.metrics.Metrics;
+import coffer.metrics.Metrics;
 import coffer.node.blob.disk.Disk;
 import coffer.node.blob.file.WriteMode;
 import coffer.node.config.StartException;

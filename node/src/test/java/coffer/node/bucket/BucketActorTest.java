@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.bucket.BucketActor.Command;
@@ -20,6 +19,7 @@ import coffer.node.bucket.BucketActor.Replace;
 import coffer.node.bucket.BucketActor.Reply;
 import coffer.node.bucket.BucketActor.Shown;
 import coffer.node.clock.MovableClock;
+import coffer.store.bucket.Bucket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

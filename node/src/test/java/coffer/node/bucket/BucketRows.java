@@ -1,7 +1,7 @@
 package coffer.node.bucket;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.index.ObjectIndex;
+import coffer.store.bucket.Bucket;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

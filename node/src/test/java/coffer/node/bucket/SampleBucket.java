@@ -1,8 +1,8 @@
 package coffer.node.bucket;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketConfiguration;
-import coffer.http.bucket.BucketKind;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketConfiguration;
+import coffer.store.bucket.BucketKind;
 import java.time.Instant;
 import java.util.Optional;
 

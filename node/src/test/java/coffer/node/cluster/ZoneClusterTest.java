@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.bucket.BucketActor;
@@ -18,6 +17,7 @@ import coffer.node.bucket.BucketActor.Shown;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerNode;
 import coffer.node.tls.ClusterAuthority;
+import coffer.store.bucket.Bucket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

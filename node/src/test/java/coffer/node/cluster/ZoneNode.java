@@ -1,12 +1,7 @@
 package coffer.node.cluster;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketConfiguration;
-import coffer.http.bucket.BucketEncryption;
-import coffer.http.bucket.BucketKind;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.sse.SseAlgorithm;
 import coffer.node.bucket.BucketActor;
 import coffer.node.index.ObjectIndex;
 import coffer.node.peer.HttpPeerCalls;
@@ -17,6 +12,11 @@ import coffer.node.peer.PeerServer;
 import coffer.node.tls.ClusterAuthority;
 import coffer.node.tls.NodeName;
 import coffer.node.tls.NodeTls;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketConfiguration;
+import coffer.store.bucket.BucketEncryption;
+import coffer.store.bucket.BucketKind;
+import coffer.store.encryption.SseAlgorithm;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.identity.ConfiguredIdentities.Account;
-import coffer.http.identity.ConfiguredIdentities.User;
 import coffer.policy.PolicyDocument;
+import coffer.store.identity.ConfiguredIdentities.Account;
+import coffer.store.identity.ConfiguredIdentities.User;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

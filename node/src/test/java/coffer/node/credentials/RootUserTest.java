@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.identity.ConfiguredIdentities;
-import coffer.http.identity.ConfiguredIdentities.Account;
-import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.rootkey.RootKey;
+import coffer.store.identity.ConfiguredIdentities;
+import coffer.store.identity.ConfiguredIdentities.Account;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package coffer.node.index;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.bucket.BlockedEncryption;
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketAbac;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.BucketCodec;
+import coffer.store.bucket.BlockedEncryption;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketAbac;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketKind;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.kms.ring.KeyRing;
@@ -22,6 +20,8 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.log.LogPosition;
 import coffer.node.peer.Member;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.identity.ConfiguredIdentities.Credentials;
 import coffer.kms.rootkey.OutsideSeal;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyException;
@@ -24,6 +23,7 @@ import coffer.node.peer.ReleasedMessages;
 import coffer.node.peer.UnauthenticatedCall;
 import coffer.node.tls.ClusterAuthority;
 import coffer.node.tls.NodeName;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

@@ -2,10 +2,10 @@ package coffer.node.lifecycle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.bucket.LifecycleConfiguration.Rule;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.TagSet;
-import coffer.http.sse.ObjectEncryption;
+import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.TagSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

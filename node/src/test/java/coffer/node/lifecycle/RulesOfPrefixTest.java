@@ -2,7 +2,7 @@ package coffer.node.lifecycle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.bucket.LifecycleConfiguration.Rule;
+import coffer.store.bucket.LifecycleConfiguration.Rule;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package coffer.node.lifecycle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.bucket.LifecycleConfiguration.OlderVersions;
-import coffer.http.bucket.LifecycleConfiguration.Rule;
-import coffer.http.object.Objects.ListedVersion;
 import coffer.node.index.record.Samples;
+import coffer.store.bucket.LifecycleConfiguration.OlderVersions;
+import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.object.Objects.ListedVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,14 +2,14 @@ package coffer.node.start;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.audit.AuditEvent;
-import coffer.http.audit.AuditHistory;
-import coffer.http.audit.AuditLog;
-import coffer.http.audit.AuditQuery;
-import coffer.http.audit.AuditQuery.Attribute;
-import coffer.http.audit.AuditQuery.AttributeKey;
-import coffer.http.audit.AuditTrail;
-import coffer.http.logfile.Rotation;
+import coffer.http.observe.audit.AuditEvent;
+import coffer.http.observe.audit.AuditHistory;
+import coffer.http.observe.audit.AuditLog;
+import coffer.http.observe.audit.AuditQuery;
+import coffer.http.observe.audit.AuditQuery.Attribute;
+import coffer.http.observe.audit.AuditQuery.AttributeKey;
+import coffer.http.observe.audit.AuditTrail;
+import coffer.http.observe.logfile.Rotation;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;

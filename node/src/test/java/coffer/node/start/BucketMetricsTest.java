@@ -3,10 +3,10 @@ package coffer.node.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.BucketUsage;
-import coffer.http.bucket.BucketUsages;
-import coffer.http.metrics.Metrics;
+import coffer.metrics.Metrics;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketUsage;
+import coffer.store.bucket.BucketUsages;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package coffer.bench.limit;
 
-import coffer.http.checksum.Crc64Nvme;
+import coffer.store.checksum.Crc64Nvme;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

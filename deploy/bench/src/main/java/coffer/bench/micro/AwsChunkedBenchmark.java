@@ -1,13 +1,13 @@
 package coffer.bench.micro;
 
-import coffer.http.checksum.BodyDigests;
-import coffer.http.checksum.ChecksumAlgorithm;
-import coffer.http.checksum.DeclaredChecksums;
-import coffer.http.sigv4.AwsChunkedDecoder;
-import coffer.http.sigv4.AwsChunks;
-import coffer.http.sigv4.ChunkSignatures;
-import coffer.http.sigv4.PayloadSigning.SignedChunks;
-import coffer.http.sigv4.SigningKey;
+import coffer.http.auth.sigv4.AwsChunkedDecoder;
+import coffer.http.auth.sigv4.AwsChunks;
+import coffer.http.auth.sigv4.ChunkSignatures;
+import coffer.http.auth.sigv4.PayloadSigning.SignedChunks;
+import coffer.http.auth.sigv4.SigningKey;
+import coffer.http.wire.checksum.BodyDigests;
+import coffer.http.wire.checksum.DeclaredChecksums;
+import coffer.store.checksum.ChecksumAlgorithm;
 import com.typesafe.config.ConfigFactory;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

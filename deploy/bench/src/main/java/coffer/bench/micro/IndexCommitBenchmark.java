@@ -1,15 +1,15 @@
 package coffer.bench.micro;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketConfiguration;
-import coffer.http.bucket.BucketKind;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.WriteCondition;
-import coffer.http.sse.ObjectEncryption;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.index.IndexNode;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketConfiguration;
+import coffer.store.bucket.BucketKind;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package coffer.bench.micro;
 
 import coffer.bench.wire.Credentials;
 import coffer.bench.wire.SignedRequests;
-import coffer.http.sigv4.PayloadSigning;
-import coffer.http.sigv4.SigV4Verifier;
-import coffer.http.sigv4.SignedRequest;
+import coffer.http.auth.sigv4.PayloadSigning;
+import coffer.http.auth.sigv4.SigV4Verifier;
+import coffer.http.auth.sigv4.SignedRequest;
 import coffer.http.wire.Entity;
 import coffer.http.wire.Headers;
 import coffer.http.wire.RawTarget;

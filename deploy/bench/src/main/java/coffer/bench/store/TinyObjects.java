@@ -1,13 +1,13 @@
 package coffer.bench.store;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.WriteCondition;
-import coffer.http.sse.ObjectEncryption;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.store.bucket.Bucket;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package coffer.node.backup.place;
 
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.BucketNames;
 import coffer.node.backup.place.BackupPlace.Content;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketNames;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

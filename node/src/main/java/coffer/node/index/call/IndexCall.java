@@ -1,11 +1,5 @@
 package coffer.node.index.call;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.checksum.Checksum;
-import coffer.http.lock.LockChange;
-import coffer.http.object.Objects;
-import coffer.http.object.Uploads;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
@@ -14,6 +8,12 @@ import coffer.node.index.record.UploadRecord;
 import coffer.node.level.Sighting;
 import coffer.node.log.VoterTerm;
 import coffer.node.peer.Member;
+import coffer.store.bucket.Bucket;
+import coffer.store.checksum.Checksum;
+import coffer.store.lock.LockChange;
+import coffer.store.object.Objects;
+import coffer.store.object.Uploads;
+import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -89,14 +89,14 @@ public sealed interface IndexCall {
       implements Write {}
 
   /**
-   * @param tags as {@link coffer.http.object.TagSet#header}; empty for none
+   * @param tags as {@link coffer.store.object.TagSet#header}; empty for none
    */
   record Tag(Bucket bucket, String key, Optional<String> versionId, String tags) implements Write {}
 
   /**
    * Replaces the ACL of an object version. Earlier versions refuse it.
    *
-   * @param acl as {@link coffer.http.acl.Acl#text}
+   * @param acl as {@link coffer.store.acl.Acl#text}
    */
   record SetAcl(Bucket bucket, String key, Optional<String> versionId, String acl)
       implements Write {}

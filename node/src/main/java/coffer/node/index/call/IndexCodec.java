@@ -1,6 +1,5 @@
 package coffer.node.index.call;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
@@ -11,6 +10,7 @@ import coffer.node.index.row.RowReader;
 import coffer.node.index.row.RowWriter;
 import coffer.node.index.row.UploadCodec;
 import coffer.node.peer.PeerCalls;
+import coffer.store.bucket.Bucket;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;

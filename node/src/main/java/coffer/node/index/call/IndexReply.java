@@ -1,14 +1,14 @@
 package coffer.node.index.call;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Objects;
-import coffer.http.object.Uploads;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Objects;
+import coffer.store.object.Uploads;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package coffer.node.index.call;
 
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumAlgorithm;
-import coffer.http.object.Objects;
-import coffer.http.object.Uploads;
-import coffer.http.sse.ObjectEncryption;
 import coffer.node.index.row.NamedChecksums;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.Objects;
+import coffer.store.object.Uploads;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;

@@ -1,12 +1,12 @@
 package coffer.node.index.decision;
 
-import coffer.http.object.ObjectInfo;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCall.RingWrite;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;
+import coffer.store.object.ObjectInfo;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

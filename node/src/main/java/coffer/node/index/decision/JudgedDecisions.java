@@ -1,14 +1,14 @@
 package coffer.node.index.decision;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.TagSet;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Judged;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.VersionRow;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.TagSet;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,6 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.node.index.record.Extent;
@@ -11,6 +10,7 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.Bucket;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

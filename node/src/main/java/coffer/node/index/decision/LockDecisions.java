@@ -1,16 +1,16 @@
 package coffer.node.index.decision;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.Versioning;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.lock.LockChange;
-import coffer.http.lock.ObjectLock;
-import coffer.http.lock.ObjectLockConfiguration;
-import coffer.http.lock.Retention;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.Versioning;
+import coffer.store.lock.LockChange;
+import coffer.store.lock.ObjectLock;
+import coffer.store.lock.ObjectLockConfiguration;
+import coffer.store.lock.Retention;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,14 +1,7 @@
 package coffer.node.index.decision;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumAlgorithm;
-import coffer.http.checksum.ChecksumMath;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.WriteCondition;
-import coffer.http.sse.ObjectEncryption;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
@@ -18,6 +11,13 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.Bucket;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
+import coffer.store.checksum.ChecksumMath;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.lock.ObjectLock;
-import coffer.http.lock.ObjectLockConfiguration;
-import coffer.http.object.ObjectInfo;
 import coffer.node.index.decision.RestoredObjects.Item;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
@@ -11,6 +7,10 @@ import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.bucket.Bucket;
+import coffer.store.lock.ObjectLock;
+import coffer.store.lock.ObjectLockConfiguration;
+import coffer.store.object.ObjectInfo;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

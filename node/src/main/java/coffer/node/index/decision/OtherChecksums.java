@@ -1,14 +1,14 @@
 package coffer.node.index.decision;
 
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumAlgorithm;
-import coffer.http.object.PartChecksums;
 import coffer.node.index.record.Extent;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowReader;
 import coffer.node.index.row.RowWriter;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
+import coffer.store.object.PartChecksums;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,14 +2,14 @@ package coffer.node.index.decision;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Objects.Rename;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowWriter;
+import coffer.store.object.Objects.Rename;
+import coffer.store.object.WriteCondition;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;

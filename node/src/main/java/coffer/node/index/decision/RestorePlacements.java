@@ -1,6 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.index.decision.RestoredObjects.Item;
 import coffer.node.index.record.RestorePlacement;
 import coffer.node.index.row.IndexView;
@@ -8,6 +7,7 @@ import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.bucket.Bucket;
 import java.util.Optional;
 
 /**

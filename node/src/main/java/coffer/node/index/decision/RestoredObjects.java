@@ -1,6 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.node.index.record.RestorePlacement;
@@ -11,6 +10,7 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowReader;
 import coffer.node.index.row.RowWriter;
 import coffer.node.index.row.VersionRow;
+import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;

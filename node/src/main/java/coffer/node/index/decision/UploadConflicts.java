@@ -1,13 +1,13 @@
 package coffer.node.index.decision;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Uploads.Upload;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Uploads.Upload;
+import coffer.store.object.WriteCondition;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

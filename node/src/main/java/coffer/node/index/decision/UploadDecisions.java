@@ -1,10 +1,7 @@
 package coffer.node.index.decision;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.checksum.Checksum;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Uploads;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.UploadRecord;
@@ -13,6 +10,9 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.UploadCodec;
+import coffer.store.bucket.Bucket;
+import coffer.store.checksum.Checksum;
+import coffer.store.object.Uploads;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

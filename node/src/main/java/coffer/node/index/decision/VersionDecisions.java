@@ -1,14 +1,7 @@
 package coffer.node.index.decision;
 
-import coffer.http.acl.Acl;
-import coffer.http.acl.BucketAcl;
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.Versioning;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Objects.Deletion;
-import coffer.http.object.TagSet;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.row.IndexView;
@@ -17,6 +10,13 @@ import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.acl.Acl;
+import coffer.store.acl.BucketAcl;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.Versioning;
+import coffer.store.object.Objects.Deletion;
+import coffer.store.object.TagSet;
+import coffer.store.object.WriteCondition;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;

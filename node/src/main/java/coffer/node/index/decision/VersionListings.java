@@ -1,12 +1,12 @@
 package coffer.node.index.decision;
 
-import coffer.http.object.Objects.ListedVersion;
-import coffer.http.object.Objects.VersionListing;
-import coffer.http.object.Objects.VersionQuery;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.object.Objects.ListedVersion;
+import coffer.store.object.Objects.VersionListing;
+import coffer.store.object.Objects.VersionQuery;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

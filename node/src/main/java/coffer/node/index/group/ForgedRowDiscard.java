@@ -1,7 +1,5 @@
 package coffer.node.index.group;
 
-import coffer.http.lock.ObjectLockConfiguration;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.decision.CallDecisions;
@@ -9,6 +7,8 @@ import coffer.node.index.decision.Decision;
 import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
+import coffer.store.lock.ObjectLockConfiguration;
+import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -2,8 +2,8 @@ package coffer.node.index.record;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.WriteCondition;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package coffer.node.index.record;
 
-import coffer.http.checksum.Checksum;
 import coffer.kms.envelope.SealedKey;
+import coffer.store.checksum.Checksum;
 import java.time.Instant;
 import java.util.Optional;
 

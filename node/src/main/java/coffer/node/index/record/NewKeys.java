@@ -1,7 +1,7 @@
 package coffer.node.index.record;
 
-import coffer.http.sse.ObjectEncryption;
 import coffer.kms.envelope.SealedKey;
+import coffer.store.encryption.ObjectEncryption;
 import java.util.List;
 
 /**

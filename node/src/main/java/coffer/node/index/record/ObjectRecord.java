@@ -1,6 +1,6 @@
 package coffer.node.index.record;
 
-import coffer.http.object.ObjectInfo;
+import coffer.store.object.ObjectInfo;
 import java.util.List;
 
 /** The index's record of an object: its metadata and the places of its bytes. */

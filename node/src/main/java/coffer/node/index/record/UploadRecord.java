@@ -1,7 +1,7 @@
 package coffer.node.index.record;
 
-import coffer.http.object.Uploads;
 import coffer.kms.envelope.SealedKey;
+import coffer.store.object.Uploads;
 
 /**
  * The index's record of a multipart upload.

@@ -1,11 +1,11 @@
 package coffer.node.index.row;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketConfiguration;
-import coffer.http.bucket.BucketEncryption;
-import coffer.http.bucket.BucketKind;
-import coffer.http.bucket.PublicAccessBlock;
-import coffer.http.bucket.Versioning;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketConfiguration;
+import coffer.store.bucket.BucketEncryption;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.PublicAccessBlock;
+import coffer.store.bucket.Versioning;
 import java.util.Map;
 import java.util.Optional;
 

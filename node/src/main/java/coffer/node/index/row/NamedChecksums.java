@@ -1,7 +1,7 @@
 package coffer.node.index.row;
 
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumAlgorithm;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

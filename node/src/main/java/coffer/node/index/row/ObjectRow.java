@@ -1,10 +1,10 @@
 package coffer.node.index.row;
 
-import coffer.http.object.ObjectInfo;
-import coffer.http.sse.ObjectEncryption;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.ObjectInfo;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package coffer.node.index.row;
 
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumAlgorithm;
-import coffer.http.sse.ObjectEncryption;
-import coffer.http.sse.SseAlgorithm;
 import coffer.kms.envelope.SealedKey;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.encryption.SseAlgorithm;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package coffer.node.index.row;
 
-import coffer.http.checksum.Checksum;
-import coffer.http.object.Objects;
-import coffer.http.object.Uploads;
 import coffer.node.index.record.UploadRecord;
+import coffer.store.checksum.Checksum;
+import coffer.store.object.Objects;
+import coffer.store.object.Uploads;
 
 /**
  * The codec of upload rows: initiated, headers, encryption, ETag rule (1 byte: 0 opaque, 1 MD5),

@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.Announcement;
 import coffer.node.index.FakeCluster;
 import coffer.node.index.decision.MemberDecisions;
 import coffer.node.index.record.Samples;
 import coffer.node.peer.Member;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.WriteCondition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumAlgorithm;
-import coffer.http.object.Objects;
-import coffer.http.object.Uploads;
 import coffer.node.index.record.Samples;
 import coffer.node.peer.ReleasedMessages;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
+import coffer.store.object.Objects;
+import coffer.store.object.Uploads;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.IOException;
 import java.util.List;

@@ -2,10 +2,10 @@ package coffer.node.index.call;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
+import coffer.store.bucket.Bucket;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

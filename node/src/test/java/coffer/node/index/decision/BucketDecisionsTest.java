@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
-import coffer.http.object.WriteCondition;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.WriteCondition;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

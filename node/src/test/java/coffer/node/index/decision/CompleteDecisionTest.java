@@ -1,25 +1,25 @@
 package coffer.node.index.decision;
 
-import static coffer.http.checksum.ChecksumAlgorithm.CRC32;
-import static coffer.http.checksum.ChecksumAlgorithm.CRC64NVME;
-import static coffer.http.checksum.ChecksumAlgorithm.SHA1;
-import static coffer.http.checksum.ChecksumAlgorithm.SHA256;
 import static coffer.node.index.decision.ObjectDecisionsTest.checksum;
+import static coffer.store.checksum.ChecksumAlgorithm.CRC32;
+import static coffer.store.checksum.ChecksumAlgorithm.CRC64NVME;
+import static coffer.store.checksum.ChecksumAlgorithm.SHA1;
+import static coffer.store.checksum.ChecksumAlgorithm.SHA256;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.checksum.Checksum;
-import coffer.http.checksum.ChecksumMath;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.object.Uploads.Complete;
-import coffer.http.object.Uploads.ListedPart;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.record.Samples;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.Bucket;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumMath;
+import coffer.store.object.Uploads.Complete;
+import coffer.store.object.Uploads.ListedPart;
+import coffer.store.object.WriteCondition;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

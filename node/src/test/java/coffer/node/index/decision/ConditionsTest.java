@@ -3,10 +3,10 @@ package coffer.node.index.decision;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import coffer.http.error.S3Error;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.Samples;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;

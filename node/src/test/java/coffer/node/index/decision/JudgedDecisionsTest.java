@@ -3,13 +3,13 @@ package coffer.node.index.decision;
 import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.Versioning;
 import coffer.http.error.S3Error;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.Samples;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.Versioning;
+import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,12 +3,12 @@ package coffer.node.index.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Objects;
-import coffer.http.object.Uploads;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.record.Samples;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Objects;
+import coffer.store.object.Uploads;
+import coffer.store.object.WriteCondition;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

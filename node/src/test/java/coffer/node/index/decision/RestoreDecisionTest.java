@@ -4,12 +4,12 @@ import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.Bucket;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -4,14 +4,14 @@ import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import coffer.http.bucket.Bucket;
 import coffer.http.error.S3Error;
-import coffer.http.object.Uploads.Complete;
-import coffer.http.object.Uploads.ListedPart;
-import coffer.http.object.WriteCondition;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.ObjectRow;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Uploads.Complete;
+import coffer.store.object.Uploads.ListedPart;
+import coffer.store.object.WriteCondition;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

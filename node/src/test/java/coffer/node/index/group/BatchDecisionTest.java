@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.bucket.Bucket;
 import coffer.node.index.call.CallId;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
@@ -17,6 +16,7 @@ import coffer.node.index.group.BatchDecision.Outcome;
 import coffer.node.index.group.BatchDecision.Request;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.Bucket;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,15 +1,15 @@
 package coffer.node.index.record;
 
-import coffer.http.bucket.Bucket;
-import coffer.http.bucket.BucketConfiguration;
-import coffer.http.bucket.BucketKind;
-import coffer.http.checksum.Checksum;
-import coffer.http.object.ObjectInfo;
-import coffer.http.object.Objects;
-import coffer.http.object.Uploads;
-import coffer.http.object.WriteCondition;
-import coffer.http.sse.ObjectEncryption;
 import coffer.kms.envelope.SealedKey;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketConfiguration;
+import coffer.store.bucket.BucketKind;
+import coffer.store.checksum.Checksum;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Objects;
+import coffer.store.object.Uploads;
+import coffer.store.object.WriteCondition;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;

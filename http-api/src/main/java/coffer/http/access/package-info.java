@@ -1,5 +1,0 @@
-/** Authorization: the evaluation of policies and session modes for S3 requests. */
-@NullMarked
-package coffer.http.access;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The access log, in the format of Amazon S3's server access log. */
-@NullMarked
-package coffer.http.accesslog;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Access points: named ways to a bucket, or to a directory of a node, with policies of their own.
- */
-@NullMarked
-package coffer.http.accesspoint;
-
-import org.jspecify.annotations.NullMarked;

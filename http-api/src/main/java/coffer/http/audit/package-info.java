@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.http.audit;
-
-import org.jspecify.annotations.NullMarked;

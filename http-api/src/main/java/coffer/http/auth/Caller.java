@@ -1,0 +1,80 @@
+package coffer.http.auth;
+
+import coffer.policy.Principal;
+import coffer.store.identity.Identities.AccessKey;
+import java.util.Optional;
+
+/** The caller of a request and its type of authentication. */
+public sealed interface Caller {
+
+  /** The identity used for authorization and KMS calls. */
+  Principal principal();
+
+  /** The name by which sessions refer to the caller as their creator. */
+  default String reference() {
+    return principal().arn();
+  }
+
+  /** The access key ID of the signature, for the audit log; may be empty. */
+  String accessKeyId();
+
+  /**
+   * A caller with long-term credentials, or with the temporary credentials of STS.
+   *
+   * @param service the service of the credential scope: {@code s3}, {@code s3express}, {@code kms},
+   *     {@code iam} or {@code sts}
+   * @param reference the name by which {@link Authentication} finds the principal again for a
+   *     session that it creates: its ARN as policies are bound to it, or the content of its
+   *     temporary credentials
+   * @param key the long-term credentials that signed the request, if known
+   */
+  record Iam(
+      Principal principal,
+      String accessKeyId,
+      String service,
+      String reference,
+      Optional<AccessKey> key)
+      implements Caller {
+
+    public Iam(Principal principal, String accessKeyId, String service, String reference) {
+      this(principal, accessKeyId, service, reference, Optional.empty());
+    }
+
+    /** A caller with long-term credentials. */
+    public Iam(Principal principal, String accessKeyId, String service) {
+      this(principal, accessKeyId, service, boundArn(principal));
+    }
+
+    /** A caller with long-term credentials. */
+    public Iam(AccessKey key, String service) {
+      this(
+          key.principal(), key.accessKeyId(), service, boundArn(key.principal()), Optional.of(key));
+    }
+
+    private static String boundArn(Principal principal) {
+      return principal.namesOf(principal.arn()).getFirst();
+    }
+  }
+
+  /**
+   * A caller with session credentials, whose ticket is valid and has not expired.
+   *
+   * @param principal the creator of the session, with its current policies
+   */
+  record Session(Principal principal, String accessKeyId, SessionTicket ticket) implements Caller {}
+
+  /**
+   * The caller of an unsigned request, who may do what a bucket policy or an ACL allows everybody.
+   */
+  record Anonymous() implements Caller {
+    @Override
+    public Principal principal() {
+      return Principal.ANONYMOUS;
+    }
+
+    @Override
+    public String accessKeyId() {
+      return "";
+    }
+  }
+}

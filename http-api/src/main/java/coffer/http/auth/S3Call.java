@@ -1,0 +1,104 @@
+package coffer.http.auth;
+
+import coffer.http.auth.sigv4.PayloadSigning;
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import coffer.http.s3.configuration.LoggingConfiguration;
+import coffer.http.wire.RequestFacts;
+import coffer.http.wire.S3Request;
+import coffer.http.wire.sse.CustomerKeyHeaders;
+import coffer.store.bucket.Bucket;
+import coffer.store.encryption.SseAlgorithm;
+import coffer.store.object.Requester;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * An authenticated request.
+ *
+ * @param payload the signing mode of the body, which {@code RequestBodies} verifies while reading
+ *     it
+ * @param found receives each bucket that is looked up for the call
+ * @param barredFromKms whether the call lacks the Signature Version 4 that this store requires for
+ *     objects under KMS keys
+ */
+public record S3Call(
+    S3Request request,
+    Caller caller,
+    PayloadSigning payload,
+    Consumer<Bucket> found,
+    boolean barredFromKms) {
+  private static final Set<String> SERVICES = Set.of("s3", "s3express");
+  private static final Consumer<Bucket> NOBODY = bucket -> {};
+
+  public S3Call(S3Request request, Caller caller, PayloadSigning payload) {
+    this(request, caller, payload, listener(request));
+  }
+
+  public S3Call(S3Request request, Caller caller, PayloadSigning payload, Consumer<Bucket> found) {
+    this(request, caller, payload, found, false);
+  }
+
+  /** Notes the bucket of the request, not the source of a copy. */
+  private static Consumer<Bucket> listener(S3Request request) {
+    var facts = request.facts();
+    return facts == RequestFacts.IGNORED
+        ? NOBODY
+        : bucket -> {
+          if (bucket.name().equals(request.bucket().orElse(""))) {
+            facts.bucket(
+                bucket.name(), bucket.account(), bucket.document(LoggingConfiguration.NAME));
+          }
+        };
+  }
+
+  /** The same call with another request, whose buckets still reach the listener. */
+  public S3Call with(S3Request other) {
+    return new S3Call(other, caller, payload, found, barredFromKms);
+  }
+
+  /** The same call with another listener for buckets. */
+  public S3Call with(Consumer<Bucket> listener) {
+    return new S3Call(request, caller, payload, listener, barredFromKms);
+  }
+
+  /**
+   * Checks that the call is signed well enough to read or write an object with this encryption.
+   * Fails with InvalidArgument for Signature Version 2, and with AccessDenied for no signature.
+   */
+  public void requireSignatureFor(SseAlgorithm algorithm) {
+    if (barredFromKms && algorithm.usesKms()) {
+      throw new S3Exception(
+          caller instanceof Caller.Anonymous ? S3Error.AccessDenied : S3Error.InvalidArgument,
+          "Requests specifying Server Side Encryption with AWS KMS managed keys require AWS"
+              + " Signature Version 4.",
+          Map.of("ArgumentName", "Authorization", "ArgumentValue", "null"));
+    }
+  }
+
+  /**
+   * The caller and the SSE-C key in the request, if any; fails like {@link
+   * CustomerKeyHeaders#read}.
+   */
+  public Requester requester() {
+    return new Requester(caller.principal(), CustomerKeyHeaders.OBJECT.read(request));
+  }
+
+  /** The service that the request is signed for, {@code s3} or {@code s3express}. */
+  public String service() {
+    return switch (caller) {
+      case Caller.Anonymous anonymous -> "s3";
+      case Caller.Session session -> "s3express";
+      case Caller.Iam iam -> {
+        if (!SERVICES.contains(iam.service())) {
+          throw new S3Exception(
+              S3Error.AuthorizationHeaderMalformed,
+              "The authorization header is malformed; incorrect service. This endpoint belongs to"
+                  + " \"s3\".");
+        }
+        yield iam.service();
+      }
+    };
+  }
+}

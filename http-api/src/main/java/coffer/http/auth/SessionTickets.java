@@ -1,0 +1,197 @@
+package coffer.http.auth;
+
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import coffer.policy.Principal;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.identity.Identities;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The issuer and verifier of session tokens. Sessions are stateless: a token is a ticket encrypted
+ * under a key of the cluster, and the secret access key is derived from the access key ID.
+ * Therefore any node accepts a session, even after a restart. The tokens are those of {@link
+ * TokenSeal}, the tickets have the format of {@link TicketFormat}. Thread-safe.
+ */
+public final class SessionTickets {
+  /** The lifetime of a session, which cannot be extended. */
+  public static final Duration LIFETIME = Duration.ofMinutes(5);
+
+  /** Maximum length of a token. */
+  public static final int TOKEN_CHARS_MAX = 8192;
+
+  private static final int OPENED_MAX = 1024;
+
+  private final TokenSeal seal;
+  private final TokenSeal temporarySeal;
+  private final TemporaryCredentials temporary;
+  private final RootSessionIds rootSessions;
+  private final Clock clock;
+
+  /** A cache of tickets by token, because clients send the same token with every request. */
+  private final Map<String, SessionTicket> opened =
+      new LinkedHashMap<>(64, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, SessionTicket> eldest) {
+          return size() > OPENED_MAX;
+        }
+      };
+
+  /**
+   * @param key 32 secret bytes shared by all nodes; copied
+   */
+  public SessionTickets(byte[] key, SecureRandom random, Clock clock) {
+    if (key.length != 32) {
+      throw new IllegalArgumentException("session key must have 32 bytes, not " + key.length);
+    }
+    this.seal = new TokenSeal(key, "session", random);
+    this.temporarySeal = new TokenSeal(key, "sts", random);
+    this.temporary = new TemporaryCredentials(temporarySeal, clock);
+    this.rootSessions = new RootSessionIds(seal);
+    this.clock = clock;
+  }
+
+  /** Changes the key, which ends all sessions and temporary credentials. */
+  public void rekey(byte[] key) {
+    seal.rekey(key);
+    temporarySeal.rekey(key);
+  }
+
+  /** The issuer and verifier of the temporary credentials of STS, under the same key. */
+  public TemporaryCredentials temporary() {
+    return temporary;
+  }
+
+  /**
+   * The credentials of a new session, as returned by CreateSession.
+   *
+   * @param secret the secret access key, revealed only in the response to CreateSession
+   */
+  public record Credentials(SessionTicket ticket, String secret, String token) {
+    @Override
+    public String toString() {
+      return "Credentials[" + ticket.accessKeyId() + "]";
+    }
+  }
+
+  /** Creates a session that expires after {@link #LIFETIME}. */
+  public Credentials issue(
+      String bucket,
+      SessionTicket.Mode mode,
+      String principalArn,
+      Optional<ObjectEncryption> encryption) {
+    return issue(bucket, mode, principalArn, encryption, false);
+  }
+
+  /**
+   * Creates a session for a client that may insert {@linkplain DoubledSlash a superfluous slash}
+   * before keys.
+   */
+  public Credentials issue(
+      String bucket,
+      SessionTicket.Mode mode,
+      String principalArn,
+      Optional<ObjectEncryption> encryption,
+      boolean doubledSlash) {
+    return issue(seal.newAccessKeyId(), bucket, mode, principalArn, encryption, doubledSlash);
+  }
+
+  /** Creates a session that ends with its creator, and that of a root user with its access key. */
+  public Credentials issue(
+      String bucket,
+      SessionTicket.Mode mode,
+      Caller creator,
+      Optional<ObjectEncryption> encryption,
+      boolean doubledSlash) {
+    var accessKeyId =
+        creator instanceof Caller.Iam iam
+                && iam.principal().type() == Principal.Type.ROOT
+                && iam.key().isPresent()
+            ? rootSessions.newId(iam.key().get())
+            : seal.newAccessKeyId();
+    return issue(accessKeyId, bucket, mode, creator.reference(), encryption, doubledSlash);
+  }
+
+  private Credentials issue(
+      String accessKeyId,
+      String bucket,
+      SessionTicket.Mode mode,
+      String principalArn,
+      Optional<ObjectEncryption> encryption,
+      boolean doubledSlash) {
+    var expires = clock.instant().plus(LIFETIME).truncatedTo(ChronoUnit.MILLIS);
+    var ticket =
+        new SessionTicket(
+            accessKeyId, bucket, mode, principalArn, encryption, expires, doubledSlash);
+    return new Credentials(
+        ticket, secret(ticket.accessKeyId()), seal.seal(TicketFormat.encode(ticket)));
+  }
+
+  /**
+   * Decrypts the ticket in a token, even if it has expired. Fails with InvalidRequest if the token
+   * was not issued by this cluster.
+   */
+  public SessionTicket open(String token) {
+    if (token.length() > TOKEN_CHARS_MAX) {
+      throw unreadable();
+    }
+    synchronized (opened) {
+      var known = opened.get(token);
+      if (known != null) {
+        return known;
+      }
+    }
+    var ticket = unsealed(token);
+    synchronized (opened) {
+      opened.put(token, ticket);
+    }
+    return ticket;
+  }
+
+  private SessionTicket unsealed(String token) {
+    try {
+      return TicketFormat.decode(seal.open(token).orElseThrow(SessionTickets::unreadable));
+    } catch (IllegalArgumentException unreadable) {
+      throw unreadable();
+    }
+  }
+
+  /**
+   * The creator of a session with its current policies; empty if it is deleted or its temporary
+   * credentials have ended, or if it is a root user whose access key has changed.
+   */
+  Optional<Principal> creator(SessionTicket ticket, Identities identities) {
+    var reference = ticket.principalArn();
+    if (TemporaryCredentials.isReference(reference)) {
+      return temporary
+          .ofReference(reference)
+          .filter(issued -> !temporary.expired(issued))
+          .flatMap(identities::principal);
+    }
+    return identities
+        .holder(reference)
+        .filter(creator -> rootSessions.isInForce(ticket.accessKeyId(), creator, identities));
+  }
+
+  /** Whether the session has expired. */
+  public boolean expired(SessionTicket ticket) {
+    return !clock.instant().isBefore(ticket.expires());
+  }
+
+  /** Derives the secret access key of a session from its access key ID. */
+  public String secret(String accessKeyId) {
+    return seal.secret(accessKeyId);
+  }
+
+  private static S3Exception unreadable() {
+    return new S3Exception(S3Error.InvalidRequest, "The session token is not valid.");
+  }
+}

@@ -1,0 +1,31 @@
+package coffer.http.auth.identity;
+
+import coffer.kms.mac.HmacSha256;
+import coffer.store.identity.Identities;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/**
+ * The access key that asked for temporary credentials, so that they end when it is removed or gets
+ * another secret.
+ *
+ * @param check the HMAC-SHA256 of a fixed text under the secret, in base64
+ */
+public record IssuingKey(String accessKeyId, String check) {
+  private static final byte[] TEXT = "coffer issuing key 1".getBytes(StandardCharsets.US_ASCII);
+
+  public static IssuingKey of(Identities.AccessKey key) {
+    var check = HmacSha256.of(key.secret().getBytes(StandardCharsets.UTF_8), TEXT);
+    return new IssuingKey(key.accessKeyId(), Base64.getEncoder().encodeToString(check));
+  }
+
+  /** Whether the key still exists with the same secret. */
+  boolean isIn(Identities identities) {
+    return identities.accessKey(accessKeyId).map(IssuingKey::of).filter(this::equals).isPresent();
+  }
+
+  @Override
+  public String toString() {
+    return "IssuingKey[" + accessKeyId + "]";
+  }
+}

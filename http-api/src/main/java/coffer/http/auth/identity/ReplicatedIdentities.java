@@ -1,0 +1,166 @@
+package coffer.http.auth.identity;
+
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import coffer.iam.operation.IamService;
+import coffer.iam.record.Identity;
+import coffer.iam.record.Identity.Kind;
+import coffer.kms.ring.Stored;
+import coffer.policy.Principal;
+import coffer.store.identity.Identities;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The identities of the configuration file and those of IAM. A principal is put together once after
+ * each change of the directory, not for each request. Thread-safe.
+ */
+public final class ReplicatedIdentities implements Identities {
+  private static final int KNOWN_MAX = 100_000;
+
+  private final Identities configured;
+  private final IamService iam;
+  private final KeyUses uses;
+  private final ConcurrentHashMap<String, Known<AccessKey>> keys = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, Known<Principal>> principals = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, Known<Principal>> holders = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, Known<Principal>> sessions = new ConcurrentHashMap<>();
+
+  /** An access key or a principal as of a revision of the directory. */
+  private record Known<T>(long revision, T value) {}
+
+  public ReplicatedIdentities(Identities configured, IamService iam, KeyUses uses) {
+    this.configured = configured;
+    this.iam = iam;
+    this.uses = uses;
+  }
+
+  @Override
+  public Optional<AccessKey> accessKey(String accessKeyId) {
+    var found = keys.get(accessKeyId);
+    long revision = iam.directory().revision();
+    if (found != null && found.revision() == revision) {
+      return Optional.of(found.value());
+    }
+    var key = configured.accessKey(accessKeyId).map(this::bound).or(() -> stored(accessKeyId));
+    key.ifPresent(one -> remember(keys, accessKeyId, new Known<>(revision, one)));
+    return key;
+  }
+
+  /** A user of the configuration file can have the name of a deleted one of IAM. */
+  private AccessKey bound(AccessKey key) {
+    return new AccessKey(key.accessKeyId(), key.secret(), iam.principals().bound(key.principal()));
+  }
+
+  private Optional<AccessKey> stored(String accessKeyId) {
+    var key = iam.directory().accessKey(accessKeyId).map(Stored::value);
+    if (key.isEmpty()) {
+      keys.remove(accessKeyId);
+      if (!iam.directory().complete()) {
+        throw new S3Exception(S3Error.ServiceUnavailable);
+      }
+      return Optional.empty();
+    }
+    return key.filter(one -> one.active())
+        .flatMap(one -> iam.directory().identity(Kind.USER, one.account(), one.user()))
+        .flatMap(
+            user ->
+                iam.secret(key.get())
+                    .map(
+                        secret ->
+                            new AccessKey(
+                                accessKeyId, secret, iam.principals().user(user.value()))));
+  }
+
+  private static <T> void remember(
+      ConcurrentHashMap<String, Known<T>> known, String id, Known<T> found) {
+    if (known.size() >= KNOWN_MAX) {
+      known.clear();
+    }
+    known.put(id, found);
+  }
+
+  @Override
+  public Optional<Principal> principal(String arn) {
+    return current(
+        principals,
+        arn,
+        () ->
+            configured
+                .principal(arn)
+                .map(iam.principals()::bound)
+                .or(() -> identity(arn).map(iam.principals()::user)));
+  }
+
+  @Override
+  public Optional<Principal> holder(String storedName) {
+    return current(
+        holders,
+        storedName,
+        () ->
+            principal(iam.directory().binding().shown(storedName))
+                .filter(user -> user.namesOf(user.arn()).contains(storedName)));
+  }
+
+  @Override
+  public boolean hasRootKey(String account, Predicate<AccessKey> test) {
+    return configured.hasRootKey(account, test);
+  }
+
+  /** A principal as it was put together before, or anew after a change of the directory. */
+  private Optional<Principal> current(
+      ConcurrentHashMap<String, Known<Principal>> known,
+      String id,
+      Supplier<Optional<Principal>> assembled) {
+    var found = known.get(id);
+    long revision = iam.directory().revision();
+    if (found != null && found.revision() == revision) {
+      return Optional.of(found.value());
+    }
+    var principal = assembled.get();
+    principal.ifPresent(one -> remember(known, id, new Known<>(revision, one)));
+    return principal;
+  }
+
+  /** Finds a user or role of IAM by its ARN. */
+  private Optional<Identity> identity(String arn) {
+    return iam.directory()
+        .identity(Kind.USER, arn)
+        .or(() -> iam.directory().identity(Kind.ROLE, arn))
+        .map(Stored::value);
+  }
+
+  @Override
+  public Optional<Principal> principal(TemporaryTicket ticket) {
+    return current(
+        sessions, ticket.accessKeyId(), () -> assembled(ticket).map(iam.principals()::bound));
+  }
+
+  private Optional<Principal> assembled(TemporaryTicket ticket) {
+    var session = new SessionPrincipal(ticket, iam.principals());
+    return switch (ticket.kind()) {
+      case SESSION -> issuer(ticket).map(session::ofUser);
+      case FEDERATION -> issuer(ticket).flatMap(session::federatedBy);
+      case ROLE ->
+          identity(ticket.issuerArn())
+              .filter(role -> role.id().equals(ticket.issuerId()))
+              .flatMap(session::ofRole);
+    };
+  }
+
+  private Optional<Principal> issuer(TemporaryTicket ticket) {
+    var key = ticket.issuingKey();
+    return principal(ticket.issuerArn())
+        .filter(user -> user.principalId().equals(ticket.issuerId()))
+        .filter(user -> key == null || key.isIn(configured));
+  }
+
+  @Override
+  public void used(AccessKey key, String service) {
+    if (key.principal().type() == Principal.Type.USER) {
+      uses.used(key.accessKeyId(), service);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Authentication: callers, session tokens and authenticated requests. */
+@NullMarked
+package coffer.http.auth;
+
+import org.jspecify.annotations.NullMarked;

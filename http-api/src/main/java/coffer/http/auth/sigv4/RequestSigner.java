@@ -1,0 +1,98 @@
+package coffer.http.auth.sigv4;
+
+import coffer.http.wire.Headers;
+import coffer.http.wire.PercentCoding;
+import coffer.http.wire.Query;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The signer of requests that Coffer itself sends to an S3 store or another service with AWS's
+ * signatures. See the AWS page "Create a signed AWS API request".
+ */
+public final class RequestSigner {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+  private final String accessKeyId;
+  private final String secret;
+  private final Optional<String> sessionToken;
+  private final String region;
+  private final String service;
+
+  /** Creates a signer of requests to S3. */
+  public RequestSigner(
+      String accessKeyId, String secret, Optional<String> sessionToken, String region) {
+    this(accessKeyId, secret, sessionToken, region, "s3");
+  }
+
+  /**
+   * @param service its name in signatures, for example {@code kms}
+   */
+  public RequestSigner(
+      String accessKeyId,
+      String secret,
+      Optional<String> sessionToken,
+      String region,
+      String service) {
+    this.accessKeyId = accessKeyId;
+    this.secret = secret;
+    this.sessionToken = sessionToken;
+    this.region = region;
+    this.service = service;
+  }
+
+  /** A path as it is sent and signed. */
+  public static String path(String decoded) {
+    return PercentCoding.encode(decoded, true);
+  }
+
+  /** A query as it is sent and signed. */
+  public static String query(Map<String, String> parameters) {
+    return CanonicalRequest.query(
+        new Query(
+            parameters.entrySet().stream()
+                .map(each -> new Query.Parameter(each.getKey(), each.getValue()))
+                .toList()));
+  }
+
+  /**
+   * Signs a request.
+   *
+   * @param path the result of {@link #path}
+   * @param query the result of {@link #query}
+   * @param headers by their names in lower case, {@code host} among them
+   * @return all headers of the signed request
+   */
+  public Map<String, String> sign(
+      String method,
+      String path,
+      String query,
+      Map<String, String> headers,
+      byte[] body,
+      Instant now) {
+    var time = TIME.format(now);
+    var day = time.substring(0, 8);
+    var hash = Crypto.sha256Hex(body);
+    var all = new TreeMap<>(headers);
+    all.put("x-amz-content-sha256", hash);
+    all.put("x-amz-date", time);
+    sessionToken.ifPresent(token -> all.put("x-amz-security-token", token));
+    var names = List.copyOf(all.keySet());
+    var canonical = CanonicalRequest.of(method, path, query, Headers.of(all), names, ",", hash);
+    var scope = String.join("/", day, region, service, "aws4_request");
+    var toSign = CanonicalRequest.toSign(time, scope, canonical);
+    var signature = Crypto.hmacHex(SigningKey.derive(secret, day, region, service), toSign);
+    all.put(
+        "authorization",
+        "%s Credential=%s/%s, SignedHeaders=%s, Signature=%s"
+            .formatted(
+                HeaderAuth.ALGORITHM, accessKeyId, scope, String.join(";", names), signature));
+    return all;
+  }
+}

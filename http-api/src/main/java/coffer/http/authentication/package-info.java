@@ -1,5 +1,0 @@
-/** Authentication: callers, session tokens and authenticated requests. */
-@NullMarked
-package coffer.http.authentication;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The checksums of the S3 API: algorithms, incremental computation and comparison with declared
- * values.
- */
-@NullMarked
-package coffer.http.checksum;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The rules of server-side encryption: the algorithm and key of each request. */
-@NullMarked
-package coffer.http.encryption;
-
-import org.jspecify.annotations.NullMarked;

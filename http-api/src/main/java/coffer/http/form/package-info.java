@@ -1,5 +1,0 @@
-/** Browser uploads: forms that store an object, see the AWS page "POST Object". */
-@NullMarked
-package coffer.http.form;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,79 @@
+package coffer.http.iam;
+
+import coffer.iam.operation.Fields;
+import coffer.iam.operation.IamParameters;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The parameters and answers of IAM and STS in audit records: names begin with a lower case letter,
+ * and secrets are left out.
+ */
+final class AuditParameters {
+  private static final Set<String> LEFT_OUT = Set.of("Action", "Version");
+
+  /** Members that hold secrets, or whose holder could act with them. */
+  private static final Set<String> SECRET =
+      Set.of("SecretAccessKey", "SessionToken", "WebIdentityToken", "TokenCode", "Password");
+
+  private static final int CHARS_MAX = 2048;
+
+  private AuditParameters() {}
+
+  static Map<String, Object> of(IamParameters parameters) {
+    var shown = new TreeMap<String, Object>();
+    parameters
+        .values()
+        .forEach(
+            (name, value) -> {
+              if (!LEFT_OUT.contains(name)
+                  && !SECRET.contains(name)
+                  && !name.startsWith("X-Amz-")) {
+                shown.put(member(name), shortened(value));
+              }
+            });
+    return shown;
+  }
+
+  /** The answer of an operation that changes or issues something; empty for others. */
+  static Optional<Map<String, Object>> of(String operation, Fields answer) {
+    boolean creates = operation.startsWith("Create") || operation.startsWith("AssumeRole");
+    boolean issues = operation.equals("GetSessionToken") || operation.equals("GetFederationToken");
+    return creates || issues ? Optional.of(of(answer)) : Optional.empty();
+  }
+
+  private static Map<String, Object> of(Fields answer) {
+    var shown = new LinkedHashMap<String, Object>();
+    answer
+        .values()
+        .forEach(
+            (name, value) -> {
+              if (!SECRET.contains(name)) {
+                shown.put(member(name), value(value));
+              }
+            });
+    return shown;
+  }
+
+  private static Object value(Object value) {
+    return switch (value) {
+      case Fields structure -> of(structure);
+      case List<?> members -> members.stream().map(AuditParameters::value).toList();
+      case Integer number -> number;
+      case Boolean flag -> flag;
+      default -> shortened(value.toString());
+    };
+  }
+
+  private static String shortened(String text) {
+    return text.length() <= CHARS_MAX ? text : text.substring(0, CHARS_MAX) + "...";
+  }
+
+  private static String member(String name) {
+    return name.isEmpty() ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
+  }
+}

@@ -1,0 +1,189 @@
+package coffer.http.iam;
+
+import coffer.http.auth.Caller;
+import coffer.http.auth.TemporaryCredentials;
+import coffer.http.auth.identity.IssuingKey;
+import coffer.http.auth.identity.TemporaryTicket.Kind;
+import coffer.http.auth.sigv4.SignedRequest;
+import coffer.http.wire.S3Request;
+import coffer.iam.IamException;
+import coffer.iam.IamException.Code;
+import coffer.iam.operation.Fields;
+import coffer.iam.operation.IamParameters;
+import coffer.iam.operation.IamService;
+import coffer.policy.Decision;
+import coffer.policy.PolicyEvaluator;
+import coffer.policy.Principal;
+import coffer.policy.Verdict;
+import coffer.store.identity.ConfiguredIdentities;
+import coffer.store.identity.Identities;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations of STS, except GetCallerIdentity. They issue temporary credentials, which no node
+ * stores.
+ */
+public final class StsOperations {
+  /** The operation that is called without a signature. */
+  public static final String UNSIGNED = "AssumeRoleWithWebIdentity";
+
+  private final IamService iam;
+  private final CredentialIssuer issuer;
+  private final WebIdentityExchange exchange;
+  private final Clock clock;
+  private final String region;
+  private final Identities identities;
+
+  /** Operations whose credentials outlive the access key of a root user who asked for them. */
+  public StsOperations(
+      IamService iam, TemporaryCredentials credentials, Clock clock, String region) {
+    this(iam, credentials, clock, region, new ConfiguredIdentities(List.of()));
+  }
+
+  public StsOperations(
+      IamService iam,
+      TemporaryCredentials credentials,
+      Clock clock,
+      String region,
+      Identities identities) {
+    this.identities = identities;
+    this.iam = iam;
+    this.issuer = new CredentialIssuer(iam, credentials, clock);
+    this.exchange = new WebIdentityExchange(iam, issuer, clock, region);
+    this.clock = clock;
+    this.region = region;
+  }
+
+  /** An operation for a caller with a verified signature. */
+  @FunctionalInterface
+  public interface Operation {
+    /** Fails with IamException. */
+    Fields perform(Principal caller, S3Request request, IamParameters parameters);
+  }
+
+  /** Finds an operation by its name, for callers who have only the principal of a request. */
+  public Optional<Operation> operation(String name) {
+    return signed(name)
+        .map(
+            operation ->
+                (principal, request, parameters) -> {
+                  var key = SignedRequest.parse(request).map(SignedRequest::accessKeyId);
+                  var caller = new Caller.Iam(principal, key.orElse(""), "sts");
+                  return operation.apply(new StsCall(caller, request, parameters));
+                });
+  }
+
+  /** Finds an operation that needs a signature. It fails with IamException. */
+  Optional<Function<StsCall, Fields>> signed(String name) {
+    Function<StsCall, Fields> operation =
+        switch (name) {
+          case "AssumeRole" -> this::assumeRole;
+          case "GetSessionToken" -> this::sessionToken;
+          case "GetFederationToken" -> this::federationToken;
+          case "GetAccessKeyInfo" -> this::accessKeyInfo;
+          default -> null;
+        };
+    return Optional.ofNullable(operation)
+        .map(
+            found ->
+                call -> {
+                  SessionRestrictions.requireSts(call.principal(), name);
+                  return found.apply(call);
+                });
+  }
+
+  private Fields assumeRole(StsCall call) {
+    var caller = call.principal();
+    var role = TrustedRole.of(iam, call.parameters().required("RoleArn", 2048));
+    role.identity().ifPresent(call.signIn()::role);
+    var session = SessionRequest.ofAssumeRole(call.parameters(), caller);
+    call.signIn().parameter("incomingTransitiveTags", SessionTags.passedOnBy(caller).values());
+    if (caller.type() == Principal.Type.ROOT) {
+      throw new IamException(Code.AccessDenied, "Roles may not be assumed by root accounts.");
+    }
+    var context = context(call, session, Optional.of(role));
+    for (var action : session.actions("AssumeRole")) {
+      require(role.evaluate(context.asking(action, role.arn())));
+    }
+    boolean chained = caller.type() == Principal.Type.ASSUMED_ROLE;
+    return issuer.ofRole(role.identity().orElseThrow(), session, chained);
+  }
+
+  private Fields sessionToken(StsCall call) {
+    var session = SessionRequest.ofSessionToken(call.parameters());
+    return issuer.ofUser(Kind.SESSION, call.principal(), session, issuingKey(call.caller()));
+  }
+
+  private Fields federationToken(StsCall call) {
+    var account = call.principal().account();
+    var session = SessionRequest.ofFederationToken(call.parameters());
+    var arn = "arn:aws:sts::" + account + ":federated-user/" + session.name();
+    var context = context(call, session, Optional.empty());
+    for (var action : session.actions("GetFederationToken")) {
+      require(PolicyEvaluator.evaluate(context.asking(action, arn)));
+    }
+    var user =
+        new Fields().with("FederatedUserId", account + ":" + session.name()).with("Arn", arn);
+    return issuer
+        .ofUser(Kind.FEDERATION, call.principal(), session, issuingKey(call.caller()))
+        .with("FederatedUser", user);
+  }
+
+  /** It needs no permission, but a policy can deny it. */
+  private Fields accessKeyInfo(StsCall call) {
+    var id = call.parameters().required("AccessKeyId", 128);
+    var context = context(call, SessionRequest.NONE, Optional.empty());
+    var verdict = PolicyEvaluator.evaluate(context.asking("sts:GetAccessKeyInfo", "*"));
+    if (verdict.decision() == Decision.DENY) {
+      require(verdict);
+    }
+    var account =
+        iam.directory()
+            .accessKey(id)
+            .map(found -> found.value().account())
+            .orElseThrow(
+                () -> new IamException(Code.ValidationError, "The access key ID is not known."));
+    return new Fields().with("Account", account);
+  }
+
+  private StsContext context(StsCall call, SessionRequest session, Optional<TrustedRole> role) {
+    return new StsContext(call.principal(), clock.instant(), region, call.request(), session, role);
+  }
+
+  private static void require(Verdict verdict) {
+    if (verdict instanceof Verdict.Denied denied) {
+      throw new IamException(Code.AccessDenied, denied.message());
+    }
+  }
+
+  /** No policy can revoke the sessions of a root user, so they end with its access key. */
+  private @Nullable IssuingKey issuingKey(Caller caller) {
+    var user = caller.principal();
+    if (user.type() != Principal.Type.ROOT || identities.principal(user.arn()).isEmpty()) {
+      return null;
+    }
+    return identities
+        .accessKey(caller.accessKeyId())
+        .map(IssuingKey::of)
+        .orElseThrow(
+            () -> new IamException(Code.AccessDenied, "The access key has been replaced."));
+  }
+
+  /**
+   * Exchanges the ID token of a configured OpenID Connect provider for credentials of a role. Fails
+   * with IamException.
+   */
+  public CompletionStage<Fields> assumeRoleWithWebIdentity(
+      S3Request request, IamParameters parameters) {
+    return assumeRoleWithWebIdentity(new StsCall(new Caller.Anonymous(), request, parameters));
+  }
+
+  CompletionStage<Fields> assumeRoleWithWebIdentity(StsCall call) {
+    return exchange.exchange(call);
+  }
+}

@@ -1,5 +1,0 @@
-/** Accounts, users and their access keys. */
-@NullMarked
-package coffer.http.identity;
-
-import org.jspecify.annotations.NullMarked;

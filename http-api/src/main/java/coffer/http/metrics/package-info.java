@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.http.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The interfaces between S3 operations and storage: objects, versions, multipart uploads and their
- * metadata.
- */
-@NullMarked
-package coffer.http.object;
-
-import org.jspecify.annotations.NullMarked;

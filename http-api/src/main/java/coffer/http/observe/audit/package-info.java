@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.http.observe.audit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** OpenID Connect: the tokens of identity providers and the keys that sign them. */
-@NullMarked
-package coffer.http.oidc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.http.operation.listing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.http.operation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.http.operation.upload;
-
-import org.jspecify.annotations.NullMarked;

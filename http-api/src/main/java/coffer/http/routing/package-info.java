@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.http.routing;
-
-import org.jspecify.annotations.NullMarked;

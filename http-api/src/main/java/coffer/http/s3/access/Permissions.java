@@ -1,0 +1,93 @@
+package coffer.http.s3.access;
+
+import coffer.policy.AccessRequest;
+import coffer.policy.ParsedDocuments;
+import coffer.policy.PolicyDocument;
+import coffer.policy.PolicyEvaluator;
+import coffer.policy.PolicySyntaxException;
+import coffer.policy.Principal;
+import coffer.store.bucket.Bucket;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The stored policies of buckets and access points before {@link PolicyEvaluator}. Thread-safe. */
+public final class Permissions {
+  /** Stands for a policy that only a later release can read: its Deny statements are unknown. */
+  private static final PolicyDocument UNREADABLE =
+      PolicyDocument.parse(
+          """
+          {"Statement": {"Effect": "Deny", "Principal": "*", "Action": "*", "Resource": "*"}}
+          """);
+
+  private final ParsedDocuments<PolicyDocument> policies = ParsedDocuments.policies();
+
+  /**
+   * Whether the caller's own policies permit a request. The bucket, if it exists, must belong to
+   * the caller's account.
+   */
+  public boolean permits(AccessRequest request) {
+    return PolicyEvaluator.evaluate(request).allowed();
+  }
+
+  /** Whether the caller's own policies and the bucket policy permit a request. */
+  public boolean permits(AccessRequest request, Bucket bucket) {
+    return refusal(request, bucket).isEmpty();
+  }
+
+  /** Whether one of the caller's own policies or the bucket policy explicitly denies a request. */
+  public boolean denies(AccessRequest request, Bucket bucket) {
+    return refusal(request, bucket).filter(Refusal::explicit).isPresent();
+  }
+
+  private Optional<Refusal> refusal(AccessRequest request, Bucket bucket) {
+    boolean restricted = PublicAccess.block(bucket, Optional.empty()).restrictPublicBuckets();
+    return refusal(
+        request,
+        bucket.account(),
+        bucket.policy(),
+        AclOutcome.NO_ACLS,
+        policy -> restricted && policy.isPublic());
+  }
+
+  /**
+   * Decides about a request to a bucket or access point.
+   *
+   * @param stored its policy
+   * @param ownerOnly whether RestrictPublicBuckets shuts out other accounts under this policy
+   */
+  Optional<Refusal> refusal(
+      AccessRequest request,
+      String owner,
+      Optional<String> stored,
+      AclOutcome acl,
+      Predicate<PolicyDocument> ownerOnly) {
+    var policy = stored.map(this::parsed);
+    var caller = request.principal();
+    var verdict = PolicyEvaluator.evaluate(request, acl.with(owner, policy, caller));
+    boolean shutOut =
+        verdict.allowed()
+            && !caller.account().equals(owner)
+            && policy.filter(ownerOnly).isPresent();
+    return shutOut ? Refusal.PLAIN : Refusal.of(verdict, owner);
+  }
+
+  /**
+   * Whether a policy of the caller, of whichever type, or the bucket policy uses a condition key
+   * with the given prefix. If not, its values need not be looked up.
+   */
+  public boolean anyUsesConditionKey(String prefix, Principal principal, Bucket bucket) {
+    return principal.usesKey(prefix) || usesConditionKey(prefix, bucket.policy());
+  }
+
+  boolean usesConditionKey(String prefix, Optional<String> stored) {
+    return stored.isPresent() && parsed(stored.get()).usesKey(prefix);
+  }
+
+  private PolicyDocument parsed(String stored) {
+    try {
+      return policies.of(stored);
+    } catch (PolicySyntaxException ofLaterRelease) {
+      return UNREADABLE;
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package coffer.http.s3.operation.listing;
+
+import coffer.http.auth.S3Call;
+import coffer.http.s3.access.Access;
+import coffer.http.s3.access.Access.Need;
+import coffer.http.s3.header.NumberParameters;
+import coffer.http.s3.header.VersionIds;
+import coffer.http.s3.operation.S3Operation;
+import coffer.http.wire.Query;
+import coffer.http.wire.S3Response;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Objects;
+import coffer.store.object.Objects.VersionListing;
+import coffer.store.object.Objects.VersionQuery;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * <a
+ * href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_ListObjectVersions.html">ListObjectVersions</a>.
+ * Clients also call it to empty buckets without versioning.
+ */
+public final class ListObjectVersions implements S3Operation {
+  private final Access access;
+  private final Objects objects;
+
+  public ListObjectVersions(Access access, Objects objects) {
+    this.access = access;
+    this.objects = objects;
+  }
+
+  @Override
+  public CompletionStage<S3Response> handle(S3Call call) {
+    return access
+        .authorize(call, "s3:ListBucketVersions", Need.READ)
+        .thenCompose(
+            bucket -> {
+              var query = call.request().query();
+              var asked = query(bucket, query);
+              return page(asked)
+                  .thenApply(
+                      page ->
+                          S3Response.xml(200, VersionsXml.of(bucket, query, page, asked.limit())));
+            });
+  }
+
+  static VersionQuery query(Bucket bucket, Query query) {
+    KeyEncoding.check(query);
+    var keyMarker = query.first("key-marker").orElse("");
+    var versionMarker = query.first("version-id-marker").filter(marker -> !marker.isEmpty());
+    if (versionMarker.isPresent() && keyMarker.isEmpty()) {
+      throw NumberParameters.invalid(
+          "version-id-marker",
+          versionMarker.get(),
+          "A version-id marker cannot be specified without a key marker.");
+    }
+    return new VersionQuery(
+        bucket,
+        query.first("prefix").orElse(""),
+        query.first("delimiter").orElse(""),
+        keyMarker,
+        VersionIds.requested(bucket, versionMarker),
+        NumberParameters.pageSize("max-keys", query.first("max-keys")));
+  }
+
+  private CompletionStage<VersionListing> page(VersionQuery asked) {
+    return asked.limit() == 0
+        ? CompletableFuture.completedStage(
+            new VersionListing(List.of(), List.of(), Optional.empty(), Optional.empty()))
+        : objects.listVersions(asked);
+  }
+}

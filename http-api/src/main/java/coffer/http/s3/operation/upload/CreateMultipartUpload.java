@@ -1,0 +1,103 @@
+package coffer.http.s3.operation.upload;
+
+import coffer.http.auth.S3Call;
+import coffer.http.s3.access.Access;
+import coffer.http.s3.access.Access.Need;
+import coffer.http.s3.encryption.EncryptionDecider;
+import coffer.http.s3.header.ChecksumHeaders;
+import coffer.http.s3.header.EtagRules;
+import coffer.http.s3.header.LifecycleHeaders;
+import coffer.http.s3.header.ObjectHeaders;
+import coffer.http.s3.header.ObjectKeys;
+import coffer.http.s3.header.WriteHeaders;
+import coffer.http.s3.operation.S3Operation;
+import coffer.http.s3.operation.object.RequestAcl;
+import coffer.http.s3.operation.object.RequestLock;
+import coffer.http.s3.operation.object.RequestTags;
+import coffer.http.s3.operation.object.UnsupportedObjectHeaders;
+import coffer.http.wire.S3Response;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.Uploads;
+import coffer.store.object.Uploads.Upload;
+import coffer.store.text.XmlWriter;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/** CreateMultipartUpload: determines all properties of the new object except its data. */
+public final class CreateMultipartUpload implements S3Operation {
+  private final Access access;
+  private final EncryptionDecider encryption;
+  private final Uploads uploads;
+  private final Clock clock;
+
+  public CreateMultipartUpload(
+      Access access, EncryptionDecider encryption, Uploads uploads, Clock clock) {
+    this.access = access;
+    this.encryption = encryption;
+    this.uploads = uploads;
+    this.clock = clock;
+  }
+
+  @Override
+  public CompletionStage<S3Response> handle(S3Call call) {
+    return access
+        .authorize(call, "s3:PutObject", Need.WRITE)
+        .thenCompose(bucket -> create(call, bucket));
+  }
+
+  private CompletionStage<S3Response> create(S3Call call, Bucket bucket) {
+    var headers = call.request().headers();
+    var key = ObjectKeys.of(call.request());
+    UnsupportedObjectHeaders.check(bucket, headers);
+    RequestTags.authorize(access, call, bucket, key);
+    var metadata =
+        RequestAcl.add(access, call, bucket, key, ObjectHeaders.ofRequest(bucket, headers));
+    var kept = RequestLock.add(access, call, bucket, key, clock, metadata);
+    var algorithm = ChecksumHeaders.algorithm(headers);
+    var type = ChecksumHeaders.uploadType(algorithm, ChecksumHeaders.type(headers));
+    var principal = call.caller().principal();
+    return encryption
+        .forWrite(bucket, key, call.caller(), headers, call.requester().customerKey())
+        .thenCompose(
+            how -> {
+              call.requireSignatureFor(how.algorithm());
+              var draft =
+                  new Upload(
+                      key,
+                      "",
+                      clock.instant(),
+                      kept,
+                      how,
+                      EtagRules.of(bucket, how),
+                      algorithm,
+                      type,
+                      principal.arn());
+              return uploads.create(bucket, draft, principal);
+            })
+        .thenApply(
+            upload ->
+                S3Response.xml(200, xml(bucket, upload))
+                    .withAll(WriteHeaders.ofEncryption(upload.encryption(), headers))
+                    .withAll(LifecycleHeaders.ofUpload(bucket, upload))
+                    .withAll(checksumHeaders(upload)));
+  }
+
+  private static byte[] xml(Bucket bucket, Upload upload) {
+    return XmlWriter.document("InitiateMultipartUploadResult")
+        .text("Bucket", bucket.name())
+        .text("Key", upload.key())
+        .text("UploadId", upload.uploadId())
+        .bytes();
+  }
+
+  private static Map<String, String> checksumHeaders(Upload upload) {
+    var headers = new LinkedHashMap<String, String>();
+    upload
+        .checksumAlgorithm()
+        .ifPresent(name -> headers.put(ChecksumHeaders.ALGORITHM, name.name()));
+    upload.checksumType().ifPresent(type -> headers.put(ChecksumHeaders.TYPE, type.name()));
+    return headers;
+  }
+}

@@ -1,0 +1,85 @@
+package coffer.http.server.socket;
+
+import coffer.kms.stage.Timeouts;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+
+/**
+ * The close of connections whose clients may still be sending, in stages (RFC 9112, 9.6): output
+ * ends at once, and input is discarded for a moment. A plain close would answer such input with a
+ * reset, and a client that is busy with a refused upload would miss the refusal: nginx then answers
+ * 502. Thread-safe.
+ */
+final class LingeringClose {
+  private static final Duration TIME_MAX = Duration.ofSeconds(2);
+  private static final int BYTES_MAX = 64 << 20;
+
+  /** These sockets are beyond the limit of connections. More are closed at once. */
+  private static final int SOCKETS_MAX = 256;
+
+  private final SocketSelector selector;
+  private final Semaphore places = new Semaphore(SOCKETS_MAX);
+
+  /** Used only within the selector's turns, which follow each other. */
+  private final ByteBuffer discarded = ByteBuffer.allocateDirect(64 << 10);
+
+  LingeringClose(SocketSelector selector) {
+    this.selector = selector;
+  }
+
+  /** Takes a socket over from its owner. */
+  void close(SocketChannel socket, SelectionKey key) {
+    if (!places.tryAcquire()) {
+      selector.close(socket);
+      return;
+    }
+    var ended = new CompletableFuture<Void>();
+    ended.thenRun(
+        () -> {
+          selector.close(socket);
+          places.release();
+        });
+    try {
+      socket.shutdownOutput();
+    } catch (IOException gone) {
+      ended.complete(null);
+      return;
+    }
+    Timeouts.SHARED.unless(ended, TIME_MAX.toNanos(), () -> ended.complete(null));
+    key.attach(new Discarding(socket, key, ended));
+    selector.await(key, SelectionKey.OP_READ);
+  }
+
+  private final class Discarding implements SocketSelector.Owner {
+    private final SocketChannel socket;
+    private final SelectionKey key;
+    private final CompletableFuture<Void> ended;
+    private int bytes;
+
+    private Discarding(SocketChannel socket, SelectionKey key, CompletableFuture<Void> ended) {
+      this.socket = socket;
+      this.key = key;
+      this.ended = ended;
+    }
+
+    @Override
+    public void ready(int operations) {
+      try {
+        int count = socket.read(discarded.clear());
+        bytes += count;
+        if (count < 0 || bytes > BYTES_MAX) {
+          ended.complete(null);
+        } else {
+          selector.await(key, SelectionKey.OP_READ);
+        }
+      } catch (IOException gone) {
+        ended.complete(null);
+      }
+    }
+  }
+}

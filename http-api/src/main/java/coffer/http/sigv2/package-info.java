@@ -1,5 +1,0 @@
-/** Signature Version 2, which older clients and the defaults of boto3's presigned URLs use. */
-@NullMarked
-package coffer.http.sigv2;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * AWS Signature Version 4: parsing and verification of header and query signatures, and decoding of
- * signed bodies.
- */
-@NullMarked
-package coffer.http.sigv4;
-
-import org.jspecify.annotations.NullMarked;

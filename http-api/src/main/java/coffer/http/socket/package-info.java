@@ -1,5 +1,0 @@
-/** The TCP connections of clients, which their streams read and write without an actor between. */
-@NullMarked
-package coffer.http.socket;
-
-import org.jspecify.annotations.NullMarked;

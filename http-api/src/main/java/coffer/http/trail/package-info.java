@@ -1,5 +1,0 @@
-/** The API of CloudTrail: the search in the audit log. */
-@NullMarked
-package coffer.http.trail;
-
-import org.jspecify.annotations.NullMarked;

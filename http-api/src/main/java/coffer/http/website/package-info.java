@@ -1,5 +1,0 @@
-/** Websites in buckets, see the AWS page "Hosting a static website using Amazon S3". */
-@NullMarked
-package coffer.http.website;
-
-import org.jspecify.annotations.NullMarked;

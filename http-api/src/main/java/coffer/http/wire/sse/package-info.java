@@ -1,0 +1,5 @@
+/** The data model and headers of server-side encryption. */
+@NullMarked
+package coffer.http.wire.sse;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.metrics;
+
+import org.jspecify.annotations.NullMarked;

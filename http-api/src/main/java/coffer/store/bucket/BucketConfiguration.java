@@ -1,0 +1,105 @@
+package coffer.store.bucket;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The configuration of a bucket, which its owner can change.
+ *
+ * @param policy the bucket policy as JSON text, verbatim
+ * @param lifecycle the lifecycle configuration as submitted, in XML
+ * @param versioning empty if it has never been enabled
+ * @param tags the tags of the bucket
+ * @param cors the CORS configuration as submitted, in XML
+ * @param documents the configurations that few buckets have, as text, mostly XML, by the
+ *     subresource that selects them
+ */
+public record BucketConfiguration(
+    BucketEncryption encryption,
+    Optional<String> policy,
+    Optional<String> lifecycle,
+    Optional<Versioning> versioning,
+    Map<String, String> tags,
+    Optional<PublicAccessBlock> publicAccessBlock,
+    Optional<String> cors,
+    Map<String, String> documents) {
+
+  public BucketConfiguration {
+    // Messages of earlier releases have none.
+    documents = documents == null ? Map.of() : Map.copyOf(documents);
+  }
+
+  /** The default configuration. */
+  public static final BucketConfiguration INITIAL = of(BucketEncryption.SSE_S3);
+
+  /** Creates the configuration of a new bucket. */
+  public static BucketConfiguration initial(
+      Map<String, String> tags, Optional<PublicAccessBlock> block) {
+    return INITIAL.withTags(tags).withPublicAccessBlock(block);
+  }
+
+  /** Creates a configuration with only a default encryption. */
+  public static BucketConfiguration of(BucketEncryption encryption) {
+    return new BucketConfiguration(
+        encryption,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Map.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Map.of());
+  }
+
+  BucketConfiguration withEncryption(BucketEncryption changed) {
+    return new BucketConfiguration(
+        changed, policy, lifecycle, versioning, tags, publicAccessBlock, cors, documents);
+  }
+
+  public BucketConfiguration withPolicy(Optional<String> changed) {
+    return new BucketConfiguration(
+        encryption, changed, lifecycle, versioning, tags, publicAccessBlock, cors, documents);
+  }
+
+  BucketConfiguration withLifecycle(Optional<String> changed) {
+    return new BucketConfiguration(
+        encryption, policy, changed, versioning, tags, publicAccessBlock, cors, documents);
+  }
+
+  BucketConfiguration withVersioning(Versioning changed) {
+    return new BucketConfiguration(
+        encryption,
+        policy,
+        lifecycle,
+        Optional.of(changed),
+        tags,
+        publicAccessBlock,
+        cors,
+        documents);
+  }
+
+  BucketConfiguration withTags(Map<String, String> changed) {
+    return new BucketConfiguration(
+        encryption, policy, lifecycle, versioning, changed, publicAccessBlock, cors, documents);
+  }
+
+  BucketConfiguration withPublicAccessBlock(Optional<PublicAccessBlock> changed) {
+    return new BucketConfiguration(
+        encryption, policy, lifecycle, versioning, tags, changed, cors, documents);
+  }
+
+  BucketConfiguration withCors(Optional<String> changed) {
+    return new BucketConfiguration(
+        encryption, policy, lifecycle, versioning, tags, publicAccessBlock, changed, documents);
+  }
+
+  /** Returns a copy with another document, or without it. */
+  BucketConfiguration withDocument(String subresource, Optional<String> xml) {
+    var changed = new HashMap<>(documents);
+    changed.remove(subresource);
+    xml.ifPresent(present -> changed.put(subresource, present));
+    return new BucketConfiguration(
+        encryption, policy, lifecycle, versioning, tags, publicAccessBlock, cors, changed);
+  }
+}

@@ -1,0 +1,24 @@
+package coffer.store.bucket;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The content of the buckets that this node has rows of: all general purpose buckets, and the
+ * directory buckets of its zone. Counted as it changes, so that asking costs no scan. A follower's
+ * counts are as old as its rows. Safe for use by several threads; nothing blocks.
+ */
+public interface BucketUsages {
+
+  /**
+   * Whether everything is counted. False for a while after an upgrade from a release that did not
+   * count; until then some buckets are missing in the answers.
+   */
+  boolean complete();
+
+  /** All buckets, in no particular order. */
+  List<BucketUsage> all();
+
+  /** One bucket; empty if this node does not know or has not counted it. */
+  Optional<BucketUsage> find(String bucket);
+}

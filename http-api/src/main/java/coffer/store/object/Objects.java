@@ -1,0 +1,251 @@
+package coffer.store.object;
+
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import coffer.store.acl.Acl;
+import coffer.store.bucket.Bucket;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.lock.LockChange;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * The object store used by the operations. The node implements it and encrypts, stores and indexes
+ * objects. Stages fail with {@link coffer.http.error.S3Exception}, or with {@link
+ * coffer.kms.key.KmsException} if a key is unusable. A completed write is durable and visible to
+ * all subsequent reads.
+ */
+public interface Objects {
+
+  /** The type of ETag of a new object or part. */
+  enum EtagRule {
+    /** 32 random hex digits: directory buckets, and SSE-KMS. */
+    OPAQUE,
+    /**
+     * The MD5 of the plaintext; {@code md5(md5s)-N} for multipart: general purpose buckets under
+     * SSE-S3.
+     */
+    MD5
+  }
+
+  /**
+   * The parameters of a write.
+   *
+   * @param headers the metadata to store, see {@link ObjectInfo#headers}
+   * @param requester the caller, whose permissions on the KMS key apply
+   */
+  record Put(
+      Bucket bucket,
+      String key,
+      Map<String, String> headers,
+      ObjectEncryption encryption,
+      EtagRule etagRule,
+      WriteCondition condition,
+      Body body,
+      Requester requester) {}
+
+  /** Creates or replaces an object. */
+  CompletionStage<ObjectInfo> put(Put put);
+
+  /**
+   * Appends {@code put.body()} to an object, whose size must equal {@code offset}; with offset 0 it
+   * is created. The existing metadata is kept. Fails with InvalidWriteOffset,
+   * EncryptionTypeMismatch, TooManyParts or InvalidRequest, as documented for PutObject.
+   */
+  CompletionStage<ObjectInfo> append(Put put, long offset);
+
+  /**
+   * Finds an object. The handle refers to one fixed version, even if the object is replaced
+   * meanwhile. Fails with NoSuchKey if the latest version is a delete marker, and with
+   * MethodNotAllowed if the requested version is one; both errors contain the details of the
+   * marker.
+   *
+   * @param versionId the requested version; empty for the latest
+   */
+  CompletionStage<Optional<Handle>> find(Bucket bucket, String key, Optional<String> versionId);
+
+  /** Like {@link #find}, but returns only the metadata, without parts: there may be 10,000. */
+  CompletionStage<Optional<ObjectInfo>> info(Bucket bucket, String key, Optional<String> versionId);
+
+  /** Like {@link #info}, with the parts, where objects have any. */
+  default CompletionStage<Optional<ObjectInfo>> infoWithParts(
+      Bucket bucket, String key, Optional<String> versionId) {
+    return info(bucket, key, versionId);
+  }
+
+  /** A version of an object. */
+  interface Handle {
+    ObjectInfo info();
+
+    /**
+     * Reads and decrypts the range {@code [from, from + length)}, which must be within the object.
+     * Fails if a key is unusable.
+     */
+    CompletionStage<Plaintext> read(long from, long length, Requester requester);
+  }
+
+  /** Registers a listener to what lifecycle rules do; a store without rules ignores it. */
+  default void onExpiry(Consumer<Expiry> listener) {}
+
+  /**
+   * The result of a deletion.
+   *
+   * @param existed whether the object or version existed
+   * @param versionId the ID of the permanently deleted version or of the created delete marker;
+   *     empty for the version {@code null} and in buckets without versioning
+   * @param marker whether {@code versionId} is a delete marker
+   */
+  record Deletion(boolean existed, Optional<String> versionId, boolean marker) {}
+
+  /**
+   * Deletes an object. Has no effect if it does not exist and the condition permits that. In
+   * buckets with versioning, the versions are kept and a delete marker is created. Fails with
+   * AccessDenied for a locked version.
+   *
+   * @param versionId the version or delete marker to delete permanently
+   */
+  CompletionStage<Deletion> delete(
+      Bucket bucket, String key, Optional<String> versionId, WriteCondition condition);
+
+  /**
+   * Like {@link #delete}, but also deletes a version under retention in governance mode. The caller
+   * must have the permission to bypass it.
+   */
+  CompletionStage<Deletion> deleteBypassingGovernance(
+      Bucket bucket, String key, String versionId, WriteCondition condition);
+
+  /**
+   * Changes the retention or legal hold of an object, in a bucket with Object Lock. Fails like
+   * {@link #find}, and with AccessDenied if the present retention does not permit the change; empty
+   * if the object does not exist.
+   */
+  CompletionStage<Optional<ObjectInfo>> lock(
+      Bucket bucket, String key, Optional<String> versionId, LockChange change);
+
+  /**
+   * Replaces the tags of an object and changes nothing else. Fails like {@link #find}; empty if the
+   * object does not exist.
+   */
+  CompletionStage<Optional<ObjectInfo>> tag(
+      Bucket bucket, String key, Optional<String> versionId, TagSet tags);
+
+  /**
+   * Puts the data keys of an object under another KMS key, for {@code requester}, and changes
+   * nothing else: data, ETag and times stay. Fails like {@link #find}, and with AccessDenied for a
+   * locked version; empty if the object does not exist.
+   *
+   * @param changed with SSE-KMS
+   */
+  default CompletionStage<Optional<ObjectInfo>> reencrypt(
+      Bucket bucket,
+      String key,
+      Optional<String> versionId,
+      ObjectEncryption changed,
+      Requester requester) {
+    throw new S3Exception(
+        S3Error.NotImplemented, "This bucket does not support UpdateObjectEncryption");
+  }
+
+  /**
+   * Replaces the ACL of an object and changes nothing else. Fails like {@link #find}, and with
+   * ConditionalRequestConflict if the object has another owner by now; empty if it does not exist.
+   */
+  CompletionStage<Optional<ObjectInfo>> setAcl(
+      Bucket bucket, String key, Optional<String> versionId, Acl acl);
+
+  /**
+   * The parameters of an atomic rename within a bucket.
+   *
+   * @param clientToken makes retries idempotent: for some minutes, the same token and parameters
+   *     succeed again without effect, and other parameters fail with IdempotencyParameterMismatch
+   */
+  record Rename(
+      Bucket bucket,
+      String sourceKey,
+      String key,
+      WriteCondition sourceCondition,
+      WriteCondition condition,
+      Optional<String> clientToken) {}
+
+  /**
+   * Renames an object. Fails with NoSuchKey if the source does not exist, and with
+   * PreconditionFailed if a condition is not met.
+   */
+  CompletionStage<Void> rename(Rename rename);
+
+  /**
+   * The parameters of a listing.
+   *
+   * @param prefix the prefix of the keys
+   * @param delimiter groups keys into common prefixes, up to its first occurrence after the prefix;
+   *     empty for none
+   * @param after the listing contains keys and common prefixes greater than this one, in byte
+   *     order; empty to start from the beginning
+   * @param limit maximum number of keys and common prefixes, 1 to 1000
+   * @param uploadsToo whether uploads in progress contribute to the common prefixes (directory
+   *     buckets)
+   */
+  record ListQuery(
+      Bucket bucket,
+      String prefix,
+      String delimiter,
+      String after,
+      int limit,
+      boolean uploadsToo) {}
+
+  /**
+   * A page of a listing.
+   *
+   * @param next the value of {@link ListQuery#after} for the next page; empty on the last page
+   */
+  record Listing(List<ObjectInfo> objects, List<String> commonPrefixes, Optional<String> next) {}
+
+  /** Lists a page of objects in UTF-8 byte order. */
+  CompletionStage<Listing> list(ListQuery query);
+
+  /**
+   * Like {@link ListQuery}, for all versions and delete markers.
+   *
+   * @param afterVersionId also list versions of the key {@code after} that are older than this one;
+   *     empty to continue after that key
+   */
+  record VersionQuery(
+      Bucket bucket,
+      String prefix,
+      String delimiter,
+      String after,
+      Optional<String> afterVersionId,
+      int limit) {}
+
+  /**
+   * A version in a listing.
+   *
+   * @param versionId {@code null} for the null version
+   * @param object empty for a delete marker
+   */
+  record ListedVersion(
+      String key,
+      String versionId,
+      boolean latest,
+      Instant lastModified,
+      Optional<ObjectInfo> object) {}
+
+  /**
+   * @param next the last key or common prefix of this page; empty on the last page
+   * @param nextVersionId the last version ID of this page; empty if a common prefix is last
+   */
+  record VersionListing(
+      List<ListedVersion> versions,
+      List<String> commonPrefixes,
+      Optional<String> next,
+      Optional<String> nextVersionId) {}
+
+  /**
+   * Lists a page of versions in UTF-8 byte order of the keys, the newest version of a key first.
+   */
+  CompletionStage<VersionListing> listVersions(VersionQuery query);
+}

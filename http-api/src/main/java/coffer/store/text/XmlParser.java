@@ -1,0 +1,163 @@
+package coffer.store.text;
+
+import static coffer.store.text.XmlSchema.malformed;
+
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import javax.xml.XMLConstants;
+import javax.xml.stream.Location;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.jspecify.annotations.Nullable;
+
+/** Parser of untrusted XML documents. All errors are MalformedXML. */
+final class XmlParser {
+  /** Twice as many as in a CompleteMultipartUpload with 10,000 parts and two checksums each. */
+  private static final int ELEMENTS_MAX = 100_000;
+
+  private static final int DEPTH_MAX = 32;
+  private static final int BYTES_MAX = 16 * 1024 * 1024;
+
+  private XmlParser() {}
+
+  /** An open element. */
+  private record OpenElement(
+      String name, StringBuilder text, List<XmlElement> children, List<String> attributes) {}
+
+  static XmlElement parse(byte[] document, String root) {
+    if (document.length > BYTES_MAX) {
+      throw malformed("it is longer than " + BYTES_MAX + " bytes");
+    }
+    try {
+      var reader = factory().createXMLStreamReader(new StringReader(decode(document)));
+      try {
+        var element = read(reader);
+        if (!element.name().equals(root)) {
+          throw malformed(
+              "it begins with " + XmlSchema.quoted(element.name()) + " and not with " + root);
+        }
+        return element;
+      } finally {
+        reader.close();
+      }
+    } catch (XMLStreamException broken) {
+      throw malformed("it is not well-formed" + place(broken.getLocation()));
+    } catch (CharacterCodingException notUtf8) {
+      throw malformed("it is not in UTF-8");
+    }
+  }
+
+  private static String place(@Nullable Location location) {
+    return location == null || location.getLineNumber() < 1
+        ? ""
+        : " at line " + location.getLineNumber() + ", column " + location.getColumnNumber();
+  }
+
+  private static XMLInputFactory factory() {
+    var factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    factory.setProperty(XMLConstants.ACCESS_EXTERNAL_DTD, "");
+    return factory;
+  }
+
+  private static String decode(byte[] document) throws CharacterCodingException {
+    boolean mark =
+        document.length >= 3
+            && document[0] == (byte) 0xEF
+            && document[1] == (byte) 0xBB
+            && document[2] == (byte) 0xBF;
+    int from = mark ? 3 : 0;
+    return StandardCharsets.UTF_8
+        .newDecoder()
+        .decode(ByteBuffer.wrap(document, from, document.length - from))
+        .toString();
+  }
+
+  private static XmlElement read(XMLStreamReader reader) throws XMLStreamException {
+    checkDeclaration(reader);
+    var begun = new ArrayDeque<OpenElement>();
+    @Nullable XmlElement root = null;
+    int elements = 0;
+    while (reader.hasNext()) {
+      switch (reader.next()) {
+        case XMLStreamConstants.START_ELEMENT -> {
+          if (++elements > ELEMENTS_MAX || begun.size() >= DEPTH_MAX) {
+            throw malformed("it has too many elements, or too many within each other");
+          }
+          begun.push(
+              new OpenElement(
+                  reader.getLocalName(),
+                  new StringBuilder(),
+                  new ArrayList<>(),
+                  attributes(reader)));
+        }
+        case XMLStreamConstants.END_ELEMENT -> {
+          var ended = begun.pop();
+          var element =
+              new XmlElement(
+                  ended.name(), ended.text().toString(), ended.children(), ended.attributes());
+          var parent = begun.peek();
+          if (parent == null) {
+            root = element;
+          } else {
+            parent.children().add(element);
+          }
+        }
+        case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA, XMLStreamConstants.SPACE -> {
+          var within = begun.peek();
+          if (within != null) {
+            within.text().append(reader.getText());
+          }
+        }
+        case XMLStreamConstants.DTD, XMLStreamConstants.ENTITY_REFERENCE ->
+            throw malformed("it has a document type or an entity of its own");
+        default -> {} // comments, processing instructions, the end
+      }
+    }
+    if (root == null) {
+      throw malformed("it is empty");
+    }
+    return root;
+  }
+
+  /**
+   * The names of unexpected attributes. Expected are those of XML itself and of XML Schema
+   * instances, such as the type of a grantee.
+   */
+  private static List<String> attributes(XMLStreamReader reader) {
+    int count = reader.getAttributeCount();
+    if (count == 0) {
+      return List.of();
+    }
+    var names = new ArrayList<String>();
+    for (int at = 0; at < count; at++) {
+      var namespace = reader.getAttributeNamespace(at);
+      if (!XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI.equals(namespace)
+          && !XMLConstants.XML_NS_URI.equals(namespace)) {
+        names.add(reader.getAttributeLocalName(at));
+      }
+    }
+    return names;
+  }
+
+  /**
+   * Rejects documents that declare a different XML version or encoding than the one they were
+   * decoded with.
+   */
+  private static void checkDeclaration(XMLStreamReader reader) {
+    var version = reader.getVersion();
+    var encoding = reader.getCharacterEncodingScheme();
+    if (version != null && !version.equals("1.0")
+        || encoding != null && !encoding.equalsIgnoreCase("UTF-8")) {
+      throw malformed("it says that it is not XML 1.0 in UTF-8");
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package coffer.http.auth.identity;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.http.auth.identity.TemporaryTicket.Kind;
+import coffer.http.fakes.InMemoryKeyRing;
+import coffer.iam.directory.IamDirectory;
+import coffer.iam.operation.Fields;
+import coffer.iam.operation.IamCall;
+import coffer.iam.operation.IamParameters;
+import coffer.iam.operation.IamService;
+import coffer.kms.key.KmsCallListener.Origin;
+import coffer.kms.rootkey.RootKey;
+import coffer.policy.Principal;
+import coffer.store.identity.ConfiguredIdentities;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+final class ReplicatedIdentitiesTest {
+  private static final String ACCOUNT = "000000000000";
+  private static final Clock CLOCK =
+      Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC);
+  private static final String TRUST =
+      "{\"Statement\": {\"Effect\": \"Allow\", \"Principal\": {\"AWS\": \"000000000000\"},"
+          + " \"Action\": \"sts:AssumeRole\"}}";
+
+  private final InMemoryKeyRing ring = new InMemoryKeyRing();
+  private final IamService iam =
+      new IamService(
+          ring,
+          new IamDirectory(ring, List.of()),
+          RootKey.copyOf(new byte[32]),
+          policy -> {},
+          new SecureRandom(),
+          CLOCK,
+          "us-east-1");
+  private final KeyUses uses = new KeyUses(ring, iam.directory(), CLOCK, "us-east-1");
+  private final ReplicatedIdentities identities =
+      new ReplicatedIdentities(new ConfiguredIdentities(List.of()), iam, uses);
+
+  private static String text(Map<String, Object> answer, String name) {
+    return Objects.requireNonNull(answer.get(name), name).toString();
+  }
+
+  private Map<String, Object> call(String name, String... parameters) {
+    var values = new HashMap<String, String>();
+    for (int at = 0; at < parameters.length; at += 2) {
+      values.put(parameters[at], parameters[at + 1]);
+    }
+    var call =
+        new IamCall(
+            Principal.root(ACCOUNT), new IamParameters(values), new Origin("", "", "", "", true));
+    var answer =
+        iam.perform(iam.operation(name).orElseThrow(), call).toCompletableFuture().join().values();
+    return answer.values().stream().findFirst().orElse(null) instanceof Fields made
+        ? made.values()
+        : answer;
+  }
+
+  private String key() {
+    call("CreateUser", "UserName", "ann");
+    return text(call("CreateAccessKey", "UserName", "ann"), "AccessKeyId");
+  }
+
+  @Test
+  void principalIsCachedUntilNextChange() {
+    var id = key();
+    var first = identities.accessKey(id).orElseThrow();
+    assertSame(first, identities.accessKey(id).orElseThrow());
+    call("AddUserToGroup", "GroupName", group(), "UserName", "ann");
+    assertEquals(1, identities.accessKey(id).orElseThrow().principal().policies().size());
+    call("UpdateAccessKey", "UserName", "ann", "AccessKeyId", id, "Status", "Inactive");
+    assertTrue(identities.accessKey(id).isEmpty());
+  }
+
+  private String group() {
+    call("CreateGroup", "GroupName", "g");
+    call(
+        "AttachGroupPolicy",
+        "GroupName",
+        "g",
+        "PolicyArn",
+        "arn:aws:iam::aws:policy/ReadOnlyAccess");
+    return "g";
+  }
+
+  @Test
+  void sessionEndsWithItsRole() {
+    var role = call("CreateRole", "RoleName", "r", "AssumeRolePolicyDocument", TRUST);
+    var ticket =
+        new TemporaryTicket(
+            Kind.ROLE,
+            "ASIATEST",
+            text(role, "Arn"),
+            text(role, "RoleId"),
+            "s",
+            0,
+            0,
+            List.of(),
+            List.of(),
+            Map.of());
+    var principal = identities.principal(ticket).orElseThrow();
+    assertEquals("arn:aws:sts::000000000000:assumed-role/r/s", principal.arn());
+    assertTrue(identities.accessKey("ASIATEST").isEmpty());
+    call("DeleteRole", "RoleName", "r");
+    assertTrue(identities.principal(ticket).isEmpty());
+    call("CreateRole", "RoleName", "r", "AssumeRolePolicyDocument", TRUST);
+    assertTrue(identities.principal(ticket).isEmpty());
+  }
+
+  @Test
+  void lastUseIsDeletedWithItsKey() {
+    var id = key();
+    identities.used(identities.accessKey(id).orElseThrow(), "s3");
+    assertFalse(iam.directory().use(id).isPresent());
+    uses.store().toCompletableFuture().join();
+    assertEquals("s3", iam.directory().use(id).orElseThrow().service());
+    call("DeleteAccessKey", "UserName", "ann", "AccessKeyId", id);
+    uses.store().toCompletableFuture().join();
+    assertTrue(iam.directory().use(id).isEmpty());
+  }
+}

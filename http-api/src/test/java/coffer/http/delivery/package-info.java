@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.http.delivery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.http.inventory;
-
-import org.jspecify.annotations.NullMarked;

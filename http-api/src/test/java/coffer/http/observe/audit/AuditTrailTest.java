@@ -1,0 +1,86 @@
+package coffer.http.observe.audit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.http.observe.audit.AuditStep.Found;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+final class AuditTrailTest {
+  private static final AuditQuery ALL =
+      new AuditQuery(Set.of("1"), List.of(), 0, Long.MAX_VALUE >> 1, 3);
+
+  /** A node with an event at each of these times, newest first, that reads so many in a step. */
+  private static AuditSource node(int stepLength, long... seconds) {
+    return (query, from) -> {
+      int begin = from.isEmpty() ? 0 : seconds.length - (int) AuditPosition.parse(from).offset();
+      var found = new ArrayList<Found>();
+      int at = begin;
+      for (; at < seconds.length && found.size() < Math.min(stepLength, query.max()); at++) {
+        found.add(new Found(event(seconds[at]), place(seconds.length - at - 1)));
+      }
+      var next = at == seconds.length ? "" : place(seconds.length - at);
+      long reached = at == 0 ? Long.MAX_VALUE : seconds[at - 1];
+      return CompletableFuture.completedFuture(
+          new AuditStep(place(seconds.length - begin), found, next, reached));
+    };
+  }
+
+  private static String place(int left) {
+    return "1." + left;
+  }
+
+  private static AuditEvent event(long second) {
+    return new AuditEvent("1", "e" + second, "", true, "", second, "", "", List.of(), "{}");
+  }
+
+  private static List<Long> all(Map<String, AuditSource> nodes) {
+    var trail = new AuditTrail(() -> nodes, "1");
+    var seconds = new ArrayList<Long>();
+    Optional<String> token = Optional.empty();
+    int pages = 0;
+    do {
+      var page = trail.lookUp(ALL, token).toCompletableFuture().join();
+      assertTrue(page.events().size() <= ALL.max());
+      page.events().forEach(event -> seconds.add(event.second()));
+      token = page.token();
+      assertTrue(++pages < 50, "the pages do not end");
+    } while (token.isPresent());
+    return seconds;
+  }
+
+  @Test
+  void eventsOfAllNodesAreMergedByTime() {
+    var nodes =
+        Map.of(
+            "a", node(3, 90, 70, 50, 30, 10),
+            "b", node(1, 85, 84, 83, 82, 20, 5),
+            "c", node(3));
+    assertEquals(List.of(90L, 85L, 84L, 83L, 82L, 70L, 50L, 30L, 20L, 10L, 5L), all(nodes));
+  }
+
+  @Test
+  void nodesThatDoNotAnswerAreLeftOut() {
+    AuditSource down =
+        (query, from) -> CompletableFuture.failedFuture(new IllegalStateException("down"));
+    assertEquals(List.of(9L, 8L, 7L, 6L), all(Map.of("a", node(3, 9, 8, 7, 6), "b", down)));
+    var nobody = new AuditTrail(() -> Map.of("b", down), "1").lookUp(ALL, Optional.empty());
+    assertTrue(nobody.toCompletableFuture().isCompletedExceptionally());
+  }
+
+  @Test
+  void otherTokensAreRefused() {
+    var trail = new AuditTrail(() -> Map.of("a", node(3, 1)), "1");
+    for (var token : List.of("", "x", "!", "YT0x", "YT0xLi0x")) {
+      assertThrows(
+          IllegalArgumentException.class, () -> trail.lookUp(ALL, Optional.of(token)), token);
+    }
+  }
+}

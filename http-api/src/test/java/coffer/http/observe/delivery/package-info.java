@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.http.observe.delivery;
+
+import org.jspecify.annotations.NullMarked;

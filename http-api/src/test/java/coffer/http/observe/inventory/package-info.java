@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.http.observe.inventory;
+
+import org.jspecify.annotations.NullMarked;

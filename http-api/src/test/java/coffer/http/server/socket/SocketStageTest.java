@@ -1,0 +1,250 @@
+package coffer.http.server.socket;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.stream.StreamTcpException;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests of connections on loopback, from the port to their stages. */
+@Timeout(30)
+final class SocketStageTest {
+  private static final ActorSystem SYSTEM = ActorSystem.create("socket-stage-test");
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+  /** More than the kernel holds for a connection. */
+  private static final int MUCH = 24 << 20;
+
+  private final ExecutorService turns = Executors.newSingleThreadExecutor();
+  private final SocketSelector selector = SocketSelector.start(turns);
+  private final BlockingQueue<Accepted> accepted = new LinkedBlockingQueue<>();
+  private Acceptor acceptor;
+
+  private record Accepted(SocketStage socket, CompletableFuture<Void> ended) {}
+
+  @BeforeEach
+  void listen() throws IOException {
+    acceptor = bind(0);
+  }
+
+  private Acceptor bind(int port) throws IOException {
+    return Acceptor.bind(
+        selector,
+        new InetSocketAddress(LOOPBACK, port),
+        new Acceptor.Limits(8, 2),
+        SYSTEM.getDispatcher(),
+        (client, socket) -> {
+          var connection = new Accepted(socket, new CompletableFuture<>());
+          accepted.add(connection);
+          return connection.ended;
+        });
+  }
+
+  @AfterEach
+  void closeSelector() {
+    selector.close();
+    turns.close();
+  }
+
+  @AfterAll
+  static void terminate() {
+    SYSTEM.terminate();
+  }
+
+  private Socket connect() throws IOException {
+    var client = new Socket(LOOPBACK, acceptor.port());
+    client.setSoTimeout(20_000);
+    return client;
+  }
+
+  private <T> T serve(Source<ByteString, ?> written, Sink<ByteString, T> read)
+      throws InterruptedException {
+    return written.via(accepted.take().socket).runWith(read, SYSTEM);
+  }
+
+  private static <T> T get(CompletionStage<T> stage) throws Exception {
+    return stage.toCompletableFuture().get(20, TimeUnit.SECONDS);
+  }
+
+  private static byte[] random(int length) {
+    var bytes = new byte[length];
+    new Random(length).nextBytes(bytes);
+    return bytes;
+  }
+
+  @Test
+  void echoIsCompleteAfterTheClientHasClosedItsSide() throws Exception {
+    var bytes = random(MUCH);
+    try (var client = connect();
+        var sender = Executors.newSingleThreadExecutor()) {
+      Flow.of(ByteString.class).join(accepted.take().socket).run(SYSTEM);
+      sender.submit(
+          () -> {
+            client.getOutputStream().write(bytes);
+            client.shutdownOutput();
+            return null;
+          });
+      assertArrayEquals(bytes, client.getInputStream().readAllBytes());
+    }
+  }
+
+  @Test
+  void connectionClosesAfterTheLastWrite() throws Exception {
+    var bytes = random(MUCH);
+    var pieces = ByteString.fromArray(bytes, 0, 7).concat(ByteString.fromArray(bytes).drop(7));
+    try (var client = connect()) {
+      serve(Source.single(pieces), Sink.ignore());
+      assertArrayEquals(bytes, client.getInputStream().readAllBytes());
+    }
+  }
+
+  @Test
+  void clientThatStillSendsGetsTheAnswerAndNoReset() throws Exception {
+    var answer = random(100);
+    try (var client = connect()) {
+      serve(Source.single(ByteString.fromArray(answer)), Sink.ignore());
+      assertArrayEquals(answer, client.getInputStream().readAllBytes());
+      for (int write = 0; write < 100; write++) {
+        assertDoesNotThrow(() -> client.getOutputStream().write(answer));
+      }
+    }
+  }
+
+  @Test
+  void clientThatSendsWithoutEndIsCutOff() throws Exception {
+    try (var client = connect()) {
+      serve(Source.empty(), Sink.ignore());
+      assertThrows(
+          SocketException.class,
+          () -> {
+            while (true) {
+              client.getOutputStream().write(0);
+              Thread.sleep(10);
+            }
+          });
+    }
+  }
+
+  @Test
+  void failedStreamResetsTheConnection() throws Exception {
+    try (var client = connect()) {
+      serve(Source.failed(new IllegalStateException("damaged")), Sink.ignore());
+      assertThrows(SocketException.class, () -> client.getInputStream().read());
+    }
+  }
+
+  @Test
+  void cancelledStreamClosesTheConnection() throws Exception {
+    try (var client = connect()) {
+      serve(Source.never(), Sink.cancelled());
+      assertEquals(-1, client.getInputStream().read());
+    }
+  }
+
+  @Test
+  void resetByTheClientFailsTheStream() throws Exception {
+    var client = connect();
+    var ended = serve(Source.never(), Sink.ignore());
+    client.setSoLinger(true, 0);
+    client.close();
+    var failed = assertThrows(ExecutionException.class, () -> get(ended));
+    assertInstanceOf(StreamTcpException.class, failed.getCause());
+  }
+
+  /** A copy of a large object stops when its client is gone. */
+  @Test
+  void endIsNoticedWhileARequestIsHandled() throws Exception {
+    var client = connect();
+    var handling = new CompletableFuture<Integer>();
+    var ended =
+        serve(
+            Source.never(),
+            Flow.of(ByteString.class)
+                .watchTermination(Keep.right())
+                .mapAsync(
+                    1,
+                    request -> {
+                      handling.complete(request.size());
+                      return new CompletableFuture<Integer>();
+                    })
+                .to(Sink.ignore()));
+    client.getOutputStream().write(1);
+    assertEquals(1, get(handling));
+    client.close();
+    get(ended);
+  }
+
+  @Test
+  void readsAreLongOnlyWhileMuchIsExpected() throws Exception {
+    assertEquals(ReadSize.USUAL_BYTES, longestRead(0));
+    int longest = longestRead(MUCH);
+    assertTrue(longest > ReadSize.USUAL_BYTES && longest <= ReadSize.BYTES_MAX, longest + "");
+  }
+
+  private int longestRead(long expected) throws Exception {
+    try (var client = connect()) {
+      var socket = accepted.take().socket;
+      socket.readSize().expect(expected);
+      var longest =
+          Source.<ByteString>never()
+              .via(socket)
+              .runFold(0, (most, read) -> Math.max(most, read.size()), SYSTEM);
+      client.getOutputStream().write(new byte[MUCH]);
+      client.shutdownOutput();
+      return get(longest);
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try")
+  void connectionsBeyondTheLimitWait() throws Exception {
+    try (var first = connect();
+        var second = connect();
+        var third = connect()) {
+      var served = accepted.take();
+      accepted.take();
+      assertNull(accepted.poll(200, TimeUnit.MILLISECONDS));
+      served.ended.completeExceptionally(new IOException("broken"));
+      serve(Source.single(ByteString.fromString("x")), Sink.ignore());
+      assertEquals('x', third.getInputStream().read());
+    }
+  }
+
+  @Test
+  void portIsFreeOnceUnbound() throws Exception {
+    int port = acceptor.port();
+    assertThrows(BindException.class, () -> bind(port));
+    get(acceptor.unbind());
+    assertEquals(port, bind(port).port());
+  }
+}
