@@ -1,12 +1,12 @@
 package coffer.node;
 
 import coffer.kms.rootkey.RootKeyException;
-import coffer.node.blob.ChunkStoreException;
 import coffer.node.cli.CofferCommand;
 import coffer.node.cli.ServeCommand;
 import coffer.node.config.StartException;
-import coffer.node.log.DamagedLogException;
-import coffer.node.tls.TlsException;
+import coffer.node.index.log.DamagedLogException;
+import coffer.node.peer.tls.TlsException;
+import coffer.node.storage.ChunkStoreException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.logging.Level;

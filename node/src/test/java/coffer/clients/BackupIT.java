@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.status.BlobCounts;
+import coffer.node.cluster.status.BlobCounts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

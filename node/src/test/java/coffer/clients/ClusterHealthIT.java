@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.status.BlobCounts;
-import coffer.node.status.ClusterStatus;
+import coffer.node.cluster.status.BlobCounts;
+import coffer.node.cluster.status.ClusterStatus;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
-import coffer.node.status.ClusterStatus;
-import coffer.node.status.StatusPage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

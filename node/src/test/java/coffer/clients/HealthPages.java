@@ -2,9 +2,9 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.status.ClusterStatus;
-import coffer.node.status.Condition;
-import coffer.node.status.StatusPage;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.StatusPage;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

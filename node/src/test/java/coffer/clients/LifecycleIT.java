@@ -3,7 +3,7 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.clock.Confirmation;
+import coffer.node.runtime.clock.Confirmation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
+import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.peer.tls.TlsContexts;
 import coffer.node.start.ClusterFolder;
-import coffer.node.status.StatusPage;
-import coffer.node.tls.ClusterAuthority;
-import coffer.node.tls.TlsContexts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;

@@ -2,7 +2,7 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
-import coffer.node.tls.IssuedPem;
+import coffer.node.peer.tls.IssuedPem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

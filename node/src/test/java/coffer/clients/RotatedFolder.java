@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import coffer.kms.rootkey.RootKeys;
+import coffer.node.cluster.rotation.KeyReplacement;
+import coffer.node.cluster.rotation.KeyStatus;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
-import coffer.node.rotation.KeyReplacement;
-import coffer.node.rotation.KeyStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
-import coffer.node.mark.StoredVersion;
-import coffer.node.mark.TwoSlotFile;
+import coffer.node.runtime.mark.StoredVersion;
+import coffer.node.runtime.mark.TwoSlotFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

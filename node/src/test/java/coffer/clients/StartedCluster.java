@@ -1,7 +1,7 @@
 package coffer.clients;
 
-import coffer.node.status.ClusterStatus;
-import coffer.node.status.StatusPage;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.StatusPage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

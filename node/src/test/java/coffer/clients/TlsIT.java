@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.status.StatusPage;
-import coffer.node.tls.ClusterAuthority;
-import coffer.node.tls.IssuedPem;
-import coffer.node.tls.TlsContexts;
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.peer.tls.IssuedPem;
+import coffer.node.peer.tls.TlsContexts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

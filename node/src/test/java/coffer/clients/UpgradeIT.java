@@ -2,7 +2,7 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.part.Part;
+import coffer.node.config.part.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

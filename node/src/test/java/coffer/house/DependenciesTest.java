@@ -51,7 +51,7 @@ final class DependenciesTest {
   void onlyReplicatedLogUsesRatis() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("coffer.node.log..")
+        .resideOutsideOfPackage("coffer.node.index.log..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.ratis..")

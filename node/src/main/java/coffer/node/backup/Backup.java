@@ -11,7 +11,7 @@ import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.BackupPlace.Content;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.progress.Heartbeat;
-import coffer.node.scratch.Scratch;
+import coffer.node.runtime.scratch.Scratch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

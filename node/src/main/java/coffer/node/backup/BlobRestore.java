@@ -3,7 +3,7 @@ package coffer.node.backup;
 import coffer.node.backup.NodeCall.Chunk;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.progress.Heartbeat;
-import coffer.node.scratch.ScratchTable;
+import coffer.node.runtime.scratch.ScratchTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

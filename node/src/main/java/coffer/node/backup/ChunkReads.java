@@ -1,13 +1,13 @@
 package coffer.node.backup;
 
 import coffer.node.backup.NodeCall.Chunk;
-import coffer.node.blob.disk.ChunkLayout;
-import coffer.node.blob.disk.LocalBlobs;
-import coffer.node.blob.replica.ChunkCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
-import coffer.node.placement.Placement;
-import coffer.node.placement.Scope;
+import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.disk.ChunkLayout;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.replica.ChunkCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package coffer.node.backup;
 
-import coffer.node.repair.RateLimit;
+import coffer.node.storage.repair.RateLimit;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

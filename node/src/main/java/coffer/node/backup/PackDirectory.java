@@ -2,7 +2,7 @@ package coffer.node.backup;
 
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
-import coffer.node.blob.disk.ChunkLayout;
+import coffer.node.storage.disk.ChunkLayout;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -2,7 +2,7 @@ package coffer.node.backup;
 
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
-import coffer.node.scratch.ScratchTable;
+import coffer.node.runtime.scratch.ScratchTable;
 import java.io.IOException;
 import java.util.List;
 

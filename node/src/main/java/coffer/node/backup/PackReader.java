@@ -2,8 +2,8 @@ package coffer.node.backup;
 
 import coffer.node.backup.PackDirectory.Pack;
 import coffer.node.backup.place.PlaceFiles;
-import coffer.node.blob.disk.ChunkLayout;
-import coffer.node.scratch.ScratchTable;
+import coffer.node.runtime.scratch.ScratchTable;
+import coffer.node.storage.disk.ChunkLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;

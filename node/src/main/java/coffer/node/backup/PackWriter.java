@@ -4,7 +4,7 @@ import coffer.node.backup.PackDirectory.Pack;
 import coffer.node.backup.PackDirectory.Piece;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.BackupPlace.Content;
-import coffer.node.blob.disk.ChunkLayout;
+import coffer.node.storage.disk.ChunkLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

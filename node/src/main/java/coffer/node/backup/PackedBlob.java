@@ -3,7 +3,7 @@ package coffer.node.backup;
 import coffer.node.backup.PackDirectory.Pack;
 import coffer.node.backup.PackDirectory.Piece;
 import coffer.node.backup.place.PlaceFiles;
-import coffer.node.blob.disk.ChunkLayout;
+import coffer.node.storage.disk.ChunkLayout;
 import java.util.ArrayList;
 import java.util.List;
 

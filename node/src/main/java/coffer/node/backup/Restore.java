@@ -7,7 +7,7 @@ import coffer.node.backup.RestoreMark.Progress;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.index.SavedIndex;
-import coffer.node.scratch.Scratch;
+import coffer.node.runtime.scratch.Scratch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package coffer.node.backup;
 
 import coffer.node.backup.NodeCall.Chunk;
-import coffer.node.blob.BlobStore;
-import coffer.node.blob.BlobWriter;
-import coffer.node.blob.disk.ChunkLayout;
-import coffer.node.blob.disk.LocalBlobs;
-import coffer.node.placement.Scope;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.BlobWriter;
+import coffer.node.storage.disk.ChunkLayout;
+import coffer.node.storage.disk.LocalBlobs;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import coffer.node.backup.NodeCall.FoundBucket;
 import coffer.node.backup.NodeCall.OpenBucket;
 import coffer.node.index.IndexNode;
 import coffer.node.index.KeyRestore;
-import coffer.node.placement.Scope;
+import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketNames;
 import java.io.IOException;

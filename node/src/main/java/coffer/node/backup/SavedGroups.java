@@ -7,7 +7,7 @@ import coffer.node.backup.place.PlaceFiles;
 import coffer.node.config.DataFolder;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.SavedName;
-import coffer.node.scratch.Scratch;
+import coffer.node.runtime.scratch.Scratch;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import java.io.BufferedInputStream;

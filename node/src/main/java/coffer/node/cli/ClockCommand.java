@@ -1,8 +1,8 @@
 package coffer.node.cli;
 
-import coffer.node.clock.Confirmation;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.node.runtime.clock.Confirmation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package coffer.node.cli;
 
+import coffer.node.cluster.local.LocalCluster;
+import coffer.node.cluster.local.LocalLayout;
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
-import coffer.node.local.LocalCluster;
-import coffer.node.local.LocalLayout;
 import coffer.node.start.ClusterFolder;
-import coffer.node.status.StatusPage;
 import java.net.URI;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package coffer.node.cli;
 
+import coffer.node.cli.doctor.Doctor;
+import coffer.node.cli.doctor.Finding;
+import coffer.node.cli.doctor.Finding.Level;
 import coffer.node.config.StartException;
-import coffer.node.doctor.Doctor;
-import coffer.node.doctor.Finding;
-import coffer.node.doctor.Finding.Level;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

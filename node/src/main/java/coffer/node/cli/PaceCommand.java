@@ -1,14 +1,14 @@
 package coffer.node.cli;
 
-import coffer.node.check.NodePace;
-import coffer.node.check.Question;
-import coffer.node.check.ServingNode;
-import coffer.node.clock.DurationText;
+import coffer.node.cluster.check.NodePace;
+import coffer.node.cluster.check.Question;
+import coffer.node.cluster.check.ServingNode;
+import coffer.node.cluster.status.ActivityText;
 import coffer.node.config.StartException;
-import coffer.node.pace.PaceLimits;
-import coffer.node.pace.Pacing;
-import coffer.node.pace.Rates;
-import coffer.node.status.ActivityText;
+import coffer.node.runtime.clock.DurationText;
+import coffer.node.runtime.pace.PaceLimits;
+import coffer.node.runtime.pace.Pacing;
+import coffer.node.runtime.pace.Rates;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

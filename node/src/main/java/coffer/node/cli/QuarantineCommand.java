@@ -1,13 +1,13 @@
 package coffer.node.cli;
 
-import coffer.node.blob.disk.LocalBlobs;
-import coffer.node.clock.DurationText;
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
-import coffer.node.quarantine.KeptQuarantine;
-import coffer.node.quarantine.QuarantineFile;
-import coffer.node.quarantine.QuarantineList;
-import coffer.node.status.StatusPage;
+import coffer.node.runtime.clock.DurationText;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.quarantine.KeptQuarantine;
+import coffer.node.storage.quarantine.QuarantineFile;
+import coffer.node.storage.quarantine.QuarantineList;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package coffer.node.cli;
 
+import coffer.node.cluster.recover.Operator;
+import coffer.node.cluster.recover.Recovery;
 import coffer.node.config.StartException;
-import coffer.node.recover.Operator;
-import coffer.node.recover.Recovery;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package coffer.node.cli;
 
-import coffer.node.check.ServingNode;
+import coffer.node.cluster.check.ServingNode;
+import coffer.node.cluster.credentials.Rotation;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
-import coffer.node.credentials.Rotation;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

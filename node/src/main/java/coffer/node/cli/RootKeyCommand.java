@@ -1,12 +1,12 @@
 package coffer.node.cli;
 
+import coffer.node.cluster.rotation.KeyReplacement;
+import coffer.node.cluster.rotation.KeyStatus;
+import coffer.node.cluster.rotation.PassphraseChange;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
-import coffer.node.rotation.KeyReplacement;
-import coffer.node.rotation.KeyStatus;
-import coffer.node.rotation.PassphraseChange;
 import coffer.node.start.RootKeyTransfer;
 import java.nio.file.Path;
 import java.util.Optional;

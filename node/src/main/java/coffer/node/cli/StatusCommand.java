@@ -1,13 +1,13 @@
 package coffer.node.cli;
 
+import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.peer.tls.TlsContexts;
 import coffer.node.start.ClusterFolder;
-import coffer.node.status.Condition;
-import coffer.node.status.StatusPage;
-import coffer.node.tls.ClusterAuthority;
-import coffer.node.tls.TlsContexts;
 import java.net.URI;
 import java.util.Optional;
 import java.util.stream.Collectors;

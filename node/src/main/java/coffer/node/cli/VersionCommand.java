@@ -1,6 +1,6 @@
 package coffer.node.cli;
 
-import coffer.node.mark.StoredVersion;
+import coffer.node.runtime.mark.StoredVersion;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

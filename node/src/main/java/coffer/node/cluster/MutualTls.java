@@ -1,6 +1,6 @@
 package coffer.node.cluster;
 
-import coffer.node.tls.NodeTls;
+import coffer.node.peer.tls.NodeTls;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;

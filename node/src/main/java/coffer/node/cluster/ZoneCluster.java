@@ -8,7 +8,7 @@ import coffer.node.index.ObjectIndex;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
-import coffer.node.tls.NodeTls;
+import coffer.node.peer.tls.NodeTls;
 import com.typesafe.config.ConfigFactory;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package coffer.node.config;
 
 import coffer.http.server.TrustedProxies;
-import coffer.node.tls.OperatorCertificate;
+import coffer.node.peer.tls.OperatorCertificate;
 import coffer.policy.Cidr;
 import java.nio.file.Path;
 import java.util.Optional;

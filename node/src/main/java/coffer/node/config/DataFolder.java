@@ -2,9 +2,9 @@ package coffer.node.config;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.durable.ProcessUser;
-import coffer.node.mark.LaterVersionException;
-import coffer.node.mark.StoredVersion;
 import coffer.node.peer.Member;
+import coffer.node.runtime.mark.LaterVersionException;
+import coffer.node.runtime.mark.StoredVersion;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

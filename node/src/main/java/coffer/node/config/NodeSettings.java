@@ -2,8 +2,8 @@ package coffer.node.config;
 
 import coffer.http.observe.logfile.Rotation;
 import coffer.kms.rootkey.RootKeySource;
-import coffer.node.machine.Machine;
-import coffer.node.quarantine.Quarantine;
+import coffer.node.runtime.machine.Machine;
+import coffer.node.storage.quarantine.Quarantine;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;

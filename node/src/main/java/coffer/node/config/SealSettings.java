@@ -2,10 +2,10 @@ package coffer.node.config;
 
 import coffer.kms.rootkey.OutsideSeal;
 import coffer.kms.rootkey.WrappingKey;
-import coffer.node.seal.KmsKey;
-import coffer.node.seal.Pkcs11Key;
-import coffer.node.seal.Secret;
-import coffer.node.seal.TransitKey;
+import coffer.node.config.seal.KmsKey;
+import coffer.node.config.seal.Pkcs11Key;
+import coffer.node.config.seal.Secret;
+import coffer.node.config.seal.TransitKey;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;

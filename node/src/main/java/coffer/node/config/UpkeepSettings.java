@@ -1,6 +1,6 @@
 package coffer.node.config;
 
-import coffer.node.pace.PaceLimits;
+import coffer.node.runtime.pace.PaceLimits;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package coffer.node.digest;
 
-import coffer.node.blob.disk.BlobContents;
 import coffer.node.index.RowContents;
+import coffer.node.storage.disk.BlobContents;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

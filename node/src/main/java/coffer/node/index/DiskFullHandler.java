@@ -1,7 +1,7 @@
 package coffer.node.index;
 
-import coffer.node.log.ReplicatedLog;
-import coffer.node.log.raft.LeadershipTransfer;
+import coffer.node.index.log.ReplicatedLog;
+import coffer.node.index.log.raft.LeadershipTransfer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

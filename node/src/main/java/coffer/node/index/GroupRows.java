@@ -9,7 +9,7 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
-import coffer.node.partition.Digest;
+import coffer.node.peer.partition.Digest;
 import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

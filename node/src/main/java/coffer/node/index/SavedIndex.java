@@ -6,7 +6,7 @@ import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
-import coffer.node.scratch.Scratch;
+import coffer.node.runtime.scratch.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

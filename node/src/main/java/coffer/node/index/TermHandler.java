@@ -1,6 +1,6 @@
 package coffer.node.index;
 
-import coffer.node.log.ReplicatedLog;
+import coffer.node.index.log.ReplicatedLog;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package coffer.node.object;
 
 import coffer.kms.envelope.DataKeys;
-import coffer.node.blob.BlobStore;
-import coffer.node.blob.CiphertextBuffers;
-import coffer.node.blob.SuspectChunks;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.CiphertextBuffers;
+import coffer.node.storage.SuspectChunks;
 import java.security.SecureRandom;
 import java.time.Clock;
 import org.apache.pekko.stream.Materializer;

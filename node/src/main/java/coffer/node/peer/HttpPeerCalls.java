@@ -1,8 +1,8 @@
 package coffer.node.peer;
 
 import coffer.kms.stage.Timeouts;
-import coffer.node.dispatch.RepeatedTask;
-import coffer.node.tls.NodeTls;
+import coffer.node.peer.tls.NodeTls;
+import coffer.node.runtime.dispatch.RepeatedTask;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -5,7 +5,7 @@ import coffer.node.peer.Admission.Handling;
 import coffer.node.peer.Admission.Turned;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.BodyWriter;
-import coffer.node.tls.NodeName;
+import coffer.node.peer.tls.NodeName;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;

@@ -1,6 +1,6 @@
 package coffer.node.peer;
 
-import coffer.node.tls.NodeTls;
+import coffer.node.peer.tls.NodeTls;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.socket.SocketChannel;

@@ -1,7 +1,7 @@
 package coffer.node.peer;
 
 import coffer.node.peer.PeerException.Kind;
-import coffer.node.tls.NodeTls;
+import coffer.node.peer.tls.NodeTls;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;

@@ -1,7 +1,7 @@
 package coffer.node.peer;
 
 import coffer.node.peer.PeerException.Kind;
-import coffer.node.tls.NodeTls;
+import coffer.node.peer.tls.NodeTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

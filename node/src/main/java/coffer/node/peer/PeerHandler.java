@@ -1,6 +1,6 @@
 package coffer.node.peer;
 
-import coffer.node.tls.NodeName;
+import coffer.node.peer.tls.NodeName;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CompletionStage;

@@ -2,8 +2,8 @@ package coffer.node.peer;
 
 import coffer.node.peer.Admission.Accepted;
 import coffer.node.peer.Admission.Turned;
-import coffer.node.tls.NodeName;
-import coffer.node.tls.NodeTls;
+import coffer.node.peer.tls.NodeName;
+import coffer.node.peer.tls.NodeTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;

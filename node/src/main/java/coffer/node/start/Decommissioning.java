@@ -1,16 +1,16 @@
 package coffer.node.start;
 
+import coffer.node.cluster.join.ClusterAccess;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
-import coffer.node.join.ClusterAccess;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.status.ClusterStatus;
-import coffer.node.status.ConditionKind;
-import coffer.node.status.StatusPage;
-import coffer.node.tls.TlsContexts;
+import coffer.node.peer.tls.TlsContexts;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package coffer.node.start;
 
-import coffer.node.blob.BlobWriter;
-import coffer.node.blob.ReadTarget;
-import coffer.node.blob.disk.Disk;
-import coffer.node.blob.disk.LocalBlobs;
-import coffer.node.partition.Catalogue;
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.storage.BlobWriter;
+import coffer.node.storage.ReadTarget;
+import coffer.node.storage.disk.Disk;
+import coffer.node.storage.disk.LocalBlobs;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

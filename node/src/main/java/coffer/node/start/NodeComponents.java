@@ -1,13 +1,13 @@
 package coffer.node.start;
 
 import coffer.node.backup.GarbageHold;
-import coffer.node.blob.BlobStore;
-import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.bucket.ShardedBuckets.BucketActors;
-import coffer.node.check.FolderCommands;
-import coffer.node.clock.NodeClock;
+import coffer.node.cluster.check.FolderCommands;
 import coffer.node.index.IndexNode;
-import coffer.node.tls.ClusterAuthority;
+import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.runtime.clock.NodeClock;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.disk.LocalBlobs;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 

@@ -1,11 +1,11 @@
 package coffer.node.start;
 
-import coffer.node.blob.disk.LocalBlobs;
-import coffer.node.clock.SteadyClock;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
-import coffer.node.quarantine.KeptQuarantine;
+import coffer.node.runtime.clock.SteadyClock;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.quarantine.KeptQuarantine;
 import java.time.Clock;
 
 /** The start of a node's quarantine, standalone or in a cluster. */

@@ -1,9 +1,9 @@
 package coffer.node.start;
 
+import coffer.node.cluster.recover.Fence;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
-import coffer.node.recover.Fence;
 import coffer.node.start.Node.Started;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -2,11 +2,11 @@ package coffer.node.start;
 
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.node.config.part.Flaw;
+import coffer.node.config.part.Part;
+import coffer.node.config.part.StoreParts;
 import coffer.node.index.IndexNode;
-import coffer.node.log.DamagedLogException;
-import coffer.node.part.Flaw;
-import coffer.node.part.Part;
-import coffer.node.part.StoreParts;
+import coffer.node.index.log.DamagedLogException;
 import java.io.IOException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;

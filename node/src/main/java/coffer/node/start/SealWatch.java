@@ -1,7 +1,7 @@
 package coffer.node.start;
 
 import coffer.kms.rootkey.OutsideSeal;
-import coffer.node.dispatch.RepeatedTask;
+import coffer.node.runtime.dispatch.RepeatedTask;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;

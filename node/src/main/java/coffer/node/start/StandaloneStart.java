@@ -1,14 +1,14 @@
 package coffer.node.start;
 
 import coffer.node.backup.GarbageHold;
-import coffer.node.blob.disk.Disk;
-import coffer.node.blob.disk.LocalBlobs;
-import coffer.node.blob.disk.StandaloneBlobStore;
 import coffer.node.bucket.StandaloneBuckets;
+import coffer.node.config.part.StoreParts;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
-import coffer.node.part.StoreParts;
-import coffer.node.tls.ClusterAuthority;
+import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.storage.disk.Disk;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.disk.StandaloneBlobStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

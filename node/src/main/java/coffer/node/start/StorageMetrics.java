@@ -1,11 +1,11 @@
 package coffer.node.start;
 
 import coffer.metrics.Metrics;
-import coffer.node.blob.disk.Disk;
-import coffer.node.blob.file.WriteMode;
 import coffer.node.config.StartException;
 import coffer.node.index.IndexNode.Replica;
-import coffer.node.rocksdb.DatabaseState;
+import coffer.node.runtime.rocksdb.DatabaseState;
+import coffer.node.storage.disk.Disk;
+import coffer.node.storage.file.WriteMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;

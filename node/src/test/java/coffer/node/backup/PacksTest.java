@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.place.PlaceFiles;
-import coffer.node.blob.disk.ChunkLayout;
-import coffer.node.scratch.Scratch;
+import coffer.node.runtime.scratch.Scratch;
+import coffer.node.storage.disk.ChunkLayout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

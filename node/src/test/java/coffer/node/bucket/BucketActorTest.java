@@ -18,7 +18,7 @@ import coffer.node.bucket.BucketActor.Refused;
 import coffer.node.bucket.BucketActor.Replace;
 import coffer.node.bucket.BucketActor.Reply;
 import coffer.node.bucket.BucketActor.Shown;
-import coffer.node.clock.MovableClock;
+import coffer.node.runtime.clock.MovableClock;
 import coffer.store.bucket.Bucket;
 import java.time.Duration;
 import java.time.Instant;

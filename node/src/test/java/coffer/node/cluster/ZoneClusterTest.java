@@ -16,7 +16,7 @@ import coffer.node.bucket.BucketActor.Reply;
 import coffer.node.bucket.BucketActor.Shown;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerNode;
-import coffer.node.tls.ClusterAuthority;
+import coffer.node.peer.tls.ClusterAuthority;
 import coffer.store.bucket.Bucket;
 import java.nio.file.Path;
 import java.time.Duration;

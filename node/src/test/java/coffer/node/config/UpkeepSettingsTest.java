@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.pace.PaceLimits;
-import coffer.node.pace.Rates;
+import coffer.node.runtime.pace.PaceLimits;
+import coffer.node.runtime.pace.Rates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

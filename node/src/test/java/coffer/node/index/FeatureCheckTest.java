@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.node.level.ClusterLevel;
-import coffer.node.level.Levels;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
-import coffer.node.tls.NodeName;
+import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.level.Levels;
+import coffer.node.peer.tls.NodeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import coffer.node.index.call.IndexReply;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.decision.CallDecisions;
 import coffer.node.index.decision.MapView;
-import coffer.node.log.LogPosition;
+import coffer.node.index.log.LogPosition;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.time.InstantSource;

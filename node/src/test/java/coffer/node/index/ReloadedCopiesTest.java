@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.kms.ring.KeyRing.Row;
 import coffer.node.index.database.IndexRows;
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.KeyRingCodec;
 import coffer.node.index.row.MemberCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.LogPosition;
 import coffer.node.peer.Member;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.node.blob.BlobReader;
-import coffer.node.blob.BlobStore;
-import coffer.node.blob.CiphertextBuffers;
-import coffer.node.blob.ReadTarget;
 import coffer.node.index.record.Samples;
+import coffer.node.storage.BlobReader;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.CiphertextBuffers;
+import coffer.node.storage.ReadTarget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;

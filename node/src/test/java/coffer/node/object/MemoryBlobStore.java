@@ -2,11 +2,11 @@ package coffer.node.object;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.node.blob.BlobReader;
-import coffer.node.blob.BlobStore;
-import coffer.node.blob.BlobWriter;
-import coffer.node.blob.ReadTarget;
-import coffer.node.placement.Scope;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.BlobReader;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.BlobWriter;
+import coffer.node.storage.ReadTarget;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.tls.NodeName;
+import coffer.node.peer.tls.NodeName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

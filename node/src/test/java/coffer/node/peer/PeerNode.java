@@ -1,9 +1,9 @@
 package coffer.node.peer;
 
 import coffer.kms.rootkey.RootKey;
-import coffer.node.tls.ClusterAuthority;
-import coffer.node.tls.NodeName;
-import coffer.node.tls.NodeTls;
+import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.peer.tls.NodeName;
+import coffer.node.peer.tls.NodeTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

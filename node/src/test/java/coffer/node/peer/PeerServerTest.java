@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.tls.NodeTls;
+import coffer.node.peer.tls.NodeTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

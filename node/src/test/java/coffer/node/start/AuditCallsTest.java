@@ -15,7 +15,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.tls.NodeName;
+import coffer.node.peer.tls.NodeName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

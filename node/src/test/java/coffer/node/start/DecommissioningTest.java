@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.status.BlobCounts;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.DiskRoom;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
-import coffer.node.status.BlobCounts;
-import coffer.node.status.ClusterStatus;
-import coffer.node.status.Condition;
-import coffer.node.status.DiskRoom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

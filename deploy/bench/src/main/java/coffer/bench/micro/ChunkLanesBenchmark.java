@@ -1,7 +1,7 @@
 package coffer.bench.micro;
 
-import coffer.node.blob.BlobStore;
-import coffer.node.blob.disk.Disk;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.disk.Disk;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

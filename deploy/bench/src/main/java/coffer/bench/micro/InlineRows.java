@@ -1,9 +1,9 @@
 package coffer.bench.micro;
 
 import coffer.node.config.DataFolder;
-import coffer.node.machine.Machine;
-import coffer.node.rocksdb.BlobCollector;
-import coffer.node.rocksdb.RowOptions;
+import coffer.node.runtime.machine.Machine;
+import coffer.node.runtime.rocksdb.BlobCollector;
+import coffer.node.runtime.rocksdb.RowOptions;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;

@@ -1,13 +1,13 @@
 package coffer.bench.store;
 
-import coffer.node.blob.disk.LocalBlobs;
-import coffer.node.blob.replica.ChunkHandler;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.tls.NodeName;
+import coffer.node.peer.tls.NodeName;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.replica.ChunkHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

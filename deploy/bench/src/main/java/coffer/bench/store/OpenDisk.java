@@ -1,6 +1,6 @@
 package coffer.bench.store;
 
-import coffer.node.blob.disk.Disk;
+import coffer.node.storage.disk.Disk;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Clock;

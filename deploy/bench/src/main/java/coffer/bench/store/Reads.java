@@ -1,9 +1,9 @@
 package coffer.bench.store;
 
-import coffer.node.blob.disk.LocalBlobs;
-import coffer.node.partition.BlobList;
-import coffer.node.partition.Catalogue;
-import coffer.node.partition.Digest;
+import coffer.node.peer.partition.BlobList;
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.Digest;
+import coffer.node.storage.disk.LocalBlobs;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;

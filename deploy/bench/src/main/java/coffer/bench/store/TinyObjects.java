@@ -1,9 +1,9 @@
 package coffer.bench.store;
 
 import coffer.kms.envelope.SealedKey;
-import coffer.node.blob.disk.LocalBlobs;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.storage.disk.LocalBlobs;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;

@@ -33,9 +33,9 @@ public final class NodeAgent {
   /** Classes that flush the node's files or ask for free space. */
   private static final Set<String> DISK =
       Set.of(
-          "coffer/node/journal/JournalFile",
-          "coffer/node/log/file/SegmentWriter",
-          "coffer/node/blob/disk/FreeSpace",
+          "coffer/node/storage/journal/JournalFile",
+          "coffer/node/index/log/file/SegmentWriter",
+          "coffer/node/storage/disk/FreeSpace",
           "org/apache/ratis/server/raftlog/segmented/BufferedWriteChannel");
 
   /** The methods through which S3 and clients call the key service; they return stages. */

@@ -23,11 +23,15 @@ public enum Sabotage {
 
   /** Chunks are acknowledged before they are durable. */
   CHUNKS_NOT_FORCED(
-      "coffer.node.journal.JournalFile", "force", new DoNothing(), "power-loss-all", Check.HEALING),
+      "coffer.node.storage.journal.JournalFile",
+      "force",
+      new DoNothing(),
+      "power-loss-all",
+      Check.HEALING),
 
   /** Writes to the index are acknowledged before a quorum has the entry. */
   ACKNOWLEDGED_BEFORE_QUORUM(
-      "coffer.node.log.raft.RatisLog",
+      "coffer.node.index.log.raft.RatisLog",
       "propose",
       new ChangeResult("completedStage"),
       "kill-leader",
@@ -37,7 +41,9 @@ public enum Sabotage {
   STALE_READ(
       List.of(
           new Edit(
-              "coffer.node.log.raft.RatisLog", "readBarrier", new ChangeResult("completedStage")),
+              "coffer.node.index.log.raft.RatisLog",
+              "readBarrier",
+              new ChangeResult("completedStage")),
           new Edit(
               "org.apache.ratis.server.impl.LeaderStateImpl",
               "checkLeadership",
@@ -104,7 +110,7 @@ public enum Sabotage {
 
   /** Reads return the first chunk of a blob in place of any other. */
   WRONG_CHUNK(
-      "coffer.node.blob.disk.ChunkStore", "read", new ZeroArgument(1), "none", Check.ERRORS),
+      "coffer.node.storage.disk.ChunkStore", "read", new ZeroArgument(1), "none", Check.ERRORS),
 
   /** A repeated call is applied again. */
   REPEATED_CALL_APPLIED(
@@ -116,11 +122,12 @@ public enum Sabotage {
       Check.LINEARIZABILITY),
 
   /** Missing replicas are never copied. */
-  LOST_REPAIR("coffer.node.repair.Repairs", "copy", new DoNothing(), "wipe", Check.REPLICAS),
+  LOST_REPAIR(
+      "coffer.node.storage.repair.Repairs", "copy", new DoNothing(), "wipe", Check.REPLICAS),
 
   /** Only one replica of each chunk is stored. */
   ONE_COPY(
-      "coffer.node.placement.Placement",
+      "coffer.node.peer.placement.Placement",
       "ranked",
       new ChangeResult("first"),
       "none",

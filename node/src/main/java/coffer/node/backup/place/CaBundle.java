@@ -1,7 +1,7 @@
 package coffer.node.backup.place;
 
 import coffer.node.config.StartException;
-import coffer.node.tls.TlsContexts;
+import coffer.node.peer.tls.TlsContexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,7 +1,7 @@
 package coffer.node.backup.place;
 
-import coffer.node.scratch.Scratch;
-import coffer.node.scratch.ScratchTable;
+import coffer.node.runtime.scratch.Scratch;
+import coffer.node.runtime.scratch.ScratchTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;

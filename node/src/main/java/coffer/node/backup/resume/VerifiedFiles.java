@@ -1,8 +1,8 @@
 package coffer.node.backup.resume;
 
 import coffer.node.backup.place.BackupPlace;
-import coffer.node.scratch.Scratch;
-import coffer.node.scratch.ScratchTable;
+import coffer.node.runtime.scratch.Scratch;
+import coffer.node.runtime.scratch.ScratchTable;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package coffer.node.index.call;
 
-import coffer.node.log.raft.ReadBarriers;
+import coffer.node.index.log.raft.ReadBarriers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

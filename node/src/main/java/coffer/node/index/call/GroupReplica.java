@@ -1,6 +1,6 @@
 package coffer.node.index.call;
 
-import coffer.node.log.VoterTerm;
+import coffer.node.index.log.VoterTerm;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

@@ -1,13 +1,13 @@
 package coffer.node.index.call;
 
+import coffer.node.index.log.VoterTerm;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
-import coffer.node.level.Sighting;
-import coffer.node.log.VoterTerm;
 import coffer.node.peer.Member;
+import coffer.node.peer.level.Sighting;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.lock.LockChange;

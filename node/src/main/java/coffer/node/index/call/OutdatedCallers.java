@@ -2,8 +2,8 @@ package coffer.node.index.call;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.node.level.ClusterLevel;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.level.ClusterLevel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,8 +1,8 @@
 package coffer.node.index.checkpoint;
 
-import coffer.node.log.CatchUp;
-import coffer.node.log.LogPosition;
-import coffer.node.log.ReplicatedLog;
+import coffer.node.index.log.CatchUp;
+import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.ReplicatedLog;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -2,7 +2,7 @@ package coffer.node.index.checkpoint;
 
 import coffer.node.index.checkpoint.Installation.Step;
 import coffer.node.index.database.IndexRows;
-import coffer.node.log.CatchUp;
+import coffer.node.index.log.CatchUp;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

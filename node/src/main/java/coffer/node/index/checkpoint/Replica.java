@@ -2,7 +2,7 @@ package coffer.node.index.checkpoint;
 
 import coffer.node.index.database.FolderSwap;
 import coffer.node.index.database.IndexRows;
-import coffer.node.log.LogPosition;
+import coffer.node.index.log.LogPosition;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

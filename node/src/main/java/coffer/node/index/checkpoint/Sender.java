@@ -1,8 +1,8 @@
 package coffer.node.index.checkpoint;
 
 import coffer.kms.durable.DurableFile;
-import coffer.node.log.file.Folders;
-import coffer.node.log.raft.KeptLog;
+import coffer.node.index.log.file.Folders;
+import coffer.node.index.log.raft.KeptLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

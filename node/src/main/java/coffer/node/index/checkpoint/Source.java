@@ -1,7 +1,7 @@
 package coffer.node.index.checkpoint;
 
 import coffer.node.index.database.SnapshotHandler;
-import coffer.node.log.CatchUp;
+import coffer.node.index.log.CatchUp;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;

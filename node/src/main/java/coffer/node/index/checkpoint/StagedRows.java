@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * A received checkpoint, opened beside the rows that it is to replace. Damage shows as an exception
  * of {@link coffer.node.index.database.RowDamage}, or as a {@link
- * coffer.node.log.DamagedLogException}. Blocks.
+ * coffer.node.index.log.DamagedLogException}. Blocks.
  */
 final class StagedRows implements AutoCloseable {
   private static final long CACHE_BYTES = 8 << 20;

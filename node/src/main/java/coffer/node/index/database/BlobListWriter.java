@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.BlobMention;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.Derivation;
@@ -10,9 +11,8 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.StoredShare;
-import coffer.node.log.LogPosition;
-import coffer.node.partition.Digest;
-import coffer.node.partition.Partitions;
+import coffer.node.peer.partition.Digest;
+import coffer.node.peer.partition.Partitions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

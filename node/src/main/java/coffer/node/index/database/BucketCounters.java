@@ -1,11 +1,11 @@
 package coffer.node.index.database;
 
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.BucketCount;
 import coffer.node.index.row.BucketCount.BucketId;
 import coffer.node.index.row.CountedObject;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.LogPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package coffer.node.index.database;
 
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.LogPosition;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;

@@ -1,15 +1,15 @@
 package coffer.node.index.database;
 
 import coffer.kms.durable.DurableFile;
+import coffer.node.index.log.DamagedLogException;
+import coffer.node.index.log.LogApplier;
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.DamagedLogException;
-import coffer.node.log.LogApplier;
-import coffer.node.log.LogPosition;
-import coffer.node.rocksdb.DatabaseState;
+import coffer.node.runtime.rocksdb.DatabaseState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

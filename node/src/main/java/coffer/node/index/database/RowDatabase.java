@@ -1,10 +1,10 @@
 package coffer.node.index.database;
 
-import coffer.node.machine.Machine;
-import coffer.node.rocksdb.BlobCollector;
-import coffer.node.rocksdb.BlobFile;
-import coffer.node.rocksdb.RowFiles;
-import coffer.node.rocksdb.RowOptions;
+import coffer.node.runtime.machine.Machine;
+import coffer.node.runtime.rocksdb.BlobCollector;
+import coffer.node.runtime.rocksdb.BlobFile;
+import coffer.node.runtime.rocksdb.RowFiles;
+import coffer.node.runtime.rocksdb.RowOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

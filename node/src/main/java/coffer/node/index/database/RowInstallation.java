@@ -1,10 +1,10 @@
 package coffer.node.index.database;
 
 import coffer.kms.durable.DurableFile;
+import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.file.Folders;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.LogPosition;
-import coffer.node.log.file.Folders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

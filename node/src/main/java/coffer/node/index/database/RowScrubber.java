@@ -1,13 +1,13 @@
 package coffer.node.index.database;
 
-import coffer.node.log.LogPeer;
-import coffer.node.log.ReplicatedLog;
-import coffer.node.log.raft.LeadershipTransfer;
-import coffer.node.pace.PaceLimits;
-import coffer.node.pace.Pacing;
+import coffer.node.index.log.LogPeer;
+import coffer.node.index.log.ReplicatedLog;
+import coffer.node.index.log.raft.LeadershipTransfer;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.scrub.Scrubber;
+import coffer.node.runtime.pace.PaceLimits;
+import coffer.node.runtime.pace.Pacing;
+import coffer.node.runtime.scrub.Scrubber;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

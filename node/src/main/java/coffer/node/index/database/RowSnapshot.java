@@ -1,9 +1,9 @@
 package coffer.node.index.database;
 
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.LogPosition;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -1,8 +1,8 @@
 package coffer.node.index.database;
 
-import coffer.node.pace.Throttle;
-import coffer.node.rocksdb.RowFiles;
-import coffer.node.scrub.Scrubbed;
+import coffer.node.runtime.pace.Throttle;
+import coffer.node.runtime.rocksdb.RowFiles;
+import coffer.node.runtime.scrub.Scrubbed;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package coffer.node.index.database;
 
-import coffer.node.rocksdb.DatabaseState;
+import coffer.node.runtime.rocksdb.DatabaseState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package coffer.node.index.database;
 
+import coffer.node.index.log.DamagedLogException;
+import coffer.node.index.log.file.Folders;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.DamagedLogException;
-import coffer.node.log.file.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

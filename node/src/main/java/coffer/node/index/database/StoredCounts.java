@@ -1,11 +1,11 @@
 package coffer.node.index.database;
 
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.BucketCount;
 import coffer.node.index.row.BucketCount.BucketId;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.Derivation;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.LogPosition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

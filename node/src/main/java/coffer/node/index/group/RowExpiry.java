@@ -1,11 +1,11 @@
 package coffer.node.index.group;
 
-import coffer.node.clock.ClockStability;
-import coffer.node.clock.QueueHead;
 import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.clock.ClockStability;
+import coffer.node.runtime.clock.QueueHead;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;

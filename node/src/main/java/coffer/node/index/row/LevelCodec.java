@@ -1,6 +1,6 @@
 package coffer.node.index.row;
 
-import coffer.node.level.Levels;
+import coffer.node.peer.level.Levels;
 import java.util.HashMap;
 
 /**

@@ -1,7 +1,7 @@
 package coffer.node.index.row;
 
-import coffer.node.partition.Digest;
-import coffer.node.partition.Partitions;
+import coffer.node.peer.partition.Digest;
+import coffer.node.peer.partition.Partitions;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package coffer.node.index.row;
 
-import coffer.node.log.LogPosition;
+import coffer.node.index.log.LogPosition;
 import java.util.Optional;
 
 /** The codec of the row with the last applied log entry: its term and its index (8 bytes each). */

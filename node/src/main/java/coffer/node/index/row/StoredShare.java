@@ -1,9 +1,9 @@
 package coffer.node.index.row;
 
-import coffer.node.partition.Share;
 import coffer.node.peer.Member;
-import coffer.node.placement.Placement;
-import coffer.node.placement.Scope;
+import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.Scope;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

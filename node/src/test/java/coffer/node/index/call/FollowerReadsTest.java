@@ -3,7 +3,7 @@ package coffer.node.index.call;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import coffer.node.log.VoterTerm;
+import coffer.node.index.log.VoterTerm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -217,7 +217,9 @@ final class IndexClientTest {
                 .handler
                 .handle(
                     new coffer.node.peer.PeerHandler.Call(
-                        new coffer.node.tls.NodeName("c", "z", "n"), "region", new byte[] {1, 2})));
+                        new coffer.node.peer.tls.NodeName("c", "z", "n"),
+                        "region",
+                        new byte[] {1, 2})));
     assertEquals(
         400, assertInstanceOf(coffer.node.peer.PeerHandler.Answer.Refused.class, answer).status());
   }

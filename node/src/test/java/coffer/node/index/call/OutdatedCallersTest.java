@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.level.ClusterLevel;
-import coffer.node.level.Levels;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.Call;
-import coffer.node.tls.NodeName;
+import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.level.Levels;
+import coffer.node.peer.tls.NodeName;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

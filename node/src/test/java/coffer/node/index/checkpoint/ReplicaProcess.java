@@ -1,6 +1,6 @@
 package coffer.node.index.checkpoint;
 
-import coffer.node.log.raft.RatisServer;
+import coffer.node.index.log.raft.RatisServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

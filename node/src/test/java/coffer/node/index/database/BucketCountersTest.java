@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.index.log.KilledFolder;
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.BucketCount;
@@ -13,8 +15,6 @@ import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
-import coffer.node.log.KilledFolder;
-import coffer.node.log.LogPosition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

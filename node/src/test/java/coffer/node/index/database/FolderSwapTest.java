@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.TestCluster;
+import coffer.node.index.log.file.Folders;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.LogPosition;
-import coffer.node.log.TestCluster;
-import coffer.node.log.file.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.index.log.DamagedLogException;
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.DamagedLogException;
-import coffer.node.log.LogPosition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.RandomAccessFile;

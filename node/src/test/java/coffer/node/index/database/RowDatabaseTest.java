@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.rocksdb.BlobCollector;
-import coffer.node.rocksdb.BlobFile;
-import coffer.node.rocksdb.RowFiles;
+import coffer.node.runtime.rocksdb.BlobCollector;
+import coffer.node.runtime.rocksdb.BlobFile;
+import coffer.node.runtime.rocksdb.RowFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package coffer.node.index.database;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.pace.Throttle;
+import coffer.node.runtime.pace.Throttle;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.ArrayList;

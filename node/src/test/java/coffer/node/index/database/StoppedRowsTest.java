@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
-import coffer.node.log.DamagedLogException;
-import coffer.node.rocksdb.BlobFile;
+import coffer.node.runtime.rocksdb.BlobFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Exception;
-import coffer.node.level.Levels;
-import coffer.node.level.Sighting;
 import coffer.node.peer.Member;
+import coffer.node.peer.level.Levels;
+import coffer.node.peer.level.Sighting;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,0 @@
-/**
- * The stored form of a chunk store's catalogue, which is derived from its blobs and can always be
- * built again. Begin with {@link coffer.node.blob.catalogue.CatalogueRows}.
- */
-@NullMarked
-package coffer.node.blob.catalogue;
-
-import org.jspecify.annotations.NullMarked;

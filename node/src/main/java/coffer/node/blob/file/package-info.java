@@ -1,5 +1,0 @@
-/** The way in which the files of large blobs are written. */
-@NullMarked
-package coffer.node.blob.file;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,47 @@
+package coffer.node.cli.doctor;
+
+import coffer.node.config.NodeSettings;
+import coffer.node.runtime.machine.Machine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** All checks of a machine, of a node's data folder, which need not exist yet, and of its store. */
+public final class Doctor {
+  private Doctor() {}
+
+  /** Runs the checks; takes a few seconds. */
+  public static List<Finding> examine(NodeSettings settings) {
+    var findings = new ArrayList<>(MachineChecks.of(MachineFacts.read()));
+    findings.add(Finding.ok("sizes", "for " + Machine.here().describe(settings.indexCache())));
+    settings
+        .clients()
+        .certificate()
+        .ifPresent(one -> findings.add(CertificateChecks.of(one, Instant.now())));
+    var data = settings.data().toAbsolutePath();
+    try {
+      findings.addAll(DiskChecks.of(DiskFacts.measure(existing(data))));
+      if (Files.exists(data)) {
+        findings.addAll(HealthChecks.of(data));
+        findings.addAll(FolderChecks.of(settings, System.getProperty("user.name")));
+      } else {
+        findings.add(Finding.ok("data folder", data + " is created at the first start"));
+      }
+    } catch (IOException failed) {
+      findings.add(Finding.problem("data folder", "cannot be used: " + failed));
+    }
+    return findings;
+  }
+
+  /** The folder itself, or the closest one above it that exists. */
+  private static Path existing(Path folder) {
+    var found = folder;
+    while (found.getParent() != null && !Files.exists(found)) {
+      found = found.getParent();
+    }
+    return found;
+  }
+}

@@ -1,0 +1,89 @@
+package coffer.node.cli.doctor;
+
+import coffer.kms.rootkey.PrivateFile;
+import coffer.kms.rootkey.RootKeyException;
+import coffer.kms.rootkey.RootKeys;
+import coffer.node.config.DataFolder;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.peer.tls.TlsException;
+import coffer.node.start.ClusterFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The checks of an existing data folder, which change nothing in it. */
+final class FolderChecks {
+  private static final String SUBJECT = "data folder";
+
+  private FolderChecks() {}
+
+  /**
+   * @param user who runs this program
+   */
+  static List<Finding> of(NodeSettings settings, String user) throws IOException {
+    var data = settings.data();
+    var findings = new ArrayList<Finding>();
+    findings.add(access(data, user));
+    if (isEmpty(data)) {
+      findings.add(Finding.ok(SUBJECT, "empty, filled at the first start"));
+      return findings;
+    }
+    try {
+      var folder = DataFolder.openUnlocked(data);
+      findings.add(Finding.ok(SUBJECT, "node " + folder.nodeId()));
+      findings.add(rootKey(settings));
+      ClusterAuthority.certificateIn(ClusterFolder.tls(data))
+          .ifPresent(
+              authority ->
+                  findings.addAll(
+                      PeerChecks.of(
+                          folder.peers(), folder.nodeId(), folder.clusterId(), authority)));
+    } catch (StartException | TlsException unusable) {
+      findings.add(Finding.problem(SUBJECT, String.valueOf(unusable.getMessage())));
+    }
+    return findings;
+  }
+
+  private static boolean isEmpty(Path folder) throws IOException {
+    try (var files = Files.list(folder)) {
+      return files.findAny().isEmpty();
+    }
+  }
+
+  private static Finding access(Path data, String user) throws IOException {
+    var owner = Files.getOwner(data).getName();
+    if (!owner.equals(user)) {
+      return Finding.warning(
+          SUBJECT,
+          "it belongs to " + owner + ", not to " + user + ": run this, and the node, as " + owner);
+    }
+    if (PrivateFile.isOwnerOnly(data)) {
+      return Finding.ok(SUBJECT, "closed to other users");
+    }
+    var mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(data));
+    return Finding.warning(SUBJECT, "other users may read it (" + mode + "): chmod 700 " + data);
+  }
+
+  private static Finding rootKey(NodeSettings settings) {
+    var subject = "root key";
+    if (!Files.exists(settings.data().resolve(RootKeys.CHECK_FILE))) {
+      return Finding.ok(subject, "none yet");
+    }
+    try {
+      RootKeys.open(settings.rootKey(), settings.data()).close();
+      return Files.exists(settings.data().resolve(RootKeys.GENERATED_FILE))
+          ? Finding.warning(
+              subject,
+              "it lies in the data folder: whoever copies that can read everything. coffer"
+                  + " root-key move puts it elsewhere")
+          : Finding.ok(subject, "the right one");
+    } catch (RootKeyException refused) {
+      return Finding.problem(subject, String.valueOf(refused.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package coffer.node.cli.doctor;
+
+import coffer.node.cluster.check.ServingNode;
+import coffer.node.cluster.status.Condition;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The health of the store, as the node that serves a data folder sees it. */
+final class HealthChecks {
+  private static final String SUBJECT = "health";
+
+  private HealthChecks() {}
+
+  static List<Finding> of(Path data) {
+    var serving = ServingNode.of(data);
+    if (serving.isEmpty()) {
+      return List.of(Finding.ok(SUBJECT, "unknown, since no node serves the folder now"));
+    }
+    try (var node = serving.get()) {
+      return of(node.status().conditions());
+    } catch (IOException silent) {
+      return List.of(
+          Finding.warning(
+              SUBJECT,
+              "unknown: the node has stopped, or runs an earlier release. Try coffer status"));
+    }
+  }
+
+  static List<Finding> of(List<Condition> conditions) {
+    return conditions.isEmpty()
+        ? List.of(Finding.ok(SUBJECT, "healthy"))
+        : conditions.stream().map(HealthChecks::finding).toList();
+  }
+
+  private static Finding finding(Condition condition) {
+    var text = condition.name() + ": " + condition.summary() + " " + condition.next();
+    return switch (condition.severity()) {
+      case INFO -> Finding.ok(SUBJECT, text);
+      case UNKNOWN, WARNING -> Finding.warning(SUBJECT, text);
+      case ERROR -> Finding.problem(SUBJECT, text);
+    };
+  }
+}

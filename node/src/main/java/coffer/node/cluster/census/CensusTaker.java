@@ -1,0 +1,155 @@
+package coffer.node.cluster.census;
+
+import coffer.node.index.GroupRows;
+import coffer.node.peer.Member;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The counting of one group's blobs, on a thread of its own, for as long as it is this node's duty.
+ * It works half of the time at most, and a tenth in the long run.
+ */
+public final class CensusTaker implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CensusTaker.class);
+  private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
+  private static final int PAUSE_FACTOR = 10;
+
+  /** Damage does not go away by itself, and each attempt would count it again. */
+  private static final Duration AFTER_DAMAGE = Duration.ofHours(1);
+
+  private final GroupRows rows;
+  private final GroupRows.Audit audit;
+  private final NodeCopies nodes;
+  private final Consumer<String> unreadable;
+  private final Duration pauseIfWhole;
+  private final Semaphore wake = new Semaphore(0);
+  private final AtomicLong doubts = new AtomicLong();
+  private final Thread thread;
+  private volatile Optional<Duty> duty = Optional.empty();
+  private volatile Optional<Counted> last = Optional.empty();
+
+  /**
+   * The order to count.
+   *
+   * @param members all nodes of the cluster
+   */
+  public record Duty(List<Member> members, Census.Basis basis) {
+    public Duty {
+      members = List.copyOf(members);
+    }
+  }
+
+  /**
+   * @param doubts their number when the count began
+   */
+  private record Counted(Census census, long doubts) {}
+
+  /**
+   * @param unreadable receives the blobs without a sound copy
+   * @param pauseIfWhole the least pause after a count that found nothing
+   */
+  public CensusTaker(
+      GroupRows rows, NodeCopies nodes, Consumer<String> unreadable, Duration pauseIfWhole) {
+    this.rows = rows;
+    audit = rows.audit();
+    this.nodes = nodes;
+    this.unreadable = unreadable;
+    this.pauseIfWhole = pauseIfWhole;
+    thread = Thread.ofPlatform().daemon().name("coffer-census").unstarted(this::run);
+  }
+
+  public String group() {
+    return rows.group();
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  /** Sets the duty; a count on another basis is dropped. For one thread. */
+  public void assign(Optional<Duty> next) {
+    var before = duty;
+    duty = next;
+    if (!next.map(Duty::basis).equals(before.map(Duty::basis))) {
+      last = Optional.empty();
+      wake.release();
+    }
+  }
+
+  /** Says that a blob is damaged or missing, which ends a count that found nothing. */
+  public void doubt() {
+    doubts.incrementAndGet();
+    if (latest().isEmpty()) {
+      wake.release();
+    }
+  }
+
+  /** The last count; empty while nothing is known. */
+  public Optional<Census> latest() {
+    return last.filter(counted -> counted.census.incomplete() > 0 || counted.doubts == doubts.get())
+        .map(Counted::census);
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        wake.drainPermits();
+        var order = duty;
+        var pause = order.isPresent() ? countOnce(order.get()) : Duration.ofDays(1);
+        if (!wake.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+          LOG.debug("counting the blobs of {} again", group());
+        }
+      }
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the pause before the next count. */
+  private Duration countOnce(Duty order) throws InterruptedException {
+    long start = System.nanoTime();
+    long doubtsBefore = doubts.get();
+    Optional<Census> census;
+    try {
+      census = count(order);
+    } catch (RuntimeException failed) {
+      LOG.warn("cannot count the blobs of {}: {}", group(), failed.getMessage());
+      last = Optional.empty();
+      return rows.damage() == GroupRows.Damage.LASTING ? AFTER_DAMAGE : PAUSE_MIN;
+    }
+    last = census.map(counted -> new Counted(counted, doubtsBefore));
+    boolean whole = latest().filter(counted -> counted.incomplete() == 0).isPresent();
+    return Collections.max(
+        List.of(
+            whole ? pauseIfWhole : PAUSE_MIN,
+            Duration.ofNanos(System.nanoTime() - start).multipliedBy(PAUSE_FACTOR)));
+  }
+
+  /** Empty if the basis has changed meanwhile. */
+  private Optional<Census> count(Duty order) throws InterruptedException {
+    // Damaged rows of a small store are known along with its blobs; the scrub finds the others.
+    audit.glance();
+    var basis = Optional.of(order.basis());
+    return new Count(rows, nodes, order, () -> duty.map(Duty::basis).equals(basis), unreadable)
+        .take();
+  }
+
+  /** Stops counting; waits briefly for the current page. */
+  @Override
+  public void close() {
+    thread.interrupt();
+    try {
+      thread.join(PAUSE_MIN.toMillis());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package coffer.node.cluster.census;
+
+import coffer.kms.stage.StageFailure;
+import coffer.node.peer.Member;
+import coffer.node.peer.Members;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.replica.ChunkCalls;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * The questions about copies between the nodes of a cluster, and this node's answers. Below {@link
+ * #PATH}, with blob ids as lines of the body:
+ *
+ * <pre>
+ * known           one byte for each blob: 0 absent, 1 sound, 2 damaged
+ * verify/CHUNK    one byte: 1 if that chunk of the blob is sound
+ * doubt/GROUP     nothing
+ * </pre>
+ *
+ * {@code share} takes a {@link ShareQuestion} instead, and gives an {@link Agreement}. Nodes of
+ * earlier releases refuse that, are asked by the calls for chunks, and know of no damage.
+ */
+public final class ClusterCopies implements NodeCopies, PeerHandler {
+  /** The prefix of the calls. */
+  public static final String PATH = "/copies/";
+
+  private static final String KNOWN = "known";
+  private static final String SHARE = "share";
+  private static final String VERIFY = "verify/";
+  private static final String DOUBT = "doubt/";
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** The status with which a node refuses a path that it does not know. */
+  private static final int NO_HANDLER = 503;
+
+  private static final Set<Integer> MISSING_OR_DAMAGED = Set.of(404, 410);
+
+  private final OwnCopies own;
+  private final Members members;
+  private final PeerCalls calls;
+  private final ChunkCalls chunks;
+
+  public ClusterCopies(OwnCopies own, Members members, PeerCalls calls, ChunkCalls chunks) {
+    this.own = own;
+    this.members = members;
+    this.calls = calls;
+    this.chunks = chunks;
+  }
+
+  @Override
+  public CompletionStage<List<Copy>> copies(Member node, List<String> blobIds) {
+    if (isSelf(node)) {
+      return own.copies(node, blobIds);
+    }
+    return orEarlier(
+        call(node, KNOWN, blobIds).thenApply(answer -> decode(answer, blobIds.size())),
+        () ->
+            chunks
+                .held(node, blobIds)
+                .thenApply(
+                    held ->
+                        Arrays.stream(held)
+                            .mapToObj(count -> count > 0 ? Copy.SOUND : Copy.ABSENT)
+                            .toList()));
+  }
+
+  private static List<Copy> decode(byte[] answer, int count) {
+    if (answer.length != count) {
+      throw new PeerException(PeerException.Kind.UNKNOWN, 0, "an answer of the wrong length");
+    }
+    var values = Copy.values();
+    return IntStream.range(0, count).mapToObj(at -> values[answer[at]]).toList();
+  }
+
+  @Override
+  public CompletionStage<Agreement> agreement(Member node, ShareQuestion question) {
+    return isSelf(node)
+        ? own.agreement(node, question)
+        : calls.call(node, PATH + SHARE, question.encode(), TIMEOUT).thenApply(Agreement::decode);
+  }
+
+  @Override
+  public CompletionStage<Boolean> verify(Member node, String blobId, int chunk) {
+    if (isSelf(node)) {
+      return own.verify(node, blobId, chunk);
+    }
+    return orEarlier(
+        call(node, VERIFY + chunk, List.of(blobId)).thenApply(answer -> answer[0] == 1),
+        () ->
+            chunks
+                .readChecked(node, blobId, chunk)
+                .thenApply(bytes -> true)
+                .exceptionallyCompose(
+                    failed ->
+                        MISSING_OR_DAMAGED.contains(status(failed))
+                            ? CompletableFuture.completedStage(false)
+                            : CompletableFuture.failedStage(failed)));
+  }
+
+  @Override
+  public CompletionStage<Boolean> doubt(Member node, Scope scope, String blobId) {
+    return isSelf(node)
+        ? own.doubt(node, scope, blobId)
+        : call(node, DOUBT + scope.id(), List.of(blobId))
+            .handle((answer, failed) -> failed == null);
+  }
+
+  private boolean isSelf(Member node) {
+    return Placement.same(node, members.self());
+  }
+
+  private CompletionStage<byte[]> call(Member node, String question, List<String> blobIds) {
+    var body = String.join("\n", blobIds).getBytes(StandardCharsets.US_ASCII);
+    return calls.call(node, PATH + question, body, TIMEOUT);
+  }
+
+  private static <T> CompletionStage<T> orEarlier(
+      CompletionStage<T> asked, Supplier<CompletionStage<T>> earlier) {
+    return asked.exceptionallyCompose(
+        failed ->
+            status(failed) == NO_HANDLER ? earlier.get() : CompletableFuture.failedStage(failed));
+  }
+
+  private static int status(Throwable failed) {
+    return StageFailure.cause(failed) instanceof PeerException refused ? refused.status() : 0;
+  }
+
+  @Override
+  public CompletionStage<Answer> handle(Call call) {
+    try {
+      return answer(call)
+          .<Answer>thenApply(Answer.Whole::new)
+          .exceptionally(failed -> new Answer.Refused(429, "the disk does not answer"));
+    } catch (IllegalArgumentException malformed) {
+      return CompletableFuture.completedStage(new Answer.Refused(400, "malformed"));
+    }
+  }
+
+  private CompletionStage<byte[]> answer(Call call) {
+    return call.path().equals(SHARE)
+        ? own.agreement(members.self(), ShareQuestion.decode(call.body()))
+            .thenApply(Agreement::encode)
+        : answer(call.path(), new String(call.body(), StandardCharsets.US_ASCII).lines().toList());
+  }
+
+  private CompletionStage<byte[]> answer(String question, List<String> blobIds) {
+    if (blobIds.isEmpty() || blobIds.size() > Holders.BLOBS_MAX) {
+      throw new IllegalArgumentException("too few or too many blobs");
+    }
+    var self = members.self();
+    if (question.equals(KNOWN)) {
+      return own.copies(self, blobIds).thenApply(ClusterCopies::encode);
+    }
+    var blobId = BlobId.parse(blobIds.getFirst()).hex();
+    if (question.startsWith(VERIFY)) {
+      return own.verify(self, blobId, Integer.parseInt(question.substring(VERIFY.length())))
+          .thenApply(sound -> new byte[] {(byte) (sound ? 1 : 0)});
+    }
+    if (question.startsWith(DOUBT)) {
+      return own.doubt(self, Scope.parse(question.substring(DOUBT.length())), blobId)
+          .thenApply(told -> new byte[0]);
+    }
+    throw new IllegalArgumentException("no such question");
+  }
+
+  private static byte[] encode(List<Copy> copies) {
+    var bytes = new byte[copies.size()];
+    for (int at = 0; at < bytes.length; at++) {
+      bytes[at] =
+          switch (copies.get(at)) {
+            case ABSENT -> 0;
+            case SOUND -> 1;
+            case DAMAGED -> 2;
+          };
+    }
+    return bytes;
+  }
+}

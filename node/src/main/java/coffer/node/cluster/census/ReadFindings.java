@@ -1,0 +1,67 @@
+package coffer.node.cluster.census;
+
+import coffer.node.peer.Members;
+import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.SuspectChunks;
+import coffer.node.storage.repair.LocalCopies;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The blobs that reads, counts and checks on this node have found unreadable. The nodes that should
+ * have such a blob are told, so that what a client runs into shows in the health.
+ */
+public final class ReadFindings implements SuspectChunks {
+  private static final int BLOBS_MAX = 10_000;
+
+  private final Map<String, Integer> chunks = new ConcurrentHashMap<>();
+  private final LocalCopies own;
+  private final NodeCopies nodes;
+  private final Members members;
+
+  public ReadFindings(LocalCopies own, NodeCopies nodes, Members members) {
+    this.own = own;
+    this.nodes = nodes;
+    this.members = members;
+  }
+
+  @Override
+  public OptionalInt of(String blobId) {
+    if (chunks.isEmpty() && own.damaged().isEmpty()) {
+      return OptionalInt.empty();
+    }
+    var chunk = chunks.get(blobId);
+    var here = own.damagedChunk(blobId);
+    return chunk == null || (chunk == ALL && here.isPresent()) ? here : OptionalInt.of(chunk);
+  }
+
+  @Override
+  public void unreadable(Scope scope, String blobId, int chunk) {
+    makeRoom();
+    chunks.put(blobId, chunk);
+    Placement.targets(scope, blobId, members.all())
+        .forEach(node -> nodes.doubt(node, scope, blobId));
+  }
+
+  /** Reports a blob without a sound copy. */
+  public void withoutCopy(String blobId) {
+    makeRoom();
+    chunks.putIfAbsent(blobId, ALL);
+  }
+
+  private void makeRoom() {
+    if (chunks.size() >= BLOBS_MAX) {
+      chunks.clear();
+    }
+  }
+
+  @Override
+  public void readable(String blobId) {
+    chunks.remove(blobId);
+    if (own.damaged().contains(blobId)) {
+      own.recheck(blobId);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package coffer.node.cluster.census;
+
+import coffer.node.peer.partition.Digest;
+import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Scope;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The question in which partitions a node holds just its share of a group's blobs. It names the
+ * blobs and the nodes that it means, so the answer is true without a leader, and whichever side is
+ * behind.
+ *
+ * <p>Encoded: flag audit (1 byte); count, high and low of each digest (8 bytes each); the scope's
+ * id and the members as lines of UTF-8.
+ *
+ * @param members as {@link Census.Basis#members}
+ * @param digests of all the group's blobs, for each partition
+ * @param audit whether the node first looks for files that have vanished
+ */
+public record ShareQuestion(
+    Scope scope, List<String> members, List<Digest> digests, boolean audit) {
+  private static final int HEAD_BYTES = 1 + Partitions.COUNT * 3 * Long.BYTES;
+
+  public ShareQuestion {
+    members = List.copyOf(members);
+    digests = List.copyOf(digests);
+  }
+
+  byte[] encode() {
+    var text = (scope.id() + "\n" + String.join("\n", members)).getBytes(StandardCharsets.UTF_8);
+    var out = ByteBuffer.allocate(HEAD_BYTES + text.length).put((byte) (audit ? 1 : 0));
+    digests.forEach(one -> out.putLong(one.count()).putLong(one.high()).putLong(one.low()));
+    return out.put(text).array();
+  }
+
+  /** Fails with {@link IllegalArgumentException}. */
+  static ShareQuestion decode(byte[] encoded) {
+    if (encoded.length <= HEAD_BYTES) {
+      throw new IllegalArgumentException("a truncated question");
+    }
+    var in = ByteBuffer.wrap(encoded);
+    boolean audit = in.get() != 0;
+    var digests =
+        Stream.generate(() -> new Digest(in.getLong(), in.getLong(), in.getLong()))
+            .limit(Partitions.COUNT)
+            .toList();
+    var lines = StandardCharsets.UTF_8.decode(in).toString().lines().toList();
+    return new ShareQuestion(
+        Scope.parse(lines.getFirst()), lines.subList(1, lines.size()), digests, audit);
+  }
+}

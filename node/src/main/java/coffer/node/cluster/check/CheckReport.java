@@ -1,0 +1,154 @@
+package coffer.node.cluster.check;
+
+import coffer.node.cluster.check.CheckEvent.Unreadable;
+import coffer.node.cluster.status.StatusPage;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The output of {@code coffer check}, written as the events arrive: a line of text for each object,
+ * or one JSON document. Progress and the verdict are for people, and go elsewhere.
+ */
+public final class CheckReport implements CheckEvent.Sink {
+  private static final int GAPS_MAX = 100;
+  private static final long PROGRESS_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private final Question.Check question;
+  private final boolean json;
+  private final PrintStream out;
+  private final PrintStream notes;
+  private final LongSupplier nanoTime;
+  private final List<String> gaps = new ArrayList<>();
+  private long buckets;
+  private long objects;
+  private long bytes;
+  private long unreadable;
+  private long shownAt;
+
+  /**
+   * @param notes for progress and the verdict
+   * @param nanoTime a monotonic clock
+   */
+  public CheckReport(
+      Question.Check question,
+      boolean json,
+      PrintStream out,
+      PrintStream notes,
+      LongSupplier nanoTime) {
+    this.question = question;
+    this.json = json;
+    this.out = out;
+    this.notes = notes;
+    this.nanoTime = nanoTime;
+    shownAt = nanoTime.getAsLong();
+  }
+
+  @Override
+  public void accept(CheckEvent event) {
+    switch (event) {
+      case Unreadable object -> {
+        out.print(
+            json ? (unreadable == 0 ? "{\"unreadable\":[\n" : ",\n") + json(object) : text(object));
+        unreadable++;
+      }
+      case CheckEvent.Gap(var reason) -> {
+        if (gaps.size() < GAPS_MAX) {
+          gaps.add(escaped(reason));
+        }
+      }
+      case CheckEvent.Progress more -> {
+        buckets += more.buckets();
+        objects += more.objects();
+        bytes += more.bytes();
+        if (nanoTime.getAsLong() - shownAt >= PROGRESS_NANOS) {
+          shownAt = nanoTime.getAsLong();
+          notes.println("coffer: " + checked() + " so far, " + unreadable + " unreadable");
+        }
+      }
+      case CheckEvent.End end -> {}
+    }
+  }
+
+  /**
+   * Ends the output.
+   *
+   * @return why the command fails; empty if everything was looked at, and can be read
+   */
+  public Optional<String> finish() {
+    if (question.bucket() != null && buckets == 0 && gaps.isEmpty()) {
+      gaps.add("there is no bucket " + escaped(question.bucket()));
+    }
+    if (json) {
+      out.print(unreadable == 0 ? "{\"unreadable\":[" : "\n");
+      out.print("],\"objects\":" + objects + ",\"bytesRead\":" + bytes);
+      out.println(",\"complete\":" + gaps.isEmpty() + ",\"gaps\":" + StatusPage.json(gaps) + "}");
+    }
+    if (out.checkError()) {
+      gaps.add("cannot write the list");
+    }
+    var found = checked() + ", " + unreadable + " unreadable";
+    if (!gaps.isEmpty()) {
+      return Optional.of("the check is incomplete (" + found + "): " + String.join("; ", gaps));
+    }
+    if (unreadable > 0) {
+      return Optional.of(found);
+    }
+    notes.println(
+        "coffer: " + found + (question.deep() ? "" : " as far as known; --deep reads all data"));
+    return Optional.empty();
+  }
+
+  private String checked() {
+    return objects
+        + (objects == 1 ? " object checked" : " objects checked")
+        + (question.deep() ? ", " + (bytes >> 20) + " MiB read" : "");
+  }
+
+  private static String json(Unreadable object) {
+    var fields = new LinkedHashMap<String, @Nullable String>();
+    fields.put("bucket", object.bucket());
+    fields.put("key", object.key());
+    fields.put("versionId", object.versionId());
+    fields.put("uploadId", object.uploadId());
+    fields.put("state", state(object));
+    return StatusPage.json(fields);
+  }
+
+  private static String text(Unreadable object) {
+    var version =
+        object.uploadId() != null
+            ? "upload " + escaped(object.uploadId())
+            : Objects.requireNonNullElse(object.versionId(), "unknown");
+    return String.join("\t", object.bucket(), escaped(object.key()), version, state(object)) + "\n";
+  }
+
+  private static String state(Unreadable object) {
+    return object.cause().name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Keys are anybody's text: nothing in them may end a line, or command a terminal. */
+  private static String escaped(String text) {
+    var shown = new StringBuilder();
+    text.codePoints()
+        .forEach(
+            point -> {
+              switch (Character.getType(point)) {
+                case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR ->
+                    shown.append("\\u{").append(Integer.toHexString(point)).append('}');
+                default -> shown.append(point == '\\' ? "\\" : "").appendCodePoint(point);
+              }
+            });
+    return shown.toString();
+  }
+}

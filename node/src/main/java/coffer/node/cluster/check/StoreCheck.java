@@ -1,0 +1,161 @@
+package coffer.node.cluster.check;
+
+import coffer.node.cluster.census.Holders;
+import coffer.node.cluster.census.NodeCopies;
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.index.GroupRows;
+import coffer.node.peer.Member;
+import coffer.node.peer.Members;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.Scope;
+import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketNames;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+
+/**
+ * The search for unreadable objects in the whole store. The directory buckets of another zone are
+ * left to a node there, which is asked at {@link #PATH}, followed by the question in base64url.
+ */
+public final class StoreCheck implements PeerHandler {
+  /** The prefix of calls between nodes. */
+  public static final String PATH = "/check/";
+
+  /** Above the longest silence of a check: the wait for a leader, or for nodes that hang. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private final List<GroupRows> groups;
+  private final NodeCopies copies;
+  private final Members members;
+  private final Optional<Peers> peers;
+
+  /**
+   * What a node of a cluster needs besides.
+   *
+   * @param barrier completes when the rows here are as new as the leaders'
+   */
+  public record Peers(PeerCalls calls, Supplier<CompletionStage<Void>> barrier) {}
+
+  /**
+   * @param groups this node's: the region, then its zone
+   */
+  public StoreCheck(
+      List<GroupRows> groups, NodeCopies copies, Members members, Optional<Peers> peers) {
+    this.groups = List.copyOf(groups);
+    this.copies = copies;
+    this.members = members;
+    this.peers = peers;
+  }
+
+  /** Sends all events but the end. Blocks. */
+  void run(Question.Check question, CheckEvent.Sink sink) throws IOException {
+    var own = groups.stream().filter(rows -> concerns(question, Scope.parse(rows.group())));
+    here(own.toList(), question, sink);
+    for (var zone : members.all().stream().map(Member::zone).distinct().sorted().toList()) {
+      if (!zone.equals(members.self().zone()) && concerns(question, new Scope.Zone(zone))) {
+        there(zone, question, sink);
+      }
+    }
+  }
+
+  private boolean concerns(Question.Check question, Scope scope) {
+    var bucket = question.bucket();
+    if (bucket == null) {
+      return true;
+    }
+    boolean directory = BucketNames.kindOf(bucket) == BucketKind.DIRECTORY;
+    return switch (scope) {
+      case Scope.Region region -> !directory;
+      // A node that is or was standalone has directory buckets of any zone's name.
+      case Scope.Zone(var zone) ->
+          directory
+              && (zone.equals(members.self().zone())
+                  || BucketNames.zone(bucket).equals(Optional.of(zone)));
+    };
+  }
+
+  private void here(List<GroupRows> own, Question.Check question, CheckEvent.Sink sink)
+      throws IOException {
+    try {
+      if (!isCurrent()) {
+        sink.accept(
+            new CheckEvent.Gap(
+                "the index on a node of zone %s may be out of date, since it reaches no leader"
+                    .formatted(members.self().zone())));
+      }
+      for (var rows : own) {
+        var holders = new Holders(copies, Scope.parse(rows.group()), members.all(), List.of());
+        new GroupCheck(rows, holders, question, sink).run();
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the node is stopping", stopping);
+    }
+  }
+
+  private boolean isCurrent() throws InterruptedException {
+    try {
+      if (peers.isPresent()) {
+        peers.get().barrier().get().toCompletableFuture().get();
+      }
+      return true;
+    } catch (ExecutionException leaderless) {
+      return false;
+    }
+  }
+
+  private void there(String zone, Question.Check question, CheckEvent.Sink sink)
+      throws IOException {
+    var json = StatusPage.json(question).getBytes(StandardCharsets.UTF_8);
+    var path = PATH + Base64.getUrlEncoder().withoutPadding().encodeToString(json);
+    var reason = "no node of this release answers there";
+    for (var node : members.ofZone(zone)) {
+      InputStream answer;
+      try {
+        answer = peers.orElseThrow().calls().open(node, path, TIMEOUT);
+      } catch (IOException | PeerException silent) {
+        continue;
+      }
+      try (answer) {
+        JsonLines.relay(answer, sink);
+        return;
+      } catch (IOException broken) {
+        // Another node would name the same objects again.
+        reason = "node " + node.nodeId() + " stopped answering";
+        break;
+      }
+    }
+    sink.accept(
+        new CheckEvent.Gap("cannot check the directory buckets of zone " + zone + ": " + reason));
+  }
+
+  /** Checks this node's zone for a node of another. */
+  @Override
+  public CompletionStage<Answer> handle(Call call) {
+    try {
+      var question = StatusPage.parse(Base64.getUrlDecoder().decode(call.path()), Question.class);
+      if (question instanceof Question.Check check) {
+        return CompletableFuture.completedStage(
+            new Answer.Streamed(
+                out -> {
+                  here(List.of(groups.getLast()), check, event -> JsonLines.write(out, event));
+                  JsonLines.write(out, new CheckEvent.End());
+                }));
+      }
+      return CompletableFuture.completedStage(new Answer.Refused(400, "not a check"));
+    } catch (IllegalArgumentException malformed) {
+      return CompletableFuture.completedStage(new Answer.Refused(400, "malformed"));
+    }
+  }
+}

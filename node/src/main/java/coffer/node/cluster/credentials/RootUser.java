@@ -1,0 +1,115 @@
+package coffer.node.cluster.credentials;
+
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import coffer.kms.stage.StageFailure;
+import coffer.node.config.RootCredentials;
+import coffer.node.config.StartException;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
+import coffer.store.identity.Identities;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The root user of a node whose credentials Coffer generated. A rotation is a row of the replicated
+ * key ring: it takes effect on all nodes as a change of IAM does, also on one that was down. Each
+ * node then brings its file {@code root-credentials} up to date.
+ */
+public final class RootUser implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RootUser.class);
+
+  private final RootCredentialsRow row;
+  private final RotatedIdentities identities;
+  private final Consumer<Credentials> file;
+  private final Supplier<CompletionStage<Void>> allFollow;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+  private Credentials saved;
+
+  /**
+   * @param saved the credentials in the file
+   * @param file replaces the content of the file
+   * @param configured the identities for given root credentials
+   * @param allFollow fails with {@link S3Exception} unless all other nodes say that they know
+   *     rotations
+   */
+  public RootUser(
+      RootCredentialsRow row,
+      Credentials saved,
+      Consumer<Credentials> file,
+      Function<Credentials, Identities> configured,
+      Supplier<CompletionStage<Void>> allFollow) {
+    this.row = row;
+    this.identities = new RotatedIdentities(row, saved, configured);
+    this.saved = saved;
+    this.file = file;
+    this.allFollow = allFollow;
+    var saving = new RepeatedTask("the saving of rotated root credentials", this::save);
+    saving.run();
+    thread.scheduleWithFixedDelay(saving, 1, 1, TimeUnit.SECONDS);
+  }
+
+  /** The configured identities, which follow each rotation at once. */
+  public Identities identities() {
+    return identities;
+  }
+
+  /** Replaces the credentials of all nodes by new random ones. Blocks. */
+  public Rotation rotate() {
+    boolean everywhere = true;
+    try {
+      allFollow.get().toCompletableFuture().join();
+    } catch (CompletionException failed) {
+      if (StageFailure.cause(failed) instanceof S3Exception refusal
+          && refusal.error() == S3Error.NotImplemented) {
+        return new Rotation.Failed("nothing was changed. " + refusal.getMessage());
+      }
+      // Credentials that have leaked cannot wait for a node that is down.
+      everywhere = false;
+    }
+    var next = RootCredentials.generate();
+    try {
+      if (!row.write(next).toCompletableFuture().join()) {
+        return new Rotation.Failed("another rotation came between: run the command again");
+      }
+    } catch (CompletionException failed) {
+      return new Rotation.Failed(
+          "the rotation is not confirmed, and the old credentials may still work: run the command"
+              + " again when coffer status shows a leader of the region");
+    }
+    if (!identities.root().equals(next)) {
+      return new Rotation.Failed(
+          "the rotation is stored, but this node has not applied it: run the command again when"
+              + " coffer status ends with healthy");
+    }
+    try {
+      save();
+    } catch (StartException unsaved) {
+      return new Rotation.Failed("the old credentials have ended, but " + unsaved.getMessage());
+    }
+    return new Rotation.Done(next.accessKeyId(), everywhere);
+  }
+
+  private synchronized void save() {
+    var present = identities.root();
+    if (!present.equals(saved)) {
+      file.accept(present);
+      saved = present;
+      LOG.info("the root user now has the access key {}", present.accessKeyId());
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.close();
+  }
+}

@@ -1,0 +1,29 @@
+package coffer.node.cluster.credentials;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+
+/** The outcome of a rotation of the root credentials. It never has the secret. */
+@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "rotation")
+@JsonSubTypes({
+  @JsonSubTypes.Type(value = Rotation.Done.class, name = "done"),
+  @JsonSubTypes.Type(value = Rotation.Failed.class, name = "failed")
+})
+public sealed interface Rotation {
+  /** The answer of a node that was given its root credentials. */
+  Rotation OF_ENVIRONMENT =
+      new Failed(
+          "nothing was changed: this node has its root credentials from its environment. Change"
+              + " COFFER_ROOT_ACCESS_KEY_ID and COFFER_ROOT_SECRET_ACCESS_KEY, and restart one node"
+              + " after the other");
+
+  /**
+   * @param everywhere false if a node did not answer
+   */
+  record Done(String accessKeyId, boolean everywhere) implements Rotation {}
+
+  /**
+   * @param reason a sentence for the operator
+   */
+  record Failed(String reason) implements Rotation {}
+}

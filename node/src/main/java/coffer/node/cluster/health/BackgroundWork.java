@@ -1,0 +1,134 @@
+package coffer.node.cluster.health;
+
+import coffer.node.cluster.status.Activity;
+import coffer.node.cluster.status.Activity.Kind;
+import coffer.node.cluster.status.Background;
+import coffer.node.config.NodeSettings;
+import coffer.node.index.GroupBlobLists;
+import coffer.node.index.GroupRows;
+import coffer.node.index.IndexNode;
+import coffer.node.index.checkpoint.Installation;
+import coffer.node.index.scrub.RowScrubs;
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.MemoryCatalogue;
+import coffer.node.runtime.pace.Pacing;
+import coffer.node.runtime.pace.Work;
+import coffer.node.runtime.scrub.ScrubProgress;
+import coffer.node.storage.disk.Disk;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.repair.LocalCopies;
+import coffer.node.storage.repair.Scrub;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The scrubs of this node's blobs and rows, and its report on all background work. */
+final class BackgroundWork implements AutoCloseable {
+  private final Parts parts;
+  private final Scrub blobs;
+  private final RowScrubs rows;
+
+  record Parts(
+      NodeSettings settings,
+      IndexNode index,
+      List<GroupRows> groups,
+      LocalBlobs disk,
+      LocalCopies copies,
+      Pacing pacing,
+      InstantSource clock) {}
+
+  BackgroundWork(Parts parts) {
+    this.parts = parts;
+    rows = new RowScrubs(parts.index(), parts.groups());
+    var data = Optional.of(parts.settings().data());
+    blobs =
+        new Scrub(
+            parts.disk(), this::catalogue, parts.copies(), parts.pacing(), data, parts.clock());
+  }
+
+  /** A standalone node without S3 opens its chunk store only if a restore has brought objects. */
+  private Catalogue catalogue() {
+    return parts.disk() instanceof Disk || parts.groups().stream().anyMatch(GroupRows::hasBuckets)
+        ? parts.disk().catalogue()
+        : new MemoryCatalogue(List.of());
+  }
+
+  /** Starts the scrubs, with the least pause between two passes. */
+  void start(Duration pause) {
+    blobs.start(pause);
+    rows.start(parts.settings().data(), pause, parts.pacing(), parts.clock());
+  }
+
+  /** The start of the last whole pass over the blobs. */
+  Optional<Instant> scrubbed() {
+    return blobs.last();
+  }
+
+  /** Never blocks. */
+  Background report(Optional<Activity> repair) {
+    var ofBlobs = blobs.progress();
+    var ofRows = rows.progress();
+    var slowest =
+        ofRows.stream()
+            .flatMap(group -> group.pass().stream())
+            .max(Comparator.comparingLong(ScrubProgress.Pass::secondsLeft));
+    return new Background(
+        Stream.of(
+                repair,
+                indexCopy(),
+                catalogueBuild(),
+                listBuild(),
+                ofBlobs.pass().map(pass -> scrubbing(Kind.SCRUB, pass, true)),
+                slowest.map(pass -> scrubbing(Kind.INDEX_SCRUB, pass, ofBlobs.pass().isEmpty())))
+            .flatMap(Optional::stream)
+            .toList(),
+        ofBlobs.behind() || ofRows.stream().anyMatch(ScrubProgress::behind));
+  }
+
+  /**
+   * @param withRate all scrubs share one, which is shown once
+   */
+  private Activity scrubbing(Kind kind, ScrubProgress.Pass pass, boolean withRate) {
+    var rate = withRate ? parts.pacing().speed(Work.SCRUB).actual() : null;
+    return new Activity(kind.label(), pass.percent(), pass.secondsLeft(), rate, null);
+  }
+
+  private Optional<Activity> indexCopy() {
+    var all = parts.index().installations();
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    long total = all.stream().mapToLong(Installation::totalBytes).sum();
+    long received = all.stream().mapToLong(Installation::receivedBytes).sum();
+    // After the files, their rows are verified and the newer entries fetched.
+    Integer percent = total == 0 ? null : (int) Math.min(99, 100.0 * received / total);
+    return Optional.of(new Activity(Kind.INDEX_COPY.label(), percent, null, null, null));
+  }
+
+  private Optional<Activity> catalogueBuild() {
+    if (!(parts.disk() instanceof Disk disk) || disk.catalogue().complete()) {
+      return Optional.empty();
+    }
+    long sofar = disk.catalogue().totals().blobs();
+    return Optional.of(new Activity(Kind.CATALOGUE_BUILD.label(), null, null, null, sofar));
+  }
+
+  private Optional<Activity> listBuild() {
+    // Rows that wait for their replacement have no list either, and a condition of their own.
+    boolean repairing =
+        parts.groups().stream().anyMatch(group -> group.damage() == GroupRows.Damage.REPAIRING);
+    return repairing || GroupBlobLists.of(parts.index()).complete()
+        ? Optional.empty()
+        : Optional.of(new Activity(Kind.LIST_BUILD.label(), null, null, null, null));
+  }
+
+  @Override
+  public void close() {
+    blobs.close();
+    rows.close();
+  }
+}

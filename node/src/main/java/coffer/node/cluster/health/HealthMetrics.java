@@ -1,0 +1,85 @@
+package coffer.node.cluster.health;
+
+import coffer.metrics.Metrics;
+import coffer.node.cluster.status.BlobCounts;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.ConditionKind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** The health as metrics. What is not known has no series. */
+public final class HealthMetrics {
+  private static final Map<List<String>, Long> NOT_ASKED_YET =
+      Map.of(labels(ConditionKind.BLOBS_UNKNOWN.name(), Condition.Severity.UNKNOWN), 1L);
+
+  private HealthMetrics() {}
+
+  /**
+   * @param ready as {@code /-/ready} answers
+   */
+  public static void register(Metrics metrics, NodeHealth health, BooleanSupplier ready) {
+    metrics.gauge(
+        "coffer_ready",
+        "Whether this node can serve a bucket.",
+        () -> ready.getAsBoolean() ? 1 : 0);
+    metrics.gauge(
+        "coffer_healthy",
+        "Whether the store has no condition above INFO, as this node sees it.",
+        () -> health.recent().filter(ClusterStatus::healthy).isPresent() ? 1 : 0);
+    metrics.gauge(
+        "coffer_health_condition",
+        "The count of each condition of the store as this node sees it; 0 while it does not apply.",
+        "condition",
+        "severity",
+        () -> health.recent().map(HealthMetrics::conditions).orElse(NOT_ASKED_YET));
+    metrics.gauge(
+        "coffer_blobs",
+        "Blobs of the store that are degraded, unavailable or lost; absent while unknown.",
+        "state",
+        () -> health.recent().map(status -> blobs(status.blobs())).orElse(Map.of()));
+    metrics.gauge(
+        "coffer_runs_missing",
+        "Blobs that this node should store but lacks, and those it has counted for nodes that are"
+            + " down.",
+        health::missingCopies);
+    metrics.counter(
+        "coffer_copies_damaged_total",
+        "Replicas on this node that were found damaged.",
+        health::damagedCopies);
+  }
+
+  static Map<List<String>, Long> conditions(ClusterStatus status) {
+    var series = new HashMap<List<String>, Long>();
+    for (var kind : ConditionKind.values()) {
+      series.put(labels(kind.name(), kind.severity()), 0L);
+    }
+    if (status.blobs().lost() == null) {
+      Stream.of(
+              ConditionKind.BLOBS_LOST,
+              ConditionKind.BLOBS_UNAVAILABLE,
+              ConditionKind.BLOBS_DEGRADED,
+              ConditionKind.BLOBS_MISPLACED)
+          .forEach(kind -> series.remove(labels(kind.name(), kind.severity())));
+    }
+    status.conditions().forEach(one -> series.put(labels(one.name(), one.severity()), one.count()));
+    return series;
+  }
+
+  private static List<String> labels(String name, Condition.Severity severity) {
+    return List.of(name, severity.name().toLowerCase(Locale.ROOT));
+  }
+
+  static Map<String, Long> blobs(BlobCounts counts) {
+    var series = new HashMap<String, Long>();
+    Optional.ofNullable(counts.degraded()).ifPresent(count -> series.put("degraded", count));
+    Optional.ofNullable(counts.unavailable()).ifPresent(count -> series.put("unavailable", count));
+    Optional.ofNullable(counts.lost()).ifPresent(count -> series.put("lost", count));
+    return series;
+  }
+}

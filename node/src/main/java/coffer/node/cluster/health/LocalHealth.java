@@ -1,0 +1,117 @@
+package coffer.node.cluster.health;
+
+import coffer.node.cluster.census.CensusTaker;
+import coffer.node.cluster.census.NodeCopies;
+import coffer.node.cluster.census.OwnCopies;
+import coffer.node.cluster.census.ReadFindings;
+import coffer.node.cluster.status.Findings;
+import coffer.node.config.NodeSettings;
+import coffer.node.index.GroupRows;
+import coffer.node.index.IndexNode;
+import coffer.node.peer.Members;
+import coffer.node.peer.tls.CertificateState;
+import coffer.node.peer.tls.OperatorCertificate;
+import coffer.node.storage.SuspectChunks;
+import coffer.node.storage.disk.Disk;
+import coffer.node.storage.disk.FreeSpace;
+import coffer.node.storage.quarantine.Quarantine;
+import coffer.node.storage.repair.LocalCopies;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** What a node finds out by itself: the state of its disk and rows, and its counts of blobs. */
+final class LocalHealth implements AutoCloseable {
+  private final NodeSettings settings;
+  private final IndexNode index;
+  private final Optional<Disk> disk;
+  private final LocalCopies copies;
+  private final FreeSpace room;
+  private final List<GroupRows> groups;
+  private final ReadFindings reads;
+  private final List<CensusTaker> takers;
+  private volatile List<String> emptyGroups = List.of();
+  private final Quarantine quarantine;
+
+  /**
+   * @param recount the least pause after a count that found nothing
+   */
+  LocalHealth(
+      NodeSettings settings,
+      IndexNode index,
+      OwnCopies own,
+      NodeCopies nodes,
+      Members members,
+      Quarantine quarantine,
+      Duration recount) {
+    this.quarantine = quarantine;
+    this.settings = settings;
+    this.index = index;
+    // Asking any other would open it: a node without S3 does so only for backups.
+    disk = own.local() instanceof Disk opened ? Optional.of(opened) : Optional.empty();
+    copies = own.known();
+    try {
+      room = FreeSpace.of(settings.data());
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot measure the disk of " + settings.data(), failed);
+    }
+    groups = GroupRows.of(index);
+    reads = new ReadFindings(copies, nodes, members);
+    takers =
+        groups.stream()
+            .map(rows -> new CensusTaker(rows, nodes, reads::withoutCopy, recount))
+            .toList();
+  }
+
+  List<GroupRows> groups() {
+    return groups;
+  }
+
+  List<CensusTaker> takers() {
+    return takers;
+  }
+
+  SuspectChunks suspects() {
+    return reads;
+  }
+
+  /** Reads what {@link #findings} needs from the index. Blocks. */
+  void refresh() {
+    emptyGroups = groups.stream().filter(LocalHealth::isEmpty).map(GroupRows::group).toList();
+  }
+
+  private static boolean isEmpty(GroupRows rows) {
+    return rows.damage() == GroupRows.Damage.NONE && !rows.hasBuckets();
+  }
+
+  /** Never blocks. */
+  Findings findings() {
+    var damage = groups.stream().map(GroupRows::damage).toList();
+    var swept = quarantine.state();
+    return new Findings(
+        // A standalone node has no other copies: its census shows them as lost.
+        index.members().isPresent() ? copies.damaged().size() : 0,
+        !room.forChanges() || disk.filter(Disk::isFull).isPresent(),
+        disk.filter(Disk::isRoomScarce).isPresent(),
+        !index.writable(),
+        damage.contains(GroupRows.Damage.LASTING),
+        damage.contains(GroupRows.Damage.REPAIRING),
+        emptyGroups,
+        swept.blobs(),
+        swept.paused(),
+        settings.lifecycle().day().toMillis(),
+        takers.stream().flatMap(taker -> taker.latest().stream()).toList(),
+        settings
+            .clients()
+            .certificate()
+            .map(OperatorCertificate::state)
+            .orElse(CertificateState.SOUND));
+  }
+
+  @Override
+  public void close() {
+    takers.forEach(CensusTaker::close);
+  }
+}

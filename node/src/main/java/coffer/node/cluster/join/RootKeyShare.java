@@ -1,0 +1,130 @@
+package coffer.node.cluster.join;
+
+import coffer.kms.rootkey.PrivateFile;
+import coffer.kms.rootkey.RootKey;
+import coffer.kms.rootkey.RootKeyCheck;
+import coffer.kms.rootkey.RootKeySource;
+import coffer.kms.rootkey.RootKeySource.GeneratedFile;
+import coffer.kms.rootkey.RootKeySource.KeyFile;
+import coffer.kms.rootkey.RootKeySource.Outside;
+import coffer.kms.rootkey.RootKeySource.Passphrase;
+import coffer.kms.rootkey.RootKeys;
+import coffer.node.config.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Arrays;
+
+/**
+ * The files of the root key for a joining node, as in the data folder.
+ *
+ * @param form which of the files {@code key} is
+ * @param key for {@link Form#GIVEN}: {@code root-key.wrapped}, or nothing
+ * @param check {@code root-key.check}, with which {@link RootKeys#open} detects a wrong key or
+ *     passphrase
+ */
+public record RootKeyShare(Form form, byte[] key, byte[] check) {
+  /** The way in which a cluster's nodes get the root key. */
+  public enum Form {
+    /** From {@code root-key}: the key in plaintext. */
+    GENERATED,
+    /**
+     * From {@code root-key.sealed}, with the passphrase, which the operator provides on each node.
+     */
+    SEALED,
+    /**
+     * From a key file that the operator provides on each node, or from {@code root-key.wrapped}
+     * with a key outside Coffer that all nodes use. Earlier releases know the first only, and
+     * ignore the file.
+     */
+    GIVEN
+  }
+
+  /** Reads this node's own files, which {@link RootKeys#open} has created. Blocks. */
+  public static RootKeyShare of(RootKeySource source, Path dataDir) {
+    try {
+      var check = PrivateFile.read(dataDir.resolve(RootKeys.CHECK_FILE), RootKeys.FILE_BYTES_MAX);
+      return switch (source) {
+        case GeneratedFile() ->
+            new RootKeyShare(Form.GENERATED, read(dataDir, RootKeys.GENERATED_FILE), check);
+        case Passphrase passphrase ->
+            new RootKeyShare(Form.SEALED, read(dataDir, RootKeys.SEALED_FILE), check);
+        case KeyFile file -> new RootKeyShare(Form.GIVEN, new byte[0], check);
+        case Outside outside ->
+            new RootKeyShare(Form.GIVEN, read(dataDir, RootKeys.WRAPPED_FILE), check);
+      };
+    } catch (IOException failed) {
+      throw new StartException("cannot read the root key in " + dataDir + ": " + failed);
+    }
+  }
+
+  /** A copy with a check file that nodes of every release can read, unless the key was rotated. */
+  public RootKeyShare forAnyRelease(RootKey opened) {
+    return opened.earlier().isEmpty()
+        ? new RootKeyShare(form, key, RootKeyCheck.macsOptional(opened))
+        : this;
+  }
+
+  private static byte[] read(Path dataDir, String name) throws IOException {
+    return PrivateFile.read(dataDir.resolve(name), RootKeys.FILE_BYTES_MAX);
+  }
+
+  /**
+   * Writes the files to a new data folder, for {@link RootKeys#open}; may be repeated.
+   *
+   * @throws StartException when the folder has another root key, or {@code source} differs from how
+   *     the cluster gets its key
+   */
+  public void install(RootKeySource source, Path dataDir) {
+    var fits =
+        switch (source) {
+          case GeneratedFile() -> form == Form.GENERATED;
+          case Passphrase passphrase -> form == Form.SEALED;
+          case KeyFile file -> true;
+          case Outside outside -> form == Form.GIVEN && key.length > 0;
+        };
+    if (!fits) {
+      throw new StartException(
+          switch (form) {
+            case GENERATED -> "the cluster has its root key in a generated file: give none here";
+            case SEALED -> "the cluster has its root key under a passphrase: give it here too";
+            case GIVEN ->
+                key.length > 0
+                    ? "the cluster has its root key sealed outside: set the same root-key-seal here"
+                    : "the cluster has its root key in a file of yours: give it here too";
+          });
+    }
+    try {
+      write(dataDir.resolve(RootKeys.CHECK_FILE), check);
+      switch (source) {
+        case GeneratedFile() -> write(dataDir.resolve(RootKeys.GENERATED_FILE), key);
+        case Passphrase passphrase -> write(dataDir.resolve(RootKeys.SEALED_FILE), key);
+        case Outside outside -> write(dataDir.resolve(RootKeys.WRAPPED_FILE), key);
+        case KeyFile file -> {
+          // The check file will show whether the key is right.
+        }
+      }
+    } catch (IOException failed) {
+      throw new StartException("cannot write the root key to " + dataDir + ": " + failed);
+    }
+  }
+
+  private static void write(Path file, byte[] content) throws IOException {
+    if (Files.notExists(file)) {
+      PrivateFile.write(file, content);
+    } else if (!MessageDigest.isEqual(content, PrivateFile.read(file, RootKeys.FILE_BYTES_MAX))) {
+      throw new StartException(
+          "the data folder " + file.getParent() + " has another root key than the cluster");
+    }
+  }
+
+  void clear() {
+    Arrays.fill(key, (byte) 0);
+  }
+
+  @Override
+  public String toString() {
+    return "RootKeyShare[" + form + "]";
+  }
+}

@@ -1,0 +1,119 @@
+package coffer.node.cluster.recover;
+
+import coffer.kms.stage.StageFailure;
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.DataFolder;
+import coffer.node.config.StartException;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerServer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The node ids and Raft peer ids that recoveries have shut out of the cluster for good. Their logs
+ * have a history that the cluster has abandoned, and two of them could elect a leader.
+ *
+ * <p>The list only grows. It is a file of each data folder and not a row, since it is needed when
+ * no group can commit; nodes copy it from each other. Safe for use by several threads.
+ */
+public final class Fence implements PeerHandler {
+  /** Answers with the ids, as JSON. */
+  public static final String PATH = "/fenced";
+
+  /** Enough for the first handshake of a JVM that starts on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final DataFolder folder;
+  private volatile Set<String> ids;
+
+  /** Reads the list of a folder. */
+  public Fence(DataFolder folder) {
+    this.folder = folder;
+    ids = Set.copyOf(folder.fenced());
+  }
+
+  static boolean covers(Collection<String> ids, Member member) {
+    return ids.contains(member.nodeId()) || ids.contains(member.raftPeer());
+  }
+
+  Set<String> ids() {
+    return ids;
+  }
+
+  public boolean shutsOut(String nodeId) {
+    return ids.contains(nodeId);
+  }
+
+  /** Why the folder's own node must not run, if it is fenced. */
+  public Optional<String> refusal() {
+    return shutsOut(folder.nodeId())
+        ? Optional.of(
+            ("this node is fenced: coffer recover has formed a new quorum without it, and %s is not"
+                 + " served any more. Move that folder away, and start the node with an empty one"
+                 + " and --join")
+                .formatted(folder.path()))
+        : Optional.empty();
+  }
+
+  /**
+   * @throws StartException if the folder's own node is fenced
+   */
+  public void requireAdmitted() {
+    refusal()
+        .ifPresent(
+            why -> {
+              throw new StartException(why);
+            });
+  }
+
+  /** In force at once, and durable when it returns. */
+  synchronized void add(Collection<String> more) {
+    var all = new HashSet<>(ids);
+    all.addAll(more);
+    ids = Set.copyOf(all);
+    folder.saveFenced(ids);
+  }
+
+  /** Adds what other nodes know; those that are fenced or do not answer are left out. Blocks. */
+  public void learnFrom(List<Member> others, PeerCalls calls, Member self) {
+    var answers =
+        others.stream()
+            .filter(other -> !covers(ids, other))
+            .map(other -> ask(other, calls).toCompletableFuture())
+            .toList();
+    var learned = new HashSet<String>();
+    answers.forEach(answer -> learned.addAll(answer.join()));
+    if (covers(learned, self)) {
+      learned.add(self.nodeId());
+    }
+    if (!ids.containsAll(learned)) {
+      add(learned);
+    }
+  }
+
+  private CompletionStage<List<String>> ask(Member other, PeerCalls calls) {
+    return calls
+        .call(other, PATH, new byte[0], TIMEOUT)
+        .thenApply(answer -> List.of(StatusPage.parse(answer, String[].class)))
+        .exceptionally(
+            failure ->
+                PeerServer.saysFenced(StageFailure.cause(failure))
+                    ? List.of(folder.nodeId())
+                    : List.of());
+  }
+
+  @Override
+  public CompletionStage<Answer> handle(Call call) {
+    return CompletableFuture.completedStage(
+        new Answer.Whole(StatusPage.json(ids).getBytes(StandardCharsets.UTF_8)));
+  }
+}

@@ -1,0 +1,84 @@
+package coffer.node.cluster.recover;
+
+import coffer.node.cluster.recover.RecoveryPlan.LostGroup;
+import coffer.node.peer.Member;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A {@link RecoveryPlan} for a terminal. */
+final class PlanText {
+  private PlanText() {}
+
+  /** What each node holds. */
+  static List<String> holdings(RecoveryPlan plan) {
+    var lines = new ArrayList<>(List.of("Nodes that answer:"));
+    for (var survivor : plan.survivors()) {
+      lines.add("  " + node(survivor.self()));
+      for (var replica : survivor.replicas()) {
+        var log = replica.log();
+        boolean votes =
+            log.voters().stream().anyMatch(ids -> ids.contains(survivor.self().raftPeer()));
+        lines.add(
+            "    %-20s %-8s  log up to entry %d of term %d, applied up to %d"
+                .formatted(
+                    replica.group(),
+                    replica.leads() ? "leader" : votes ? "voter" : "listener",
+                    log.last().index(),
+                    log.last().term(),
+                    log.applied().index()));
+      }
+    }
+    if (!plan.silent().isEmpty()) {
+      lines.add("Nodes that do not answer:");
+      plan.silent().forEach(member -> lines.add("  " + node(member)));
+    }
+    return lines;
+  }
+
+  /** What the recovery does, and what it may lose. */
+  static List<String> consequences(RecoveryPlan plan) {
+    var lines = new ArrayList<>(List.of("", "The recovery will:"));
+    for (var group : plan.lost()) {
+      lines.add(
+          "  form a new quorum of %s from %s, which restarts"
+              .formatted(group.name(), name(group.source().self())));
+    }
+    plan.removed().forEach(member -> lines.add("  remove and fence " + name(member)));
+    lines.add("What may be lost:");
+    plan.lost().forEach(group -> lines.add("  " + loss(group)));
+    for (var zone : plan.silentZones()) {
+      if (plan.removed().stream().anyMatch(member -> member.zone().equals(zone))) {
+        lines.add("  ALL directory buckets of " + zone + ", since none of its nodes answers");
+      }
+    }
+    lines.add("  objects whose copies were all on lost nodes; coffer check lists them afterwards");
+    lines.add(
+        "A fenced node never serves its data again. If the lost nodes can be started, do that");
+    lines.add("instead. If they still run and are only cut off, stop them first.");
+    return lines;
+  }
+
+  private static String loss(LostGroup group) {
+    if (group.empty()) {
+      return "ALL directory buckets of " + group.name() + ", since no survivor has its index";
+    }
+    return "%s: acknowledged changes after entry %d, if there were any, to %s"
+        .formatted(
+            group.name(),
+            group.source().log(group.name()).last().index(),
+            group.name().equals(RecoveryPlan.REGION)
+                ? "general purpose buckets, KMS keys, users and policies"
+                : "its directory buckets");
+  }
+
+  private static String node(Member member) {
+    return "%-20s %s:%d  %s".formatted(name(member), member.host(), member.port(), member.nodeId());
+  }
+
+  /** As {@code coffer status} names a node. */
+  static String name(Member member) {
+    return member.zone()
+        + "/"
+        + member.nodeId().substring(0, Math.min(8, member.nodeId().length()));
+  }
+}

@@ -1,0 +1,60 @@
+package coffer.node.cluster.recover;
+
+import coffer.kms.rootkey.RootKeys;
+import coffer.node.cluster.join.ClusterAccess;
+import coffer.node.config.DataFolder;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.OffsetClock;
+import coffer.node.config.part.StoreParts;
+import java.time.Duration;
+import java.util.ArrayList;
+
+/**
+ * The recovery that a data folder needs: of its own parts if they keep its node from starting, else
+ * of its cluster's quorum.
+ */
+public final class Recovery {
+  private static final Duration START_MAX = Duration.ofMinutes(2);
+
+  private Recovery() {}
+
+  /**
+   * @param patience how long a node must be silent to count as lost
+   * @throws coffer.node.config.StartException with the reason why nothing was recovered
+   */
+  public static void run(NodeSettings settings, Duration patience, Operator operator) {
+    var folder = DataFolder.openUnlocked(settings.data());
+    new Fence(folder).requireAdmitted();
+    if (!DataFolder.inUse(folder.path()) && recoveredParts(settings, operator)) {
+      return;
+    }
+    if (folder.place().isEmpty()) {
+      operator.tell("coffer: this standalone node has all its parts; there is nothing to recover");
+      return;
+    }
+    try (var access = ClusterAccess.open(settings, folder)) {
+      new QuorumRecovery(access.calls(), folder.peers(), operator, START_MAX)
+          .run(folder.nodeId(), patience);
+    }
+  }
+
+  /** False if the parts belong together. */
+  private static boolean recoveredParts(NodeSettings settings, Operator operator) {
+    try (var folder = DataFolder.open(settings.data(), settings.zone())) {
+      var parts = StoreParts.of(folder, settings.rootKey(), OffsetClock.system());
+      var flaws = new ArrayList<>(parts.flaws());
+      if (settings.s3() && folder.place().isEmpty() && parts.mayLackChunks()) {
+        flaws.add(StoreParts.NO_CHUNKS);
+      }
+      if (flaws.isEmpty()) {
+        return false;
+      }
+      PartRecovery.requireRecoverable(parts, flaws, folder.place().isPresent());
+      try (var rootKey = RootKeys.open(settings.rootKey(), folder.path())) {
+        parts.require(rootKey);
+      }
+      PartRecovery.run(folder, settings.zone(), parts, flaws, operator);
+      return true;
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package coffer.node.cluster.rotation;
+
+import coffer.kms.rootkey.PrivateFile;
+import coffer.kms.rootkey.RootKeyMove;
+import coffer.kms.rootkey.RootKeySource.Passphrase;
+import coffer.kms.rootkey.RootKeys;
+import coffer.node.config.DataFolder;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** The change of the passphrase that a stopped node has its root key under. */
+public final class PassphraseChange {
+  private static final int FILE_BYTES_MAX = 4096;
+
+  private PassphraseChange() {}
+
+  /**
+   * Changes the passphrase; may be repeated. Blocks.
+   *
+   * @param file has the new passphrase
+   * @return a sentence about what was done
+   */
+  public static String run(NodeSettings settings, Path file) {
+    var data = settings.data();
+    DataFolder.clusterIdOf(data);
+    var sealed = data.resolve(RootKeys.SEALED_FILE);
+    if (Files.notExists(sealed)) {
+      throw new StartException(
+          "the root key of " + data + " has no passphrase: coffer root-key move gives it one");
+    }
+    if (!(settings.rootKey() instanceof Passphrase present)) {
+      throw new StartException("set COFFER_ROOT_PASSPHRASE to the passphrase until now");
+    }
+    var next = read(file, present);
+    try (var folder = DataFolder.open(data, settings.zone())) {
+      return RootKeyMove.changePassphrase(present, next, folder.path())
+          ? ("the root key has the new passphrase: start the node with it, and replace your copies"
+                  + " of %s, which the old one still opens")
+              .formatted(sealed)
+          : "the root key has the new passphrase already";
+    }
+  }
+
+  /** Reads the only line of a file, which must differ from the present passphrase. */
+  static Passphrase read(Path file, Passphrase present) {
+    var option = "--new-passphrase-file " + file;
+    String text;
+    try {
+      var bytes = ByteBuffer.wrap(PrivateFile.read(file, FILE_BYTES_MAX));
+      text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+    } catch (CharacterCodingException other) {
+      throw new StartException(option + " is not text in UTF-8");
+    } catch (IOException failed) {
+      throw new StartException(option + " cannot be read: " + failed);
+    }
+    var line = text.replaceFirst("^\uFEFF", "").replaceFirst("[\r\n]+\\z", "");
+    if (line.isBlank()) {
+      throw new StartException(option + " is empty");
+    }
+    // Whoever copies it into a variable would lose these, and with them the root key.
+    if (!line.equals(line.strip()) || line.chars().anyMatch(Character::isISOControl)) {
+      throw new StartException(
+          option + " must be one line, without control characters or spaces at its ends");
+    }
+    if (Arrays.equals(line.toCharArray(), present.characters())) {
+      throw new StartException(
+          option + " has the passphrase of COFFER_ROOT_PASSPHRASE, which must be the old one");
+    }
+    return new Passphrase(line.toCharArray());
+  }
+}

@@ -1,0 +1,95 @@
+package coffer.node.cluster.rotation;
+
+import coffer.kms.rootkey.RootKey;
+import coffer.kms.rootkey.Rotation.Stage;
+import coffer.kms.stage.StageFailure;
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** What the other nodes have answered about their root keys, and what follows from it. */
+record PeerKeys(List<Peer> peers) {
+  static final String PATH = "/root-key";
+
+  /** Enough for the first handshake of a JVM that starts on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** The answer of one node. */
+  sealed interface Peer {
+    String name();
+  }
+
+  record Known(String name, KeyStanding standing) implements Peer {}
+
+  record Silent(String name) implements Peer {}
+
+  /** Nodes of earlier releases refuse the question. */
+  record Older(String name) implements Peer {}
+
+  /** Asks all members but this node; the result waits for their answers. */
+  static Supplier<PeerKeys> ask(List<Member> members, String self, PeerCalls calls) {
+    var answers =
+        members.stream()
+            .filter(member -> !member.nodeId().equals(self))
+            .map(member -> ask(member, calls))
+            .toList();
+    return () -> new PeerKeys(answers.stream().map(CompletableFuture::join).toList());
+  }
+
+  private static CompletableFuture<Peer> ask(Member member, PeerCalls calls) {
+    var name = "node %s (%s:%d)".formatted(member.nodeId(), member.host(), member.port());
+    return calls
+        .call(member, PATH, new byte[0], TIMEOUT)
+        .<Peer>thenApply(answer -> new Known(name, StatusPage.parse(answer, KeyStanding.class)))
+        .exceptionally(
+            failure ->
+                StageFailure.cause(failure) instanceof PeerException refused
+                        && refused.kind() == PeerException.Kind.REFUSED
+                    ? new Older(name)
+                    : new Silent(name))
+        .toCompletableFuture();
+  }
+
+  private Stream<Known> known() {
+    return peers.stream().filter(Known.class::isInstance).map(Known.class::cast);
+  }
+
+  /** Whether every one of them has that key, and has come so far with it. */
+  boolean allReach(String key, Stage stage) {
+    return known().filter(peer -> peer.standing.reaches(key, stage)).count() == peers.size();
+  }
+
+  /** Whether all nodes have that key, as one that wraps under it has found before. */
+  boolean allHave(String key) {
+    return allReach(key, Stage.WAITING)
+        || known().anyMatch(peer -> peer.standing.shared().equals(key));
+  }
+
+  /** The nodes that have been rotated to a key that this one lacks. */
+  List<Known> ahead(RootKey own) {
+    return known().filter(peer -> lacks(own, peer.standing.present())).toList();
+  }
+
+  /** Why a node with that key must not serve: another wraps under a key that it lacks. */
+  Optional<String> refusal(RootKey own) {
+    return known()
+        .filter(peer -> lacks(own, peer.standing.shared()))
+        .findFirst()
+        .map(
+            peer ->
+                ("the cluster's root key was rotated to %s, and this node has %s. Run coffer"
+                        + " root-key rotate here, with the key of %s as --new-key")
+                    .formatted(peer.standing.present(), own.fingerprint(), peer.name));
+  }
+
+  private static boolean lacks(RootKey own, String fingerprint) {
+    return own.all().stream().noneMatch(key -> key.fingerprint().equals(fingerprint));
+  }
+}

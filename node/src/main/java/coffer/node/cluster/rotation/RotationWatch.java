@@ -1,0 +1,166 @@
+package coffer.node.cluster.rotation;
+
+import coffer.kms.ring.KeyRing;
+import coffer.kms.rootkey.RootKey;
+import coffer.kms.rootkey.RootKeyRotation;
+import coffer.kms.rootkey.Rotation.Stage;
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.DataFolder;
+import coffer.node.config.StartException;
+import coffer.node.index.IndexNode;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerHandler;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The part of a running cluster node in a rotation. It wraps under the new key once all members
+ * have that, and rewraps the key ring once all wrap under it. Nodes learn this by asking each
+ * other; no node coordinates, and what one has answered stays true.
+ */
+public final class RotationWatch implements PeerHandler, AutoCloseable {
+  /** Answers with the {@link KeyStanding}, as JSON. */
+  public static final String PATH = PeerKeys.PATH;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RotationWatch.class);
+  private static final long PAUSE_S = 1;
+  private static final long ADMISSION_PAUSE_S = 10;
+
+  private final DataFolder folder;
+  private final RootKey rootKey;
+  private final PeerCalls calls;
+  private final InstantSource clock;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("coffer-root-key").daemon().factory());
+  private final PeerRounds rounds = new PeerRounds();
+  private boolean closed;
+
+  public RotationWatch(DataFolder folder, RootKey rootKey, PeerCalls calls, InstantSource clock) {
+    this.folder = folder;
+    this.rootKey = rootKey;
+    this.calls = calls;
+    this.clock = clock;
+  }
+
+  /**
+   * Asks the last known members whether this node has missed a rotation, as a folder has that was
+   * put back from a copy. The result waits for them, and throws {@link StartException} if so.
+   */
+  public Runnable admission() {
+    var answers = PeerKeys.ask(folder.peers(), folder.nodeId(), calls);
+    return () -> {
+      var refusal = answers.get().refusal(rootKey);
+      if (refusal.isPresent()) {
+        throw new StartException(refusal.get());
+      }
+    };
+  }
+
+  /**
+   * Starts watching.
+   *
+   * @param restart restarts the node, which one that has missed a rotation refuses
+   */
+  public void start(IndexNode index, Runnable restart) {
+    every(PAUSE_S, () -> advance(index));
+    every(
+        ADMISSION_PAUSE_S, () -> somePeers(index).refusal(rootKey).ifPresent(why -> restart.run()));
+  }
+
+  private PeerKeys somePeers(IndexNode index) {
+    var self = folder.nodeId();
+    var all = index.members().orElseThrow().all();
+    var asked = rounds.next(all.stream().filter(node -> !node.nodeId().equals(self)).toList());
+    var answers = PeerKeys.ask(asked, self, calls).get();
+    rounds.record(asked, answers);
+    return answers;
+  }
+
+  private void every(long seconds, Runnable task) {
+    thread.scheduleWithFixedDelay(
+        new RepeatedTask("rotating the root key", task), seconds, seconds, TimeUnit.SECONDS);
+  }
+
+  private PeerKeys peers(IndexNode index) {
+    return PeerKeys.ask(index.members().orElseThrow().all(), folder.nodeId(), calls).get();
+  }
+
+  private void advance(IndexNode index) {
+    var stage = rootKey.rotation().stage();
+    // Only current rows name all members.
+    if (stage.reaches(Stage.REWRAPPED) || !caughtUp(index)) {
+      return;
+    }
+    var peers = peers(index);
+    var key = rootKey.fingerprint();
+    if (stage == Stage.WAITING && peers.allHave(key)) {
+      reach(Stage.REWRAPPING);
+      LOG.info("all nodes have the root key {}; sessions under the old one have ended", key);
+    } else if (stage == Stage.REWRAPPING
+        && peers.allReach(key, Stage.REWRAPPING)
+        && caughtUp(index)
+        && rewrap(index.keyRing())) {
+      reach(Stage.REWRAPPED);
+      LOG.info("all secrets are under the root key {}; restart this node once more", key);
+    }
+  }
+
+  private static boolean caughtUp(IndexNode index) {
+    return index.caughtUp().handle((done, failure) -> failure == null).toCompletableFuture().join();
+  }
+
+  /** Returns whether nothing was left to do. Every node tries, and one write of each row wins. */
+  private boolean rewrap(KeyRing ring) {
+    var secrets = new RingSecrets(rootKey);
+    boolean done = true;
+    for (var scanned : ring.scan("")) {
+      var row = ring.read(scanned.id()).orElse(scanned);
+      var value = secrets.renewed(row, clock).value();
+      if (!Arrays.equals(value, row.value())) {
+        done = false;
+        ring.write(List.of(new KeyRing.Write(row.id(), row.version(), value)))
+            .toCompletableFuture()
+            .join();
+      }
+    }
+    return done;
+  }
+
+  /** Not after the close, when the folder may be that of a command. */
+  private synchronized void reach(Stage stage) {
+    if (closed) {
+      throw new IllegalStateException("the node stops");
+    }
+    try {
+      RootKeyRotation.reach(stage, rootKey, folder.path());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  @Override
+  public CompletionStage<Answer> handle(Call call) {
+    var json = StatusPage.json(KeyStanding.of(rootKey));
+    return CompletableFuture.completedStage(
+        new Answer.Whole(json.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,38 @@
+package coffer.node.cluster.status;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Background work that is under way on a node. What is not known is null.
+ *
+ * @param work the label of a {@link Kind}, or of one that only a later version has
+ * @param secondsLeft an estimate
+ * @param blobsDone in this run
+ */
+public record Activity(
+    String work,
+    @Nullable Integer percent,
+    @Nullable Long secondsLeft,
+    @Nullable Long bytesPerSecond,
+    @Nullable Long blobsDone) {
+
+  /** The kinds, in the order in which they are shown. */
+  public enum Kind {
+    /** Fetching the copies that the node lacks. */
+    REPAIR,
+    /** Fetching a group's rows from another replica. */
+    INDEX_COPY,
+    /** Building the catalogue of the node's blobs. */
+    CATALOGUE_BUILD,
+    /** Building the index's list of blobs. */
+    LIST_BUILD,
+    SCRUB,
+    INDEX_SCRUB;
+
+    /** For example {@code index-scrub}. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package coffer.node.cluster.status;
+
+import coffer.node.cluster.census.Census;
+import coffer.node.cluster.census.CensusTaker;
+import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.Scope;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The choice of the groups whose blobs are counted, and of the node that does it. Nothing is
+ * counted while all nodes of a group answer and have all their copies. Pure.
+ */
+public final class CensusDuties {
+  private CensusDuties() {}
+
+  /** The node's duty in the scope, if it has one. */
+  public static Optional<CensusTaker.Duty> of(String nodeId, Scope scope, Reports reports) {
+    return !whole(scope, reports) && counter(scope, reports).equals(Optional.of(nodeId))
+        ? Optional.of(new CensusTaker.Duty(reports.members(), basis(scope, reports)))
+        : Optional.empty();
+  }
+
+  /** Whether the nodes' own comparisons show that every blob of the scope has all its copies. */
+  static boolean whole(Scope scope, Reports reports) {
+    return Placement.enoughTargets(scope, reports.members())
+        && scope.among(reports.members()).stream()
+            .allMatch(
+                node ->
+                    reports
+                        .of(node)
+                        .filter(own -> own.compared() && own.missingRuns() + own.unmovedRuns() == 0)
+                        .isPresent());
+  }
+
+  static Census.Basis basis(Scope scope, Reports reports) {
+    return Census.Basis.of(scope.among(reports.members()), reports::answers);
+  }
+
+  /** The node with the most complete rows, among those that can count. */
+  static Optional<String> counter(Scope scope, Reports reports) {
+    var name = scope.id();
+    var group = reports.groups().stream().filter(one -> one.name().equals(name)).findFirst();
+    var leader = group.map(Group::leader).orElse("");
+    // Under a leader the positions keep moving, and the duty must not move with them.
+    long most = group.map(Group::applied).orElse(0L);
+    long least = leader.isEmpty() ? most : Math.min(most, Math.max(1, most - Reports.LAG_MAX));
+    return scope.among(reports.finding(found -> !found.indexRepairing())).stream()
+        .map(Member::nodeId)
+        .filter(
+            id ->
+                id.equals(leader)
+                    || reports.replica(id, name).filter(own -> own.applied() >= least).isPresent())
+        .min(Comparator.comparing((String id) -> !id.equals(leader)).thenComparing(id -> id));
+  }
+}

@@ -1,0 +1,162 @@
+package coffer.node.cluster.status;
+
+import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.peer.Member;
+import coffer.node.runtime.clock.ClockReading;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of a cluster, combined from the reports of its nodes. Pure; serialized as JSON.
+ *
+ * @param cluster the id of the store
+ * @param healthy whether no condition is above INFO: a node may be stopped
+ * @param underReplicated number of blobs with too few replicas, also for nodes that are down or
+ *     full; at least so many while {@code blobs} is unknown
+ * @param conditions the worst first; absent from earlier versions
+ * @param blobs absent from earlier versions
+ * @param featureLevel absent from earlier versions
+ */
+public record ClusterStatus(
+    String cluster,
+    boolean healthy,
+    long underReplicated,
+    List<Node> nodes,
+    List<Group> groups,
+    List<Condition> conditions,
+    BlobCounts blobs,
+    @Nullable LevelStatus featureLevel) {
+
+  /**
+   * The status of a node.
+   *
+   * @param missingRuns number of copies that it lacks or has damaged; while it is down, all of them
+   * @param scrubbedAt see {@link NodeStatus}
+   * @param clockAheadSeconds of the witnessed time; negative if behind
+   * @param expiryPaused whether nothing expires, since its clock is not trusted
+   * @param sealLost see {@link NodeStatus}
+   * @param disk zeros if it is unknown
+   * @param activities absent from earlier versions
+   */
+  public record Node(
+      String id,
+      String zone,
+      String url,
+      boolean alive,
+      String state,
+      long missingRuns,
+      long healedRuns,
+      long unmovedRuns,
+      long scrubbedAt,
+      long clockAheadSeconds,
+      boolean expiryPaused,
+      boolean sealLost,
+      DiskRoom disk,
+      List<Activity> activities) {
+    public Node {
+      activities = activities == null ? List.of() : List.copyOf(activities);
+    }
+
+    /** A node as earlier versions have it. */
+    public Node(
+        String id,
+        String zone,
+        String url,
+        boolean alive,
+        String state,
+        long missingRuns,
+        long healedRuns,
+        long unmovedRuns,
+        long scrubbedAt,
+        long clockAheadSeconds,
+        boolean expiryPaused,
+        boolean sealLost,
+        DiskRoom disk) {
+      this(
+          id,
+          zone,
+          url,
+          alive,
+          state,
+          missingRuns,
+          healedRuns,
+          unmovedRuns,
+          scrubbedAt,
+          clockAheadSeconds,
+          expiryPaused,
+          sealLost,
+          disk,
+          List.of());
+    }
+  }
+
+  public ClusterStatus {
+    nodes = List.copyOf(nodes);
+    groups = List.copyOf(groups);
+    conditions = conditions == null ? List.of() : List.copyOf(conditions);
+    blobs = blobs == null ? BlobCounts.UNKNOWN : blobs;
+  }
+
+  /** A status as earlier versions have it. */
+  public ClusterStatus(
+      String cluster, boolean healthy, long underReplicated, List<Node> nodes, List<Group> groups) {
+    this(cluster, healthy, underReplicated, nodes, groups, List.of(), BlobCounts.UNKNOWN, null);
+  }
+
+  /**
+   * @param reports the reports by node id, of the nodes that answered
+   */
+  public static ClusterStatus of(
+      String cluster, List<Member> members, Map<String, NodeStatus> reports) {
+    return of(cluster, new Reports(members, reports, Set.of()));
+  }
+
+  /** Decides the health of a store. */
+  public static ClusterStatus of(String cluster, Reports reports) {
+    var blobs = new BlobHealth(reports);
+    var conditions =
+        Stream.of(blobs.conditions(), GroupConditions.of(reports), NodeConditions.of(reports))
+            .flatMap(part -> part)
+            .sorted(
+                Comparator.comparing(Condition::severity)
+                    .reversed()
+                    .thenComparing(condition -> ConditionKind.valueOf(condition.name())))
+            .toList();
+    return new ClusterStatus(
+        cluster,
+        conditions.stream().allMatch(condition -> condition.severity() == Condition.Severity.INFO),
+        blobs.underReplicated(),
+        reports.members().stream()
+            .map(member -> node(member, reports, blobs))
+            .sorted(Comparator.comparing(Node::zone).thenComparing(Node::url))
+            .toList(),
+        reports.groups(),
+        conditions,
+        blobs.counts(),
+        reports.level().orElse(null));
+  }
+
+  private static Node node(Member member, Reports reports, BlobHealth blobs) {
+    var status = reports.of(member);
+    var clock = status.map(NodeStatus::clock).orElse(ClockReading.NONE);
+    return new Node(
+        member.nodeId(),
+        member.zone(),
+        member.url(),
+        status.isPresent(),
+        (NodeConditions.joining(member, reports) ? Member.State.JOINING : member.state()).name(),
+        blobs.missingOn(member),
+        status.map(NodeStatus::healedRuns).orElse(0L),
+        status.map(NodeStatus::unmovedRuns).orElse(0L),
+        status.map(NodeStatus::scrubbedAt).orElse(0L),
+        clock.aheadSeconds(),
+        clock.paused(),
+        status.map(NodeStatus::sealLost).orElse(false),
+        status.map(NodeStatus::disk).orElse(DiskRoom.NONE),
+        status.map(NodeStatus::background).orElse(Background.NONE).activities());
+  }
+}

@@ -1,0 +1,100 @@
+package coffer.node.cluster.status;
+
+import coffer.node.cluster.status.Condition.Severity;
+import java.util.stream.Stream;
+
+/** The conditions, in the order in which they are shown. docs/operate/monitoring.md lists them. */
+public enum ConditionKind {
+  BLOBS_LOST(
+      Severity.ERROR,
+      "List the objects with \"coffer check --data DIR\", then restore them from a backup, upload"
+          + " them again or delete them."),
+  QUORUM_LOST(
+      Severity.ERROR,
+      "Start the voters that are down, or mend the network to them. If they are gone for good, run"
+          + " \"coffer recover --data DIR\" on a survivor."),
+  ZONE_DOWN(Severity.ERROR, "Start the nodes of the zone, or mend the network to them."),
+  BLOBS_UNAVAILABLE(
+      Severity.ERROR,
+      "Start the nodes that are down, and keep their disks. \"coffer check --data DIR\" lists the"
+          + " objects."),
+  INDEX_DAMAGED(
+      Severity.ERROR,
+      "Check the disk. \"coffer check --data DIR\" lists the objects: delete them, or restore the"
+          + " store from a backup."),
+  LOG_STOPPED(
+      Severity.ERROR, "Look for a full or failing disk in the node's log, then restart the node."),
+  DISK_FULL(Severity.ERROR, "Delete objects, enlarge the disk, or add nodes."),
+  CERTIFICATE_EXPIRED(
+      Severity.ERROR, "Renew it. The node loads the new files by itself; do not stop it before."),
+  NODES_DOWN(
+      Severity.WARNING,
+      "Start them, or mend the network to them. Remove one that is gone for good with \"coffer"
+          + " decommission\"."),
+  NODES_BELOW_LEVEL(Severity.WARNING, "Upgrade them; the cluster cannot go back."),
+  NO_LEADER(
+      Severity.WARNING,
+      "An election takes seconds. If this lasts, check the network between the voters."),
+  BLOBS_DEGRADED(
+      Severity.WARNING,
+      "Nodes that run and have room fetch their copies by themselves. Stop no further node until"
+          + " they have."),
+  COPIES_DAMAGED(
+      Severity.WARNING,
+      "Check the disk. A damaged copy is replaced as soon as a sound one answers."),
+  INDEX_REPAIRING(Severity.WARNING, "Check the disk, and keep the other nodes running."),
+  BLOBS_MISPLACED(Severity.WARNING, "Wait: the nodes copy them by themselves, if they have room."),
+  NODES_JOINING(Severity.WARNING, "Wait. If this lasts for minutes, look into their logs."),
+  ZONE_SPLIT(
+      Severity.WARNING,
+      "Wait. If this lasts for minutes, check the network inside the zone, and restart these"
+          + " nodes."),
+  REPLICAS_BEHIND(
+      Severity.WARNING, "Wait. If this lasts, look at their logs, their disks and the network."),
+  SWEEP_PAUSED(
+      Severity.WARNING,
+      "Make sure that the index is the right one, then run \"coffer quarantine list --data DIR\" on"
+          + " that node."),
+  SEAL_LOST(
+      Severity.WARNING,
+      "Do not stop them. Their logs say why the key that seals the root key is out of reach."),
+  CERTIFICATE_REFUSED(
+      Severity.WARNING,
+      "Do not stop them. Their logs say what is wrong with the files; sound ones are loaded at"
+          + " once."),
+  CERTIFICATE_EXPIRING(
+      Severity.WARNING, "Find out why it was not renewed. The node loads the new files by itself."),
+  BLOBS_UNKNOWN(
+      Severity.UNKNOWN, "Mend the other conditions, if there are any, and wait for the count."),
+  DISK_LOW(Severity.INFO, "Delete objects, enlarge the disk, or add nodes before it is full."),
+  SCRUB_BEHIND(
+      Severity.INFO,
+      "Raise scrub.cap or scrub.period; \"coffer pace --data DIR\" shows and changes them. If the"
+          + " scrub stays below its cap, check the disk."),
+  EXPIRY_PAUSED(
+      Severity.INFO, "Check the clock, then run \"coffer clock confirm\" if it is right."),
+  LIFECYCLE_DAY_SHORTENED(
+      Severity.INFO, "Remove the setting lifecycle.day, unless this store is for tests."),
+  BLOBS_QUARANTINED(
+      Severity.INFO, "Nothing: they are deleted after the time of lifecycle.quarantine."),
+  NODES_OUTDATED(Severity.INFO, "Upgrade them, one after the other.");
+
+  private final Severity severity;
+  private final String next;
+
+  ConditionKind(Severity severity, String next) {
+    this.severity = severity;
+    this.next = next;
+  }
+
+  public Severity severity() {
+    return severity;
+  }
+
+  /** The condition, unless the count is 0. */
+  Stream<Condition> of(long count, String summary) {
+    return count == 0
+        ? Stream.empty()
+        : Stream.of(new Condition(name(), severity, count, summary, next));
+  }
+}

@@ -1,0 +1,69 @@
+package coffer.node.cluster.status;
+
+import coffer.node.cluster.census.Census;
+import coffer.node.peer.tls.CertificateState;
+import java.util.List;
+
+/**
+ * What a node has found out about its own disk and settings; part of its {@link NodeStatus}.
+ *
+ * @param damagedCopies number of its copies that are damaged now
+ * @param diskFull whether it refuses new objects for lack of room
+ * @param diskLow whether it soon will
+ * @param logStopped whether a log takes no more writes until a restart
+ * @param indexDamaged whether it has damaged rows that no other replica can replace
+ * @param indexRepairing whether damaged rows are being replaced
+ * @param emptyGroups those of its groups that have no bucket
+ * @param quarantined number of its blobs that no row refers to, and that wait for their deletion
+ * @param sweepPaused whether these are too many to be plausible
+ * @param lifecycleDayMillis the length of a day in lifecycle rules
+ * @param censuses of the groups whose blobs it counts
+ * @param certificate of the operator's own; absent from earlier versions
+ */
+public record Findings(
+    long damagedCopies,
+    boolean diskFull,
+    boolean diskLow,
+    boolean logStopped,
+    boolean indexDamaged,
+    boolean indexRepairing,
+    List<String> emptyGroups,
+    long quarantined,
+    boolean sweepPaused,
+    long lifecycleDayMillis,
+    List<Census> censuses,
+    CertificateState certificate) {
+  public Findings {
+    emptyGroups = List.copyOf(emptyGroups);
+    censuses = List.copyOf(censuses);
+    certificate = certificate == null ? CertificateState.SOUND : certificate;
+  }
+
+  /** The findings of a node without a certificate of the operator's own. */
+  public Findings(
+      long damagedCopies,
+      boolean diskFull,
+      boolean diskLow,
+      boolean logStopped,
+      boolean indexDamaged,
+      boolean indexRepairing,
+      List<String> emptyGroups,
+      long quarantined,
+      boolean sweepPaused,
+      long lifecycleDayMillis,
+      List<Census> censuses) {
+    this(
+        damagedCopies,
+        diskFull,
+        diskLow,
+        logStopped,
+        indexDamaged,
+        indexRepairing,
+        emptyGroups,
+        quarantined,
+        sweepPaused,
+        lifecycleDayMillis,
+        censuses,
+        CertificateState.SOUND);
+  }
+}

@@ -1,0 +1,82 @@
+package coffer.node.cluster.status;
+
+import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.peer.placement.Scope;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The conditions of Raft groups: their quorums, leaders and replicas. Pure. */
+final class GroupConditions {
+  private GroupConditions() {}
+
+  static Stream<Condition> of(Reports reports) {
+    var groups = reports.groups();
+    var leaderless = groups.stream().filter(group -> group.leader().isEmpty()).toList();
+    var lost = leaderless.stream().filter(group -> lacksQuorum(group, reports)).toList();
+    var electing = leaderless.stream().filter(group -> !lacksQuorum(group, reports)).toList();
+    return Stream.of(
+            ConditionKind.QUORUM_LOST.of(
+                lost.size(),
+                "Too few voters answer in %s: the buckets there are not served."
+                    .formatted(list(lost.stream().map(group -> votes(group, reports))))),
+            ConditionKind.NO_LEADER.of(
+                electing.size(),
+                "No leader in %s: requests for the buckets there wait."
+                    .formatted(list(electing.stream().map(Group::name)))),
+            zonesDown(reports),
+            NodeConditions.about(
+                ConditionKind.REPLICAS_BEHIND,
+                reports.whose(
+                    status -> status.groups().stream().anyMatch(own -> lags(own, groups))),
+                "The index is more than " + Reports.LAG_MAX + " entries behind on %s."))
+        .flatMap(part -> part);
+  }
+
+  /** Only a warning if they were last seen without buckets, though they may have one by now. */
+  private static Stream<Condition> zonesDown(Reports reports) {
+    var down =
+        reports.members().stream()
+            .map(member -> new Scope.Zone(member.zone()))
+            .distinct()
+            .filter(reports::silent)
+            .toList();
+    boolean unused = down.stream().map(Scope::id).allMatch(reports.emptyGroups()::contains);
+    var summary =
+        list(down.stream().map(Scope.Zone::zone).sorted())
+            + (down.size() == 1 ? " does not answer: its" : " do not answer: their")
+            + " directory buckets cannot be used.";
+    return ConditionKind.ZONE_DOWN
+        .of(down.size(), summary)
+        .map(
+            one ->
+                unused
+                    ? new Condition(
+                        one.name(), Condition.Severity.WARNING, one.count(), summary, one.next())
+                    : one);
+  }
+
+  /** A replica that knows no voters has yet to hear from its group. */
+  private static boolean lacksQuorum(Group group, Reports reports) {
+    return !group.voters().isEmpty() && 2 * answering(group, reports) <= group.voters().size();
+  }
+
+  private static long answering(Group group, Reports reports) {
+    return group.voters().stream().filter(reports::answers).count();
+  }
+
+  private static String votes(Group group, Reports reports) {
+    return "%s (%d of %d)"
+        .formatted(group.name(), answering(group, reports), group.voters().size());
+  }
+
+  private static boolean lags(Group replica, List<Group> groups) {
+    return groups.stream()
+        .filter(group -> group.name().equals(replica.name()))
+        .anyMatch(group -> group.applied() - replica.applied() > Reports.LAG_MAX);
+  }
+
+  private static String list(Stream<String> names) {
+    return names.collect(Collectors.joining(", "));
+  }
+}

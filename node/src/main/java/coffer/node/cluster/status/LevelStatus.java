@@ -1,0 +1,31 @@
+package coffer.node.cluster.status;
+
+import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.level.Levels;
+import java.util.List;
+
+/**
+ * The feature level of a store, as one node knows it.
+ *
+ * @param cluster the stored level
+ * @param release the level of that node's release
+ * @param below ids of the members that are not known to have the release's level
+ * @param refused ids of those that cannot take part, since they are below the stored level
+ */
+public record LevelStatus(int cluster, int release, List<String> below, List<String> refused) {
+  public LevelStatus {
+    below = List.copyOf(below);
+    refused = List.copyOf(refused);
+  }
+
+  public static LevelStatus of(Levels levels) {
+    int release = FeatureLevel.OWN.number();
+    return new LevelStatus(
+        levels.cluster(),
+        release,
+        levels.below(release),
+        levels.members().keySet().stream()
+            .filter(nodeId -> levels.refusal(levels.of(nodeId)).isPresent())
+            .toList());
+  }
+}

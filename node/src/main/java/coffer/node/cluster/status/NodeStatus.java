@@ -1,0 +1,93 @@
+package coffer.node.cluster.status;
+
+import coffer.node.runtime.clock.ClockReading;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The report of a node about itself, exchanged as JSON.
+ *
+ * @param missingRuns number of blobs that it should have, but lacks or has damaged
+ * @param healedRuns number of blobs that it has copied from others since its start
+ * @param unmovedRuns while it is leaving: number of blobs that other nodes still lack
+ * @param compared whether it has compared all its blobs with the index since its start
+ * @param scrubbedAt start of the last completed scrub, in ms since 1970; 0 for none
+ * @param clock absent from earlier versions
+ * @param zoneMembers number of nodes that are up in its zone's Pekko cluster; 0 while it is still
+ *     joining; absent from earlier versions
+ * @param sealLost whether it could not start again now, since the key outside that seals its root
+ *     key does not answer
+ * @param disk absent from earlier versions
+ * @param findings absent from earlier versions
+ * @param background absent from earlier versions
+ * @param level absent from earlier versions
+ */
+public record NodeStatus(
+    String id,
+    long missingRuns,
+    long healedRuns,
+    long unmovedRuns,
+    boolean compared,
+    long scrubbedAt,
+    List<Group> groups,
+    ClockReading clock,
+    @Nullable Integer zoneMembers,
+    boolean sealLost,
+    DiskRoom disk,
+    @Nullable Findings findings,
+    Background background,
+    @Nullable LevelStatus level) {
+
+  /**
+   * A Raft group that it has a replica of.
+   *
+   * @param leader id of the leading node, as far as it knows; empty for none
+   * @param applied index of the last applied entry
+   * @param voters ids of nodes
+   * @param listeners ids of nodes
+   */
+  public record Group(
+      String name, String leader, long applied, List<String> voters, List<String> listeners) {
+    public Group {
+      voters = List.copyOf(voters);
+      listeners = List.copyOf(listeners);
+    }
+  }
+
+  public NodeStatus {
+    clock = clock == null ? ClockReading.NONE : clock;
+    groups = List.copyOf(groups);
+    disk = disk == null ? DiskRoom.NONE : disk;
+    background = background == null ? Background.NONE : background;
+  }
+
+  /** A report as earlier versions have it. */
+  public NodeStatus(
+      String id,
+      long missingRuns,
+      long healedRuns,
+      long unmovedRuns,
+      boolean compared,
+      long scrubbedAt,
+      List<Group> groups,
+      ClockReading clock,
+      @Nullable Integer zoneMembers,
+      boolean sealLost,
+      DiskRoom disk) {
+    this(
+        id,
+        missingRuns,
+        healedRuns,
+        unmovedRuns,
+        compared,
+        scrubbedAt,
+        groups,
+        clock,
+        zoneMembers,
+        sealLost,
+        disk,
+        null,
+        Background.NONE,
+        null);
+  }
+}

@@ -1,0 +1,136 @@
+package coffer.node.cluster.status;
+
+import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.Scope;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What one node has heard from the nodes of its store: all that health is decided from. Pure.
+ *
+ * @param byNode the reports by node id, of the nodes that answered
+ * @param emptyGroups the groups that had no bucket when a node of them last answered
+ */
+public record Reports(
+    List<Member> members, Map<String, NodeStatus> byNode, Set<String> emptyGroups) {
+  /** Largest lag of a healthy replica, in entries, while writes continue. */
+  static final long LAG_MAX = 1000;
+
+  private static final int NAMES_MAX = 5;
+
+  public Reports {
+    members = List.copyOf(members);
+    var ofMembers = new HashMap<>(byNode);
+    ofMembers.keySet().retainAll(members.stream().map(Member::nodeId).toList());
+    byNode = Map.copyOf(ofMembers);
+    emptyGroups = Set.copyOf(emptyGroups);
+  }
+
+  boolean answers(String nodeId) {
+    return byNode.containsKey(nodeId);
+  }
+
+  Optional<NodeStatus> of(Member member) {
+    return Optional.ofNullable(byNode.get(member.nodeId()));
+  }
+
+  /** Empty if the node does not answer, or runs an earlier release. */
+  Optional<Findings> findings(Member member) {
+    return of(member).map(NodeStatus::findings);
+  }
+
+  /** The nodes that answer, and whose report matches. */
+  List<Member> whose(Predicate<NodeStatus> matches) {
+    return members.stream().filter(member -> of(member).filter(matches).isPresent()).toList();
+  }
+
+  /** The nodes whose findings are known, and match. */
+  List<Member> finding(Predicate<Findings> matches) {
+    return members.stream().filter(member -> findings(member).filter(matches).isPresent()).toList();
+  }
+
+  long sum(ToLongFunction<Findings> field) {
+    return members.stream().flatMap(member -> findings(member).stream()).mapToLong(field).sum();
+  }
+
+  /** The feature level by the node that knows most; empty if only earlier releases answer. */
+  Optional<LevelStatus> level() {
+    return byNode.values().stream()
+        .flatMap(status -> Optional.ofNullable(status.level()).stream())
+        .max(
+            Comparator.comparingInt(LevelStatus::cluster)
+                .thenComparingInt(LevelStatus::release)
+                .thenComparingInt(level -> -level.below().size()));
+  }
+
+  /** The region, then the zones. */
+  List<Scope> scopes() {
+    return Stream.concat(
+            Stream.<Scope>of(new Scope.Region()),
+            members.stream().map(Member::zone).distinct().sorted().map(Scope.Zone::new))
+        .toList();
+  }
+
+  /** Whether no node of the scope answers. */
+  boolean silent(Scope scope) {
+    return scope.among(members).stream().noneMatch(member -> answers(member.nodeId()));
+  }
+
+  /** A node's replica of a group, as it reports it. */
+  Optional<Group> replica(String nodeId, String group) {
+    return Optional.ofNullable(byNode.get(nodeId)).stream()
+        .flatMap(status -> status.groups().stream())
+        .filter(replica -> replica.name().equals(group))
+        .findFirst();
+  }
+
+  /** Whether the node answers, and says that it leads the group. */
+  boolean leads(String nodeId, String group) {
+    return replica(nodeId, group).filter(replica -> replica.leader().equals(nodeId)).isPresent();
+  }
+
+  /**
+   * Each group as reported by its leader; without one, by the most advanced replica. A leader that
+   * only others name is none: replicas that do not vote remember it for ever.
+   */
+  List<Group> groups() {
+    var groups = new TreeMap<String, Group>();
+    var best =
+        Comparator.comparing((Group group) -> !group.leader().isEmpty())
+            .thenComparingLong(Group::applied);
+    byNode.forEach(
+        (node, status) ->
+            status.groups().stream()
+                .map(group -> group.leader().equals(node) ? group : leaderless(group))
+                .forEach(group -> groups.merge(group.name(), group, BinaryOperator.maxBy(best))));
+    return List.copyOf(groups.values());
+  }
+
+  private static Group leaderless(Group group) {
+    return new Group(group.name(), "", group.applied(), group.voters(), group.listeners());
+  }
+
+  /** The first few nodes, as the status shows them. */
+  static String names(List<Member> nodes) {
+    var shown =
+        nodes.stream()
+            .map(node -> StatusText.place(node.zone(), node.nodeId()))
+            .sorted()
+            .limit(NAMES_MAX)
+            .collect(Collectors.joining(", "));
+    return nodes.size() > NAMES_MAX
+        ? shown + " and " + (nodes.size() - NAMES_MAX) + " more"
+        : shown;
+  }
+}

@@ -1,0 +1,156 @@
+package coffer.node.cluster.status;
+
+import coffer.node.config.StartException;
+import coffer.node.peer.Member;
+import coffer.node.peer.tls.EndpointTls;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+
+/** The status page: as JSON, and as text for people. */
+public final class StatusPage {
+  private static final JsonMapper JSON =
+      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private StatusPage() {}
+
+  public static String json(Object status) {
+    try {
+      return JSON.writeValueAsString(status);
+    } catch (JsonProcessingException fault) {
+      throw new IllegalStateException("cannot encode the status", fault);
+    }
+  }
+
+  public static <T> T parse(byte[] json, Class<T> type) {
+    try {
+      return JSON.readValue(json, type);
+    } catch (IOException malformed) {
+      throw new IllegalArgumentException("not a status", malformed);
+    }
+  }
+
+  /**
+   * Requests the status from a node.
+   *
+   * @param url of its S3 port
+   * @throws StartException when it does not answer
+   */
+  public static ClusterStatus ask(URI url) {
+    return ask(url, Optional.empty());
+  }
+
+  /**
+   * Requests the status from a node.
+   *
+   * @param url of its S3 port
+   * @param trust for HTTPS; empty for Java's default authorities
+   * @throws StartException when it does not answer
+   */
+  public static ClusterStatus ask(URI url, Optional<SSLContext> trust) {
+    var answer = get(url, "/-/status", trust);
+    if (answer.statusCode() != 200) {
+      throw new StartException(url + " answers " + answer.statusCode());
+    }
+    try {
+      return parse(answer.body(), ClusterStatus.class);
+    } catch (IllegalArgumentException malformed) {
+      throw new StartException("no status from " + url + ": " + malformed.getMessage());
+    }
+  }
+
+  /**
+   * Asks a node whether it can serve a bucket; the parameters are those of {@link #ask}.
+   *
+   * @throws StartException when it does not answer
+   */
+  public static boolean isReady(URI url, Optional<SSLContext> trust) {
+    return get(url, "/-/ready", trust).statusCode() == 200;
+  }
+
+  private static HttpResponse<byte[]> get(URI url, String path, Optional<SSLContext> trust) {
+    try {
+      var page = url.resolve(path);
+      var client = HttpClient.newBuilder();
+      trust.ifPresent(client::sslContext);
+      try {
+        return send(client, page);
+      } catch (SSLHandshakeException refused) {
+        return underOwnName(page, trust.orElseThrow(() -> refused), refused);
+      }
+    } catch (SSLHandshakeException refused) {
+      throw new StartException(
+          "the certificate of "
+              + url
+              + " is not trusted: --data names the folder of a node of its cluster ("
+              + refused.getMessage()
+              + ")");
+    } catch (IOException | IllegalArgumentException failed) {
+      // A port with TLS closes the connection of a client without.
+      var hint =
+          String.valueOf(failed.getMessage()).contains("received no bytes")
+              ? "; if the node has TLS, its address begins with https://"
+              : "";
+      throw new StartException("no status from " + url + ": " + reason(failed) + hint);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new StartException("interrupted");
+    }
+  }
+
+  /** Asks for the certificate of the cluster's authority, where the port shows the operator's. */
+  private static HttpResponse<byte[]> underOwnName(
+      URI page, SSLContext trust, SSLHandshakeException refused)
+      throws SSLHandshakeException, InterruptedException {
+    var parameters = trust.getDefaultSSLParameters();
+    parameters.setServerNames(List.of(EndpointTls.OWN_NAME));
+    try {
+      // The client sends this name only to an address; a host name would replace it.
+      var address = InetAddress.getByName(page.getHost()).getHostAddress();
+      return send(
+          HttpClient.newBuilder().sslContext(trust).sslParameters(parameters),
+          new URI("https", null, address, page.getPort(), page.getPath(), null, null));
+    } catch (IOException | URISyntaxException alsoFailed) {
+      refused.addSuppressed(alsoFailed);
+      throw refused;
+    }
+  }
+
+  private static HttpResponse<byte[]> send(HttpClient.Builder builder, URI page)
+      throws IOException, InterruptedException {
+    try (var client = builder.connectTimeout(TIMEOUT).build()) {
+      var request = HttpRequest.newBuilder(page).timeout(TIMEOUT).build();
+      return client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+    }
+  }
+
+  private static String reason(Exception failed) {
+    return failed instanceof ConnectException || failed.getMessage() == null
+        ? "no node answers there; start it, or name another with --url"
+        : failed.getMessage();
+  }
+
+  /** A node as the status names it. */
+  public static String place(Member node) {
+    return StatusText.place(node.zone(), node.nodeId());
+  }
+
+  /** Formats the status for a terminal. */
+  public static String text(ClusterStatus status) {
+    return StatusText.of(status);
+  }
+}

@@ -1,0 +1,130 @@
+package coffer.node.cluster.status;
+
+import coffer.node.runtime.clock.DurationText;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The status as text for a terminal. Its last line is the verdict. */
+final class StatusText {
+  private StatusText() {}
+
+  static String of(ClusterStatus status) {
+    var text = new StringBuilder("cluster " + status.cluster() + "\n");
+    var places = new HashMap<String, String>();
+    for (var node : status.nodes()) {
+      var place = place(node.zone(), node.id());
+      places.put(node.id(), place);
+      text.append("  node %-22s %-9s %-7s %s".formatted(place, state(node), node.url(), node.id()));
+      text.append(blobs(node));
+      text.append(scrub(node)).append(clock(node)).append(seal(node)).append('\n');
+      node.activities()
+          .forEach(work -> text.append("    ").append(ActivityText.of(work)).append('\n'));
+    }
+    for (var group : status.groups()) {
+      text.append("  group %-21s".formatted(group.name()));
+      text.append(
+          group.leader().isEmpty()
+              ? " no leader"
+              : " leader " + places.getOrDefault(group.leader(), group.leader()));
+      text.append(", voters ");
+      text.append(
+          group.voters().stream()
+              .map(id -> places.getOrDefault(id, id))
+              .collect(Collectors.joining(" ")));
+      text.append(", ").append(count(group.listeners().size(), "listener")).append('\n');
+    }
+    text.append(level(status.featureLevel(), places)).append(totals(status));
+    for (var condition : status.conditions()) {
+      text.append("%-7s %s: ".formatted(condition.severity(), condition.name()));
+      text.append(condition.summary()).append('\n');
+      text.append("        ").append(condition.next()).append('\n');
+    }
+    return text.append(status.healthy() ? "healthy\n" : "NOT HEALTHY\n").toString();
+  }
+
+  static String place(String zone, String nodeId) {
+    return zone + "/" + nodeId.substring(0, Math.min(8, nodeId.length()));
+  }
+
+  private static String level(@Nullable LevelStatus level, Map<String, String> places) {
+    if (level == null) {
+      return "";
+    }
+    var line = "  feature level " + level.cluster();
+    if (level.cluster() < level.release()) {
+      var below = level.below().stream().map(id -> places.getOrDefault(id, id)).sorted().toList();
+      line += " of " + level.release();
+      line += below.isEmpty() ? "" : ", held back by " + String.join(" ", below);
+    }
+    return line + "\n";
+  }
+
+  private static String totals(ClusterStatus status) {
+    var line = "  blobs with too few replicas: ";
+    long under = status.underReplicated();
+    var blobs = status.blobs();
+    if (blobs.equals(BlobCounts.UNKNOWN) && status.conditions().isEmpty()) {
+      // The node runs an earlier release.
+      return line + under + "\n";
+    }
+    var total = blobs.lost() != null ? "" + under : under == 0 ? "unknown" : under + " or more";
+    return line
+        + total
+        + "\n  degraded: %s, unavailable: %s, lost: %s"
+            .formatted(known(blobs.degraded()), known(blobs.unavailable()), known(blobs.lost()))
+        + "\n";
+  }
+
+  private static String known(@Nullable Long count) {
+    return count == null ? "unknown" : count.toString();
+  }
+
+  private static String blobs(ClusterStatus.Node node) {
+    var text = new StringBuilder();
+    if (node.missingRuns() > 0) {
+      text.append(", ").append(count(node.missingRuns(), "missing blob"));
+    }
+    if (node.healedRuns() > 0) {
+      text.append(", ").append(count(node.healedRuns(), "repaired blob"));
+    }
+    if (node.unmovedRuns() > 0) {
+      text.append(", ").append(count(node.unmovedRuns(), "blob")).append(" to move away");
+    }
+    return text.toString();
+  }
+
+  private static String count(long number, String noun) {
+    return count(number, noun, noun + "s");
+  }
+
+  static String count(long number, String one, String several) {
+    return number + " " + (number == 1 ? one : several);
+  }
+
+  private static String scrub(ClusterStatus.Node node) {
+    return node.scrubbedAt() == 0 ? "" : ", last scrub " + Instant.ofEpochMilli(node.scrubbedAt());
+  }
+
+  private static String clock(ClusterStatus.Node node) {
+    if (!node.expiryPaused()) {
+      return "";
+    }
+    long ahead = node.clockAheadSeconds();
+    return ", clock %s %s the witnessed time: expiry paused"
+        .formatted(DurationText.text(Math.abs(ahead) * 1000), ahead < 0 ? "behind" : "ahead of");
+  }
+
+  private static String seal(ClusterStatus.Node node) {
+    return node.sealLost() ? ", the key that seals its root key is out of reach" : "";
+  }
+
+  private static String state(ClusterStatus.Node node) {
+    return !node.alive()
+        ? "down"
+        : node.state().equals("ACTIVE") ? "up" : node.state().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,131 @@
+package coffer.node.cluster.topology;
+
+import coffer.node.index.log.LogMembers;
+import coffer.node.index.log.LogPeer;
+import coffer.node.index.log.ReplicatedLog;
+import coffer.node.peer.Member;
+import coffer.node.peer.Members;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The controller of the replicas of those groups that this node leads: adds new nodes, removes
+ * those that have left, and replaces voters that have been silent for long. Makes one change at a
+ * time, on a thread of its own.
+ */
+public final class TopologyKeeper implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TopologyKeeper.class);
+  private static final long INTERVAL_MS = 500;
+
+  /** Longest absence of a voter, for a restart or a repair, before another node replaces it. */
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
+
+  private final Members members;
+  private final Predicate<Member> fenced;
+  private final ReplicatedLog region;
+  private final ReplicatedLog zone;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("coffer-topology").daemon().factory());
+
+  public TopologyKeeper(Members members, ReplicatedLog region, ReplicatedLog zone) {
+    this(members, member -> false, region, zone);
+  }
+
+  /**
+   * @param fenced members that a recovery has shut out, and not removed yet
+   */
+  public TopologyKeeper(
+      Members members, Predicate<Member> fenced, ReplicatedLog region, ReplicatedLog zone) {
+    this.fenced = fenced;
+    this.members = members;
+    this.region = region;
+    this.zone = zone;
+    thread.scheduleWithFixedDelay(
+        new RepeatedTask("checking the replicas", this::check),
+        INTERVAL_MS,
+        INTERVAL_MS,
+        TimeUnit.MILLISECONDS);
+  }
+
+  private void check() {
+    var self = members.self();
+    if (!members.all().contains(self)) {
+      return;
+    }
+    check("region", region, answering(members.all()), true);
+    check("zone", zone, answering(members.ofZone(self.zone())), false);
+  }
+
+  /** Excludes nodes that are not up yet or never will be, since a group would wait for them. */
+  private List<Member> answering(List<Member> all) {
+    return all.stream()
+        .filter(member -> member.state() != Member.State.JOINING && !fenced.test(member))
+        .toList();
+  }
+
+  private void check(String name, ReplicatedLog log, List<Member> candidates, boolean spread) {
+    try {
+      if (!log.leadership().leader()) {
+        return;
+      }
+      var now = log.members();
+      var present = now.voters().stream().map(LogPeer::id).toList();
+      var silent = silent(log);
+      var wished =
+          spread
+              ? VoterPolicy.ofRegion(candidates, present, silent)
+              : VoterPolicy.ofZone(candidates, present, silent);
+      var change = VoterPolicy.change(now, wished, members.self().raftPeer());
+      if (change.isPresent()) {
+        change(name, log, now, change.get());
+      }
+    } catch (RuntimeException failed) {
+      LOG.info("cannot change the replicas of {} yet: {}", name, failed.toString());
+    }
+  }
+
+  private Set<String> silent(ReplicatedLog log) {
+    var silent = new HashSet<String>();
+    log.silences()
+        .forEach(
+            (peer, silence) -> {
+              if (silence.compareTo(SILENCE_MAX) > 0) {
+                silent.add(peer);
+              }
+            });
+    return silent;
+  }
+
+  private void change(String name, ReplicatedLog log, LogMembers now, LogMembers wished) {
+    LOG.info("replicas of {}: from {} to {}", name, describe(now), describe(wished));
+    log.changeMembers(wished).toCompletableFuture().join();
+  }
+
+  private String describe(LogMembers replicas) {
+    return replicas.voters().stream().map(this::describe).toList()
+        + " and listening "
+        + replicas.listeners().stream().map(this::describe).toList();
+  }
+
+  private String describe(LogPeer peer) {
+    return members
+        .byRaftPeer(peer.id())
+        .map(member -> member.zone() + "/" + member.nodeId().substring(0, 8))
+        .orElse(peer.id());
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,152 @@
+package coffer.node.config.seal;
+
+import coffer.http.auth.sigv4.RequestSigner;
+import coffer.kms.envelope.TamperedException;
+import coffer.kms.rootkey.RootKeyException;
+import coffer.kms.rootkey.UnreachableKeyException;
+import coffer.kms.rootkey.WrappingKey;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A symmetric key of a service with the KMS API: AWS's, or another Coffer. The credentials need the
+ * permissions {@code kms:Encrypt} and {@code kms:Decrypt}.
+ */
+public final class KmsKey implements WrappingKey {
+  /** Names the purpose in the other service's audit log, and can be required by its policies. */
+  private static final Map<String, String> CONTEXT = Map.of("coffer", "root-key");
+
+  private static final Set<String> PASSING =
+      Set.of(
+          "ThrottlingException",
+          "DependencyTimeoutException",
+          "KeyUnavailableException",
+          "ServiceUnavailableException");
+
+  private static final Set<String> OTHER_KEY =
+      Set.of("IncorrectKeyException", "InvalidCiphertextException");
+
+  private final Settings settings;
+  private final JsonService service;
+
+  /**
+   * The settings of a KMS key.
+   *
+   * @param url of the service
+   * @param key id, ARN or alias
+   * @param credentialsFile empty for the variables of {@code environment}
+   * @param environment may have credentials as the AWS CLI takes them
+   * @param authority PEM file of the authorities to trust; empty for those of the system
+   */
+  public record Settings(
+      URI url,
+      String region,
+      String key,
+      Optional<Path> credentialsFile,
+      Map<String, String> environment,
+      Optional<Path> authority) {
+    @Override
+    public String toString() {
+      return "Settings[" + url + ", " + key + "]";
+    }
+  }
+
+  public KmsKey(Settings settings) {
+    this.settings = settings;
+    service =
+        new JsonService(
+            "KMS key " + settings.key + " at " + settings.url, settings.url, settings.authority);
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.KMS;
+  }
+
+  @Override
+  public String name() {
+    return service.name();
+  }
+
+  @Override
+  public byte[] wrap(byte[] key) {
+    return bytes(call("Encrypt", "Plaintext", key), "CiphertextBlob");
+  }
+
+  @Override
+  public byte[] unwrap(byte[] wrapped) {
+    return bytes(call("Decrypt", "CiphertextBlob", wrapped), "Plaintext");
+  }
+
+  private byte[] bytes(JsonNode answer, String member) {
+    try {
+      var bytes = Base64.getDecoder().decode(answer.path(member).asText(""));
+      if (bytes.length > 0) {
+        return bytes;
+      }
+    } catch (IllegalArgumentException malformed) {
+      // Reported in the same way.
+    }
+    throw new RootKeyException(name() + " gave an answer of another kind: is it a KMS?");
+  }
+
+  private JsonNode call(String operation, String member, byte[] value) {
+    var body =
+        JsonService.json(
+            Map.of("KeyId", settings.key, member, value, "EncryptionContext", CONTEXT));
+    var answer = service.post("/", signed(operation, body), body);
+    if (!answer.isSuccess()) {
+      throw refusal(answer);
+    }
+    return answer.body();
+  }
+
+  private Map<String, String> signed(String operation, byte[] body) {
+    var credentials = credentials();
+    var signer =
+        new RequestSigner(
+            credentials.accessKeyId(),
+            credentials.secret(),
+            credentials.sessionToken(),
+            settings.region,
+            "kms");
+    var headers = new HashMap<String, String>();
+    headers.put("host", settings.url.getRawAuthority());
+    headers.put("content-type", "application/x-amz-json-1.1");
+    headers.put("x-amz-target", "TrentService." + operation);
+    var signed =
+        new HashMap<>(signer.sign("POST", "/", "", headers, body, Clock.systemUTC().instant()));
+    // The client sends this one itself.
+    signed.remove("host");
+    return signed;
+  }
+
+  private AwsCredentials credentials() {
+    return settings
+        .credentialsFile
+        .map(file -> AwsCredentials.parse(Secret.in(file).read(), file.toString()))
+        .orElseGet(
+            () -> AwsCredentials.of(settings.environment, "credentials-file or the environment"));
+  }
+
+  private RuntimeException refusal(JsonService.Answer answer) {
+    var type = answer.body().path("__type").asText("");
+    var error = type.substring(type.indexOf('#') + 1);
+    var text = answer.body().path("message");
+    var reason = JsonService.reason(text.isMissingNode() ? answer.body().path("Message") : text);
+    if (OTHER_KEY.contains(error)) {
+      return new TamperedException("another KMS key encrypted this");
+    }
+    var message = name() + " refuses: " + (error.isEmpty() ? answer.status() : error) + reason;
+    return PASSING.contains(error)
+        ? new UnreachableKeyException(message, null)
+        : new RootKeyException(message);
+  }
+}

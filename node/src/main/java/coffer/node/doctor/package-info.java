@@ -1,5 +1,0 @@
-/** {@code coffer doctor}: what on a machine would hurt a node, and how to mend it. */
-@NullMarked
-package coffer.node.doctor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Directories of the node's own file system that access points serve as objects. */
-@NullMarked
-package coffer.node.filesystem;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,126 @@
+package coffer.node.index.log;
+
+import coffer.node.index.log.raft.LeadershipCheck;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * The replicated log of one Raft group. Entries are opaque; each is applied to the group's {@link
+ * LogApplier} on every replica. Stages complete on threads of Ratis, which must not be blocked.
+ */
+public interface ReplicatedLog {
+
+  /** The largest entry, in bytes. */
+  int ENTRY_BYTES_MAX = 3 << 20;
+
+  /**
+   * The role of this replica.
+   *
+   * @param leader whether it leads, and has applied everything that earlier leaders committed
+   * @param term the current term when {@code leader}, else the last known one
+   */
+  record Leadership(boolean leader, long term) {}
+
+  /**
+   * Appends an entry. The stage completes once it is durable on a quorum and applied here. On a
+   * standalone node that is before this returns, which blocks for the disk.
+   *
+   * @param term the term in which the entry was decided; every replica skips an entry that was
+   *     appended in another, so that no decision outlives the leadership it was based on
+   * @return the entry's position; fails with {@link ProposalException}
+   */
+  CompletionStage<LogPosition> propose(long term, byte[] entry);
+
+  /**
+   * Completes when the applied state includes every entry that any replica acknowledged before the
+   * call. Immediate for a single voter; otherwise a majority confirms that there is no later leader
+   * ({@link LeadershipCheck}), or an entry is committed; the read index of Ratis is never used.
+   */
+  CompletionStage<Void> readBarrier();
+
+  /**
+   * Completes when a majority knows that every entry acknowledged before the call is committed, and
+   * so applies it. Immediate for a single voter.
+   */
+  CompletionStage<Void> spread();
+
+  /**
+   * As {@link #readBarrier()}, for follower reads: with three voters, the leader and the reading
+   * follower are a majority, so that no other voter need be asked.
+   *
+   * @param asker the follower's term, taken after its reads began
+   */
+  CompletionStage<Void> readBarrier(VoterTerm asker);
+
+  /**
+   * The current term of this replica: it has not voted in a later one, and will not vote in an
+   * earlier one. Empty while it is not running.
+   */
+  Optional<VoterTerm> voterTerm();
+
+  Leadership leadership();
+
+  /**
+   * False for good once a flush has failed, since only a restart can find out what is on the disk.
+   */
+  boolean writable();
+
+  /** Whether the log stopped because the disk was full. */
+  boolean stoppedByFullDisk();
+
+  /**
+   * Registers a listener, which is called with the present leadership and each change, in order; it
+   * must not block.
+   */
+  void onLeadership(Consumer<Leadership> listener);
+
+  /**
+   * Number of entries that this replica knows to be committed and has not applied yet. None on a
+   * standalone node, which applies each entry before it acknowledges it.
+   */
+  default long unapplied() {
+    return 0;
+  }
+
+  /**
+   * The last entry that this replica has, and knows to be committed; {@link LogPosition#NONE} if
+   * unknown. The term is 0 once the entry is purged.
+   */
+  default LogPosition committed() {
+    return LogPosition.NONE;
+  }
+
+  /** The id of the leading {@link LogPeer}, as far as this replica knows. */
+  Optional<String> leader();
+
+  /**
+   * The end of this replica's log. Blocks.
+   *
+   * @param applied the position of its state machine
+   */
+  default LogTail tail(LogPosition applied) {
+    var voters = members().voters().stream().map(LogPeer::id).toList();
+    return new LogTail(leadership().term(), applied, List.of(), List.of(voters));
+  }
+
+  /** The replicas of the log, as far as this one knows. */
+  LogMembers members();
+
+  /**
+   * Changes the group's membership; at the leader only. Completes when new voters have caught up
+   * and a quorum of old and new has agreed; fails with {@link ProposalException}. A leader that is
+   * to be removed as a voter transfers leadership instead and fails with an exception that says so:
+   * the new leader must repeat the change. New members must answer within 8 s.
+   */
+  CompletionStage<Void> changeMembers(LogMembers members);
+
+  /** Transfers leadership to another voter; at the leader only. */
+  CompletionStage<Void> transferLeadership(String peer);
+
+  /** The time since each other replica was last heard from; empty unless this one leads. */
+  Map<String, Duration> silences();
+}

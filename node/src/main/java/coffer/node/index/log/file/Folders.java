@@ -1,0 +1,44 @@
+package coffer.node.index.log.file;
+
+import coffer.kms.durable.DurableFile;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Operations on the folders of logs and checkpoints. None of them syncs a folder. */
+public final class Folders {
+  private Folders() {}
+
+  /** The files and folders in a folder, by name; none if it does not exist. */
+  public static List<Path> list(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (var files = Files.list(folder)) {
+      return files.sorted().toList();
+    }
+  }
+
+  /** Deletes a file, or a folder with all in it, if it exists. */
+  public static void delete(Path tree) throws IOException {
+    if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
+      for (var each : list(tree)) {
+        delete(each);
+      }
+    }
+    Files.deleteIfExists(tree);
+  }
+
+  /** Gives a file that never changes a second name; copies it where there are no hard links. */
+  public static void link(Path name, Path file) throws IOException {
+    try {
+      Files.createLink(name, file);
+    } catch (FileSystemException | UnsupportedOperationException noLink) {
+      Files.copy(file, name);
+      DurableFile.force(name);
+    }
+  }
+}

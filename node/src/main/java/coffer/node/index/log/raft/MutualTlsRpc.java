@@ -1,0 +1,95 @@
+package coffer.node.index.log.raft;
+
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/**
+ * The gRPC transport of Ratis with mutual TLS, extended by {@link FollowerProgress} and {@link
+ * PeerAddresses}.
+ *
+ * <p>Public with a public constructor, since Ratis instantiates it by class name.
+ */
+public final class MutualTlsRpc implements RpcType {
+
+  @Override
+  public String name() {
+    return MutualTlsRpc.class.getName();
+  }
+
+  @Override
+  public RpcFactory newFactory(Parameters parameters) {
+    return new Factory(parameters);
+  }
+
+  private static final class Factory extends GrpcFactory {
+    private final FollowerProgress followers;
+    private final PeerAddresses addresses;
+
+    Factory(Parameters parameters) {
+      super(parameters);
+      followers = parameters.getNonNull(FollowerProgress.KEY, FollowerProgress.class);
+      addresses = parameters.getNonNull(PeerAddresses.KEY, PeerAddresses.class);
+    }
+
+    @Override
+    public GrpcServices newRaftServerRpc(RaftServer server) {
+      var rpc = super.newRaftServerRpc(server);
+      addresses.attach(rpc);
+      return rpc;
+    }
+
+    @Override
+    public LogAppender newLogAppender(
+        RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+      return new Appender(division, followers.watch(division, leader, follower), follower);
+    }
+  }
+
+  /** A log appender that polls a follower less often while that installs a snapshot. */
+  private static final class Appender extends GrpcLogAppender {
+    private static final long SNAPSHOT_PAUSE_MS = 50;
+
+    private long lastAsked = System.nanoTime() - SNAPSHOT_PAUSE_MS * 1_000_000;
+
+    Appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+      super(division, leader, follower);
+    }
+
+    /** Called once per round, by this appender's thread only. */
+    @Override
+    @SuppressWarnings("NullAway") // the library's contract: null for no need
+    public TermIndex shouldNotifyToInstallSnapshot() {
+      var first = super.shouldNotifyToInstallSnapshot();
+      if (first != null) {
+        var elapsed = (System.nanoTime() - lastAsked) / 1_000_000;
+        try {
+          Thread.sleep(Math.max(0, SNAPSHOT_PAUSE_MS - elapsed));
+        } catch (InterruptedException stopping) {
+          Thread.currentThread().interrupt();
+        }
+        lastAsked = System.nanoTime();
+      }
+      return first != null && lacksEntryBefore(first)
+          ? TermIndex.valueOf(first.getTerm(), first.getIndex() + 1)
+          : first;
+    }
+
+    /**
+     * Whether the follower needs the first entry, which cannot be sent without the term of the one
+     * before. Told that the log begins there, it would answer for ever that it needs no snapshot.
+     */
+    private boolean lacksEntryBefore(TermIndex first) {
+      long next = getFollower().getNextIndex();
+      return next > 0 && next == first.getIndex() && getPrevious(next) == null;
+    }
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * The cluster's feature level: which formats and rules all members are known to have (decision 37).
- * Begin with {@link coffer.node.level.FeatureLevel}.
- */
-@NullMarked
-package coffer.node.level;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Clusters on one machine, with a process per node, for {@code coffer cluster}. */
-@NullMarked
-package coffer.node.local;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package coffer.node.log;
-
-/**
- * A voter's statement that it had not voted in a later term at that time.
- *
- * @param voter the id of a {@link LogPeer}
- * @param term its current term
- */
-public record VoterTerm(String voter, long term) {}

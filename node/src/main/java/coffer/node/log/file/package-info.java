@@ -1,8 +1,0 @@
-/**
- * The files of a Ratis log, checked before Ratis opens them, and written on standalone nodes. Begin
- * with {@link coffer.node.log.file.LogFiles} and {@link coffer.node.log.file.SegmentWriter}.
- */
-@NullMarked
-package coffer.node.log.file;
-
-import org.jspecify.annotations.NullMarked;

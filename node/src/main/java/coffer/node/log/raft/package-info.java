@@ -1,8 +1,0 @@
-/**
- * The log replicated by Apache Ratis, with workarounds for its version 3.3. Begin with {@link
- * coffer.node.log.raft.RatisServer} and {@link coffer.node.log.raft.RatisLog}.
- */
-@NullMarked
-package coffer.node.log.raft;
-
-import org.jspecify.annotations.NullMarked;

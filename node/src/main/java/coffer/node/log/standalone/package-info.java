@@ -1,8 +1,0 @@
-/**
- * The log of a standalone node, in the files of Ratis, but without a quorum. Begin with {@link
- * coffer.node.log.standalone.StandaloneLog}.
- */
-@NullMarked
-package coffer.node.log.standalone;
-
-import org.jspecify.annotations.NullMarked;

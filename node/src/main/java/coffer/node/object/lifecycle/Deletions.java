@@ -1,0 +1,204 @@
+package coffer.node.object.lifecycle;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import coffer.kms.stage.StageFailure;
+import coffer.node.index.ObjectIndex;
+import coffer.node.index.record.Extent;
+import coffer.node.index.record.Judged;
+import coffer.node.index.record.ObjectRecord;
+import coffer.store.bucket.Bucket;
+import coffer.store.object.BoundedParallel;
+import coffer.store.object.Expiry;
+import coffer.store.object.Expiry.Action;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.TagSet;
+import coffer.store.object.WriteCondition;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The deletions that lifecycle rules ask for in one bucket. Many are under way at once, so that the
+ * leader puts them into one log entry; each remains conditional on the version that was judged, and
+ * on the version of the bucket's configuration.
+ */
+record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
+  /** Fewer than the 64 writes of a log entry, which therefore has room for those of clients. */
+  static final int IN_FLIGHT_MAX = 48;
+
+  private static final Logger LOG = LoggerFactory.getLogger(Deletions.class);
+
+  /** The refusals for what a client has changed, locked or deleted meanwhile. */
+  private static final Set<S3Error> CHANGED =
+      Set.of(
+          S3Error.PreconditionFailed,
+          S3Error.AccessDenied,
+          S3Error.MethodNotAllowed,
+          S3Error.NoSuchBucket,
+          S3Error.NoSuchKey,
+          S3Error.NoSuchUpload,
+          S3Error.NoSuchVersion);
+
+  /** A deletion with its conditions; its result is empty if nothing was there. */
+  private interface Deletion {
+    CompletionStage<Optional<Expiry>> start();
+  }
+
+  /** Whether the index cannot serve now, so that the same call may succeed later. */
+  static boolean isOutage(Throwable failure) {
+    return StageFailure.cause(failure) instanceof S3Exception refused
+        && (refused.error() == S3Error.ServiceUnavailable || refused.error() == S3Error.SlowDown);
+  }
+
+  /**
+   * Deletes them in any order, and blocks until all have ended. One that cannot be deleted is left
+   * for the next pass.
+   *
+   * @return the number of deleted ones
+   * @throws S3Exception for an {@linkplain #isOutage outage}; some were not tried then
+   */
+  int carryOut(List<Due> all) {
+    // All reads first, so that each commit is followed at once by the next deletions.
+    var ready = forEach(all, this::prepare);
+    return forEach(ready, deletion -> deletion.start().thenApply(done -> done.map(this::report)))
+        .size();
+  }
+
+  /** The results of the steps that have one. Blocks. */
+  private <T, R> List<R> forEach(List<T> all, Function<T, CompletionStage<Optional<R>>> step) {
+    var failures = new ConcurrentLinkedQueue<Throwable>();
+    var outages = new ConcurrentLinkedQueue<Throwable>();
+    Function<T, CompletionStage<Optional<R>>> attempt =
+        one ->
+            completedStage(one)
+                .thenCompose(outages.isEmpty() ? step : skipped -> completedStage(Optional.empty()))
+                .exceptionally(
+                    failure -> {
+                      if (!isChanged(failure)) {
+                        (isOutage(failure) ? outages : failures).add(StageFailure.cause(failure));
+                      }
+                      return Optional.empty();
+                    });
+    var results = BoundedParallel.map(all, IN_FLIGHT_MAX, attempt).toCompletableFuture().join();
+    if (!failures.isEmpty()) {
+      progress.failed(failures.size());
+      LOG.warn(
+          "lifecycle of bucket {}: {} deletions have failed, the first with {}",
+          bucket.name(),
+          failures.size(),
+          failures.element().toString());
+    }
+    if (!outages.isEmpty()) {
+      throw (S3Exception) outages.element();
+    }
+    return results.stream().flatMap(Optional::stream).toList();
+  }
+
+  private Expiry report(Expiry expiry) {
+    progress.deleted();
+    index.expiries().tell(expiry);
+    return expiry;
+  }
+
+  private static boolean isChanged(Throwable failure) {
+    return StageFailure.cause(failure) instanceof S3Exception refused
+        && CHANGED.contains(refused.error());
+  }
+
+  /** Whether the bucket's configuration is unchanged. */
+  CompletionStage<Boolean> isCurrent() {
+    return index
+        .findBucket(bucket.name())
+        .thenApply(
+            found ->
+                found
+                    .filter(present -> present.id().equals(bucket.id()))
+                    .filter(present -> present.version() == bucket.version())
+                    .isPresent());
+  }
+
+  /** Empty if it is no longer due. */
+  private CompletionStage<Optional<Deletion>> prepare(Due due) {
+    return switch (due) {
+      case Due.Current(var key, var still) -> prepare(key, Optional.empty(), "", still);
+      case Due.Version(var key, var id, var latest, var still) ->
+          prepare(key, Optional.of(id), latest, still);
+      case Due.Marker(var key, var id, var latest, var made) -> {
+        var judged = new Judged(bucket.version(), made, "", "", latest);
+        yield completedStage(
+            Optional.of(expiry(key, Optional.of(id), WriteCondition.NONE, judged)));
+      }
+      case Due.Upload(var key, var id) -> completedStage(Optional.of(() -> abort(key, id)));
+    };
+  }
+
+  /** Reads the object again, since a listing does not tell one write from another. */
+  private CompletionStage<Optional<Deletion>> prepare(
+      String key, Optional<String> versionId, String latest, Predicate<ObjectInfo> still) {
+    return index
+        .find(bucket, key, versionId)
+        .thenApply(
+            found ->
+                found
+                    .filter(object -> still.test(object.info()))
+                    .map(object -> expiry(key, versionId, like(object), judged(object, latest))));
+  }
+
+  private Judged judged(ObjectRecord object, String latest) {
+    return new Judged(
+        bucket.version(),
+        object.info().lastModified(),
+        object.info().headers().getOrDefault(TagSet.HEADER, ""),
+        object.extents().stream().findFirst().map(Extent::streamId).orElse(""),
+        latest);
+  }
+
+  private static WriteCondition like(ObjectRecord object) {
+    return new WriteCondition(
+        Optional.of(object.info().etag()),
+        false,
+        OptionalLong.of(object.info().size()),
+        Optional.of(object.info().lastModified()),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private Deletion expiry(
+      String key, Optional<String> versionId, WriteCondition like, Judged judged) {
+    return () ->
+        index
+            .expire(bucket, key, versionId, like, judged)
+            .thenApply(
+                done -> {
+                  var action =
+                      versionId.isEmpty() && done.marker() ? Action.MARKED : Action.DELETED;
+                  return Optional.of(
+                          new Expiry(bucket, key, done.versionId(), like.ifSize(), action))
+                      .filter(expiry -> done.existed());
+                });
+  }
+
+  /** The index takes no condition for this, so the rules are checked just before. */
+  private CompletionStage<Optional<Expiry>> abort(String key, String uploadId) {
+    var expiry = new Expiry(bucket, key, Optional.empty(), OptionalLong.empty(), Action.ABORTED);
+    return isCurrent()
+        .thenCompose(
+            same ->
+                same
+                    ? index
+                        .abortUpload(bucket, key, uploadId)
+                        .thenApply(done -> Optional.of(expiry))
+                    : completedStage(Optional.empty()));
+  }
+}

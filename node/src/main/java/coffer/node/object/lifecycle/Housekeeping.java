@@ -1,0 +1,200 @@
+package coffer.node.object.lifecycle;
+
+import coffer.kms.ring.Bookmarks;
+import coffer.kms.ring.KeyRing;
+import coffer.metrics.Metrics;
+import coffer.node.config.NodeSettings;
+import coffer.node.index.ObjectIndex;
+import coffer.node.peer.partition.ListedBlob;
+import coffer.node.peer.partition.MemoryBlobList;
+import coffer.node.peer.placement.Scope;
+import coffer.node.runtime.clock.DurationText;
+import coffer.node.runtime.clock.NodeClock;
+import coffer.node.runtime.clock.SteadyClock;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.quarantine.Quarantine;
+import coffer.store.bucket.Bucket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The periodic tasks of a node. Each has a thread to itself while it runs, so that none can hold up
+ * another, and none while it waits for its time. Two runs of one task never overlap.
+ */
+public final class Housekeeping implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
+
+  /** Delay at start, in favour of requests. */
+  private static final Duration SOON = Duration.ofSeconds(2);
+
+  /** Short, since a fast disk takes gigabytes in between. */
+  private static final Duration SCARCE_INTERVAL = Duration.ofSeconds(5);
+
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("coffer-housekeeping").daemon().factory());
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().name("coffer-housekeeping-", 1).daemon().factory());
+
+  /** Schedules nothing, for a node without objects; {@link #every} adds tasks. */
+  public Housekeeping() {}
+
+  /**
+   * Schedules lifecycle rules and garbage collection; {@link #every} adds further tasks.
+   *
+   * @param ours the buckets whose rules this node carries out now
+   * @param held whether garbage must stay, for a backup or restore
+   * @param sweep where to put unreferenced blobs; empty in a cluster, where the repair finds them
+   * @param ring keeps the positions of lifecycle rules; without it a restart begins them anew
+   */
+  public Housekeeping(
+      ObjectIndex index,
+      BlobStore blobs,
+      LocalBlobs local,
+      Set<String> accounts,
+      Predicate<Bucket> ours,
+      BooleanSupplier held,
+      Optional<Quarantine> sweep,
+      NodeSettings.Lifecycle settings,
+      NodeClock time,
+      Optional<KeyRing> ring,
+      Metrics metrics) {
+    if (settings.dayIsShortened()) {
+      LOG.warn(
+          "lifecycle.day is {}, not 24 h: lifecycle rules delete objects sooner than their days"
+              + " say; this is for trying rules out",
+          text(settings.day()));
+    }
+    var garbage =
+        new GarbageCollection(
+            index, blobs, local, held, settings.garbageGrace(), time.dates(), System::nanoTime);
+    sweep
+        .map(
+            into ->
+                new StandaloneSweep(local, into, held, settings.garbageGrace(), System::nanoTime))
+        .ifPresent(search -> every(SOON, "sweep", search::run));
+    every(settings.garbageInterval(), "garbage", garbage::collect);
+    every(SCARCE_INTERVAL, "garbage while room is scarce", garbage::collectIfScarce);
+    metrics.counter(
+        "coffer_garbage_collected_total",
+        "Blobs of deleted objects that this node has had removed from the disks.",
+        garbage::collected);
+    var rules =
+        new LifecycleRun(
+            new AccountBuckets(index, accounts),
+            ours,
+            settings,
+            time::agreed,
+            System::nanoTime,
+            new Bookmarks<>(ring, "lifecycle", Position.class),
+            new LifecycleProgress(metrics));
+    every(rules.pause(), "lifecycle", rules::run);
+    once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts));
+  }
+
+  /**
+   * As the other constructor, with a quarantine and positions that begin anew with the process.
+   *
+   * @param sweep whether to look for unreferenced blobs
+   */
+  public Housekeeping(
+      ObjectIndex index,
+      BlobStore blobs,
+      LocalBlobs local,
+      Set<String> accounts,
+      Predicate<Bucket> ours,
+      BooleanSupplier held,
+      boolean sweep,
+      NodeSettings.Lifecycle settings,
+      NodeClock time) {
+    this(
+        index,
+        blobs,
+        local,
+        accounts,
+        ours,
+        held,
+        sweep ? Optional.of(quarantine(index, local, time)) : Optional.empty(),
+        settings,
+        time,
+        Optional.empty(),
+        new Metrics());
+  }
+
+  private static String text(Duration day) {
+    return day.toMinutes() > 0 ? DurationText.text(day.toMillis()) : day.toMillis() + " ms";
+  }
+
+  @SuppressWarnings("deprecation") // This constructor is given no other way to the blobs.
+  private static Quarantine quarantine(ObjectIndex index, LocalBlobs local, NodeClock time) {
+    var list =
+        new MemoryBlobList(
+            () -> {
+              var blobs = new ArrayList<ListedBlob>();
+              index.forEachBlob(
+                  (group, blob) -> blobs.add(new ListedBlob(Scope.parse(group), blob, 0, false)));
+              return blobs;
+            });
+    return new Quarantine(local, list, SteadyClock.from(time.dates()));
+  }
+
+  /** Runs a task shortly after the start, and retries it until it succeeds. */
+  public void once(String name, Runnable work) {
+    after(
+        SOON,
+        () -> {
+          try {
+            work.run();
+          } catch (RuntimeException failed) {
+            LOG.debug("{} failed and will be retried: {}", name, failed.toString());
+            once(name, work);
+          }
+        });
+  }
+
+  /** Repeats a task with a fixed pause, which also precedes the first run. */
+  public void every(Duration interval, String name, Runnable work) {
+    after(
+        interval,
+        () -> {
+          new RepeatedTask(name, work).run();
+          every(interval, name, work);
+        });
+  }
+
+  private void after(Duration pause, Runnable task) {
+    try {
+      timer.schedule(() -> threads.execute(task), pause.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException closed) {
+      LOG.debug("housekeeping has stopped");
+    }
+  }
+
+  /** Stops the tasks; interrupts those that run, and waits briefly for them. */
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    threads.shutdownNow();
+    try {
+      if (!threads.awaitTermination(2, TimeUnit.SECONDS)) {
+        LOG.warn("housekeeping did not stop in time");
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package coffer.node.object.lifecycle;
+
+import coffer.store.bucket.LifecycleConfiguration.Rule;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The lifecycle rules that one pass over the keys with a prefix serves: the rule with this prefix,
+ * and those with a longer one.
+ */
+record RulesOfPrefix(String prefix, List<Rule> rules) {
+
+  RulesOfPrefix {
+    rules = List.copyOf(rules);
+  }
+
+  /** Groups rules so that no key is listed twice. */
+  static List<RulesOfPrefix> group(List<Rule> rules) {
+    var groups = new ArrayList<RulesOfPrefix>();
+    var group = new ArrayList<Rule>();
+    // Keys with a prefix directly follow it.
+    for (var rule : rules.stream().sorted(Comparator.comparing(Rule::prefix)).toList()) {
+      if (!group.isEmpty() && !rule.prefix().startsWith(group.getFirst().prefix())) {
+        groups.add(new RulesOfPrefix(group.getFirst().prefix(), group));
+        group.clear();
+      }
+      group.add(rule);
+    }
+    if (!group.isEmpty()) {
+      groups.add(new RulesOfPrefix(group.getFirst().prefix(), group));
+    }
+    return groups;
+  }
+}

@@ -1,9 +1,0 @@
-/**
- * The pace of background work: as fast as the latency of the store's clients allows, between a
- * floor and a cap. Work calls a {@link coffer.node.pace.Throttle} of the node's {@link
- * coffer.node.pace.Pacing}.
- */
-@NullMarked
-package coffer.node.pace;
-
-import org.jspecify.annotations.NullMarked;

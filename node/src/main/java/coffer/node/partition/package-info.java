@@ -1,9 +1,0 @@
-/**
- * The partitions of blobs, and the two sides that repair compares by them: the index's {@link
- * coffer.node.partition.BlobList} of what should exist, and a node's {@link
- * coffer.node.partition.Catalogue} of what it holds.
- */
-@NullMarked
-package coffer.node.partition;
-
-import org.jspecify.annotations.NullMarked;

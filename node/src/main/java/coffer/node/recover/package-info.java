@@ -1,8 +1,0 @@
-/**
- * The way back from a lost quorum: what survivors hold, the plan, and the fence against old
- * members. Begin with {@link coffer.node.recover.Recovery}.
- */
-@NullMarked
-package coffer.node.recover;
-
-import org.jspecify.annotations.NullMarked;

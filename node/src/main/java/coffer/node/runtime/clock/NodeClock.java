@@ -1,0 +1,212 @@
+package coffer.node.runtime.clock;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The trusted time for irreversible actions, such as deleting expired objects and keys. The wall
+ * clock alone is not enough: the node must also have witnessed the time. The witnessed time is
+ * stored on disk and advances with the machine's uptime, which nobody can set; see {@link
+ * PersistedTime}, {@link MachineUptime}.
+ *
+ * <p>While the two differ by more than {@link #APART_MAX}, nothing expires. Since a machine cannot
+ * witness the time while it is off, the witnessed time converges to the clock, at {@value
+ * #CATCH_UP_RATE} times the rate of uptime: a long downtime means a long wait, and a clock that is
+ * wrong for minutes shifts it only by minutes. It is set to the clock at once when most nodes of
+ * the cluster have witnessed that time, or when an operator confirms the clock. While the clocks of
+ * other nodes disagree with this one's, expiry is paused for as long as that lasts.
+ */
+public final class NodeClock implements AutoCloseable {
+  /** The same as the tolerance for signatures. */
+  public static final Duration APART_MAX = Duration.ofMinutes(15);
+
+  static final int CATCH_UP_RATE = 3;
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeClock.class);
+  private static final long TICK_MS = 1000;
+  private static final long STORE_MS = 600_000;
+  private static final long LOG_MS = 60_000;
+
+  private final Path folder;
+  private final Clock clock;
+  private final Uptime uptime;
+  private final PersistedTime stored;
+  private final PeerClocks others = new PeerClocks();
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("coffer-clock").daemon().factory());
+
+  private long witnessed;
+  private long at;
+  private int confirmations;
+  private long storedAt = Long.MIN_VALUE / 2;
+  private boolean loggedPaused;
+  private long loggedAt = Long.MIN_VALUE / 2;
+  private volatile long earliest;
+
+  NodeClock(Path folder, Clock clock, Uptime uptime) throws IOException {
+    this.folder = folder;
+    this.clock = clock;
+    this.uptime = uptime;
+    Confirmation.forget(folder);
+    stored = PersistedTime.open(folder, clock.millis());
+    witnessed = stored.witnessed(uptime);
+    at = uptime.millis();
+    confirmations = stored.confirmations();
+    earliest = witnessed - APART_MAX.toMillis();
+  }
+
+  /**
+   * Starts witnessing the time.
+   *
+   * @param folder the node's data folder, before its stores are opened
+   * @param clock the wall clock
+   */
+  public static NodeClock start(Path folder, Clock clock) {
+    try {
+      var started = new NodeClock(folder, clock, new MachineUptime());
+      started.thread.scheduleWithFixedDelay(started::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
+      return started;
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot read the time stored in " + folder, failed);
+    }
+  }
+
+  /** The time for expiry and deletions; empty while the clock is not trusted. */
+  public synchronized Optional<Instant> agreed() {
+    var now = reading();
+    return now.paused()
+        ? Optional.empty()
+        : Optional.of(Instant.ofEpochMilli(Math.min(now.now(), now.witnessed())));
+  }
+
+  /** The current state of the clock. */
+  public synchronized ClockReading reading() {
+    long now = clock.millis();
+    long up = uptime.millis();
+    long elapsed = Math.max(0, up - at);
+    at = up;
+    long next = witnessed + elapsed;
+    witnessed = next + Math.clamp(now - next, -CATCH_UP_RATE * elapsed, CATCH_UP_RATE * elapsed);
+    believeOthers(now, up);
+    earliest = witnessed - APART_MAX.toMillis();
+    boolean paused = !ClockReading.near(now, witnessed) || others.contradict(now, up);
+    return new ClockReading(now, witnessed, confirmations, paused);
+  }
+
+  private void believeOthers(long now, long up) {
+    others.forgetSilent(up);
+    int confirmed = others.confirmations(now, up);
+    if (confirmed > confirmations || others.witnessed(now, up)) {
+      confirmations = Math.max(confirmations, confirmed);
+      witnessed = now;
+    }
+  }
+
+  /** Records the clock of another node. */
+  public synchronized void observe(String node, ClockReading reading) {
+    others.observe(node, reading, uptime.millis());
+  }
+
+  /**
+   * The clock for timestamps of objects, uploads and scheduled deletions. Where the wall clock is
+   * behind the witnessed time by more than {@link #APART_MAX}, it uses the latter, since data with
+   * an old timestamp would expire as soon as the clock is corrected.
+   */
+  public Clock dates() {
+    return new TimestampClock(clock, () -> earliest, APART_MAX);
+  }
+
+  /**
+   * Runs every second: takes confirmations, logs changes of trust, and stores the time
+   * periodically.
+   */
+  void tick() {
+    try {
+      if (Confirmation.take(folder)) {
+        confirm();
+      }
+      var now = reading();
+      boolean changed = log(now);
+      if (changed || at - storedAt >= STORE_MS) {
+        store();
+      }
+    } catch (IOException | RuntimeException failed) {
+      LOG.warn("cannot store the witnessed time, retrying: {}", failed.toString());
+    }
+  }
+
+  /** Applies an operator's confirmation of the clock. */
+  private synchronized void confirm() throws IOException {
+    reading();
+    witnessed = clock.millis();
+    confirmations++;
+    store();
+    LOG.warn("an operator confirmed that the time is {}", Instant.ofEpochMilli(witnessed));
+  }
+
+  private synchronized void store() throws IOException {
+    stored.store(witnessed, uptime, confirmations);
+    storedAt = at;
+  }
+
+  /**
+   * Logs whether the clock is trusted, at most once a minute; returns true when that has changed.
+   */
+  private synchronized boolean log(ClockReading now) {
+    if (now.paused() == loggedPaused || at - loggedAt < LOG_MS) {
+      return false;
+    }
+    loggedPaused = now.paused();
+    loggedAt = at;
+    if (!loggedPaused) {
+      LOG.warn("the clock is trusted again; expired data will be deleted");
+    } else if (ClockReading.near(now.now(), now.witnessed())) {
+      LOG.warn(
+          "the clock says {}, but the clocks of other nodes disagree: no keys, objects or uploads"
+              + " expire on this node until they agree",
+          now.instant());
+    } else {
+      LOG.warn(
+          "the clock says {}, which is {} the time that this node has witnessed: no keys, objects"
+              + " or uploads expire for {} of running, unless 'coffer clock confirm --data {}'"
+              + " says that the clock is right",
+          now.instant(),
+          apart(now),
+          DurationText.text(Math.abs(now.now() - now.witnessed()) / CATCH_UP_RATE),
+          folder);
+    }
+    return true;
+  }
+
+  private static String apart(ClockReading now) {
+    long millis = now.now() - now.witnessed();
+    return DurationText.text(Math.abs(millis)) + (millis > 0 ? " ahead of" : " behind");
+  }
+
+  @Override
+  public void close() {
+    // Do not interrupt the thread, since that would close the file during a write.
+    thread.shutdown();
+    try {
+      thread.awaitTermination(2, TimeUnit.SECONDS);
+      reading();
+      store();
+      stored.close();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    } catch (IOException failed) {
+      LOG.warn("cannot store the witnessed time: {}", failed.toString());
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package coffer.node.runtime.rocksdb;
+
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The switch of RocksDB's garbage collection of blob files. Left on, that rewrites the oldest files
+ * whether they have garbage or not, and never gets to garbage in newer ones on an idle node. So it
+ * is off until a quarter of all is garbage, and then forced until a fifth is (decision 38).
+ */
+public final class BlobCollector implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(BlobCollector.class);
+  private static final long PAUSE_S = 1;
+  private static final double BEGIN_RATIO = 0.25;
+  private static final double END_RATIO = 0.2;
+
+  /** The oldest files are rewritten together, at most this many hundredths of all. */
+  private static final int PERCENT_MAX = 25;
+
+  private static final ScheduledExecutorService THREAD =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("coffer-index-garbage").daemon().factory());
+
+  private final RocksDB rocks;
+  private final Path folder;
+  private final long garbageBytesMin;
+  private @Nullable Future<?> checks;
+  private int percent;
+  private boolean closed;
+
+  /**
+   * @param garbageBytesMin less garbage than this is not worth any work
+   */
+  public BlobCollector(RocksDB rocks, Path folder, long garbageBytesMin) {
+    this.rocks = rocks;
+    this.folder = folder;
+    this.garbageBytesMin = garbageBytesMin;
+  }
+
+  /** Checks periodically until it is closed. */
+  public synchronized void start() {
+    checks = THREAD.scheduleWithFixedDelay(this::check, PAUSE_S, PAUSE_S, TimeUnit.SECONDS);
+  }
+
+  /** Turns the collection on or off, as the garbage is now; returns whether it is on. */
+  public synchronized boolean check() {
+    if (closed) {
+      return false;
+    }
+    try {
+      long bytes = rocks.getLongProperty("rocksdb.live-blob-file-size");
+      long garbage = rocks.getLongProperty("rocksdb.live-blob-file-garbage-size");
+      boolean due =
+          garbage >= garbageBytesMin && garbage > bytes * (percent > 0 ? END_RATIO : BEGIN_RATIO);
+      int wished = due ? percent(bytes, folder.toFile().getUsableSpace()) : 0;
+      if (wished != percent) {
+        rocks.setOptions(
+            MutableColumnFamilyOptions.builder()
+                .setEnableBlobGarbageCollection(wished > 0)
+                .setBlobGarbageCollectionAgeCutoff(wished / 100.0)
+                .setBlobGarbageCollectionForceThreshold(0)
+                .build());
+        percent = wished;
+      }
+    } catch (RocksDBException failed) {
+      LOG.warn("cannot collect the garbage of {}: {}", folder, failed.toString());
+    }
+    return percent > 0;
+  }
+
+  /** Old files go only when all their values are copied, which may take half of the free space. */
+  static int percent(long blobBytes, long freeBytes) {
+    return Math.clamp((long) (100.0 * freeBytes / 2 / blobBytes), 1, PERCENT_MAX);
+  }
+
+  /** Call before the database is closed. */
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (checks != null) {
+      checks.cancel(false);
+    }
+  }
+}

@@ -1,0 +1,180 @@
+package coffer.node.runtime.rocksdb;
+
+import coffer.kms.durable.DurableFile;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+
+/**
+ * The check and the erasure of records in RocksDB's blob files, for which RocksDB has no calls.
+ * Numbers are little endian, checksums are masked CRC-32C ({@code db/blob/blob_log_format.h}):
+ *
+ * <pre>
+ * header  magic (4) | version 1 (4) | column family (4) | flags, compression, expiration (18)
+ * record  key length (8) | value length (8) | expiration (8) | checksum of these (4)
+ *         | checksum of the rest (4) | key | value
+ * footer  magic (4) | number of records (8) | expiration (16) | checksum of these (4)
+ * </pre>
+ */
+public final class BlobFile {
+  private static final int MAGIC = 0x00248f37;
+  private static final int HEADER_BYTES = 30;
+  private static final int RECORD_HEAD_BYTES = 32;
+  private static final int FOOTER_BYTES = 32;
+  private static final int BUFFER_BYTES = 64 << 10;
+  private static final int MASK = 0xa282ead8;
+
+  /** One name for all, so that the next erasure deletes what a crash has left. */
+  private static final String COPY = "erasing";
+
+  private BlobFile() {}
+
+  /** Whether a file of a database's folder is a blob file, by its name. */
+  public static boolean is(Path file) {
+    return file.toString().endsWith(".blob");
+  }
+
+  /**
+   * Reads all of a file of the default column family, without compression and expiration.
+   *
+   * @return whether it is whole
+   */
+  public static boolean isWhole(Path file) throws IOException {
+    try (var in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
+      var header = ByteBuffer.allocate(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+      if (!read(in, HEADER_BYTES).equals(header.putInt(MAGIC).putInt(1).clear())) {
+        return false;
+      }
+      var buffer = new byte[BUFFER_BYTES];
+      long records = 0;
+      for (long left = Files.size(file) - HEADER_BYTES - FOOTER_BYTES; left > 0; records++) {
+        var head = read(in, RECORD_HEAD_BYTES);
+        long bytes = head.getLong(0) + head.getLong(8);
+        if (!checks(head, 24) || checksum(in, bytes, buffer) != head.getInt(28)) {
+          return false;
+        }
+        left -= RECORD_HEAD_BYTES + bytes;
+      }
+      var footer = read(in, FOOTER_BYTES);
+      return footer.getInt(0) == MAGIC && footer.getLong(4) == records && checks(footer, 28);
+    } catch (EOFException cut) {
+      return false;
+    }
+  }
+
+  /** The present value of a key. */
+  @FunctionalInterface
+  public interface Values {
+    byte @Nullable [] of(byte[] key) throws RocksDBException;
+  }
+
+  /**
+   * Overwrites with zeros the values that keys with a given first byte no longer have. No table may
+   * refer to them any more. Durable when it returns, and can be repeated after a crash. Other hard
+   * links keep their content, since the tables beside them may still refer to it.
+   */
+  public static void erase(Path file, byte kind, Values present)
+      throws IOException, RocksDBException {
+    var copy = file.resolveSibling(COPY);
+    Files.deleteIfExists(copy);
+    if (Files.getAttribute(file, "unix:nlink").equals(1)) {
+      eraseIn(file, kind, present, true);
+    } else if (eraseIn(file, kind, present, false)) {
+      Files.copy(file, copy);
+      eraseIn(copy, kind, present, true);
+      Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.forceFolder(file.resolveSibling(""));
+    }
+  }
+
+  /**
+   * @param write false to only look
+   * @return whether the file has had an earlier value that was not zeros yet
+   */
+  private static boolean eraseIn(Path file, byte kind, Values present, boolean write)
+      throws IOException, RocksDBException {
+    boolean found = false;
+    try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      var in = Channels.newInputStream(channel);
+      long end = channel.size() - FOOTER_BYTES;
+      for (long at = HEADER_BYTES; at < end; ) {
+        channel.position(at);
+        var head = read(in, RECORD_HEAD_BYTES + 1);
+        if (!checks(head, 24)) {
+          throw RowFiles.damage(file + " has a wrong checksum");
+        }
+        int keyBytes = Math.toIntExact(head.getLong(0));
+        int valueBytes = Math.toIntExact(head.getLong(8));
+        if (head.get(RECORD_HEAD_BYTES) == kind) {
+          channel.position(at + RECORD_HEAD_BYTES);
+          var key = read(in, keyBytes).array();
+          var value = read(in, valueBytes).array();
+          if (!Arrays.equals(value, present.of(key))) {
+            found |= !Arrays.equals(value, new byte[valueBytes]);
+            if (write) {
+              writeZeros(channel.position(at + 28), key, valueBytes);
+            }
+          }
+        }
+        at += RECORD_HEAD_BYTES + keyBytes + valueBytes;
+      }
+      channel.force(false);
+    }
+    return found;
+  }
+
+  /** Writes a record from its second checksum on. */
+  private static void writeZeros(FileChannel channel, byte[] key, int valueBytes)
+      throws IOException {
+    var rest = Arrays.copyOf(key, key.length + valueBytes);
+    var crc = new CRC32C();
+    crc.update(rest);
+    var bytes = ByteBuffer.allocate(Integer.BYTES + rest.length).order(ByteOrder.LITTLE_ENDIAN);
+    Channels.newOutputStream(channel).write(bytes.putInt(masked(crc)).put(rest).array());
+  }
+
+  private static ByteBuffer read(InputStream in, int length) throws IOException {
+    var bytes = in.readNBytes(length);
+    if (bytes.length < length) {
+      throw new EOFException();
+    }
+    return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /** Whether the first bytes are followed by their checksum. */
+  private static boolean checks(ByteBuffer bytes, int length) {
+    var crc = new CRC32C();
+    crc.update(bytes.array(), 0, length);
+    return masked(crc) == bytes.getInt(length);
+  }
+
+  private static int checksum(InputStream in, long length, byte[] buffer) throws IOException {
+    var crc = new CRC32C();
+    for (long left = length; left > 0; ) {
+      int read = in.read(buffer, 0, (int) Math.min(left, buffer.length));
+      if (read < 0) {
+        throw new EOFException();
+      }
+      crc.update(buffer, 0, read);
+      left -= read;
+    }
+    return masked(crc);
+  }
+
+  private static int masked(CRC32C crc) {
+    return Integer.rotateRight((int) crc.getValue(), 15) + MASK;
+  }
+}

@@ -1,0 +1,48 @@
+package coffer.node.runtime.rocksdb;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+import org.rocksdb.Status;
+
+/** The check of the files that hold rows: tables, and blob files with their long values. */
+public final class RowFiles {
+  private RowFiles() {}
+
+  /** Verifies all checksums of a file, bypassing the database's caches. */
+  public static void verify(Path file) throws RocksDBException {
+    if (BlobFile.is(file)) {
+      verifyBlobs(file);
+      return;
+    }
+    try (var options = new Options();
+        var reader = new SstFileReader(options)) {
+      reader.open(file.toString());
+      reader.verifyChecksum();
+    }
+  }
+
+  private static void verifyBlobs(Path file) throws RocksDBException {
+    try {
+      if (!BlobFile.isWhole(file)) {
+        throw damage(file + " has a wrong checksum or length");
+      }
+    } catch (NoSuchFileException missing) {
+      throw damage(file + " is missing");
+    } catch (IOException failed) {
+      throw failure(Status.Code.IOError, file + " cannot be read: " + failed);
+    }
+  }
+
+  /** A failure like RocksDB's own for a wrong checksum. */
+  public static RocksDBException damage(String what) {
+    return failure(Status.Code.Corruption, what);
+  }
+
+  private static RocksDBException failure(Status.Code code, String what) {
+    return new RocksDBException(what, new Status(code, Status.SubCode.None, what));
+  }
+}

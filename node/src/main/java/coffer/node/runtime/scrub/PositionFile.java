@@ -1,0 +1,37 @@
+package coffer.node.runtime.scrub;
+
+import coffer.kms.durable.DurableFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The file of a {@link ScrubPosition}. Losing it only makes the scrub begin anew. Blocks. */
+record PositionFile(Path path) {
+  private static final Logger LOG = LoggerFactory.getLogger(PositionFile.class);
+  private static final int BYTES_MAX = 8192;
+
+  Optional<ScrubPosition> read() {
+    if (!Files.exists(path)) {
+      return Optional.empty();
+    }
+    try (var in = Files.newInputStream(path)) {
+      var text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.ISO_8859_1);
+      return Optional.of(ScrubPosition.parse(text).orElseThrow(() -> new IOException("damaged")));
+    } catch (IOException failed) {
+      LOG.warn("cannot read {}, so the scrub begins anew: {}", path, failed.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  void write(ScrubPosition position) {
+    try {
+      DurableFile.replace(path, position.text().getBytes(StandardCharsets.US_ASCII));
+    } catch (IOException failed) {
+      LOG.debug("cannot save the position of the scrub: {}", failed.toString());
+    }
+  }
+}

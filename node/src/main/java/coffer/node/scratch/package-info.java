@@ -1,5 +1,0 @@
-/** Room on disk for what a command has to remember, and what would not fit its heap. */
-@NullMarked
-package coffer.node.scratch;
-
-import org.jspecify.annotations.NullMarked;

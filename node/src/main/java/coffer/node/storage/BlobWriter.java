@@ -1,0 +1,35 @@
+package coffer.node.storage;
+
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** The writer of one blob. Calls must not overlap, and take effect in order. */
+public interface BlobWriter {
+
+  /** The blob's id, 32 hex digits. */
+  String blobId();
+
+  /**
+   * Appends the next chunk. Back-pressure: callers wait for the stage before they append many more.
+   *
+   * @param bytes must not be modified any more
+   * @param length {@link BlobStore#CHUNK_BYTES}, or less for the last
+   */
+  CompletionStage<Void> append(byte[] bytes, int length);
+
+  /**
+   * As {@link #append(byte[], int)}, for an array that is to be used again.
+   *
+   * @param reuse gets the array once nothing reads it any more, which may be after the stage has
+   *     completed; perhaps never if anything fails
+   */
+  default CompletionStage<Void> append(byte[] bytes, int length, Consumer<byte[]> reuse) {
+    return append(bytes, length).thenRun(() -> reuse.accept(bytes));
+  }
+
+  /** Completes when every chunk is durable. */
+  CompletionStage<Void> finish();
+
+  /** Cancels the blob; what was written is deleted in the background. */
+  void abandon();
+}

@@ -1,0 +1,64 @@
+package coffer.node.storage.disk;
+
+import coffer.node.storage.BlobId;
+import coffer.node.storage.ChunkStoreException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Clock;
+import java.util.HexFormat;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * A summary of a blob's replica on a stopped node, for comparison with others.
+ *
+ * @param chunks 0 for one that is incomplete or unreadable
+ * @param digest SHA-256 of all chunks, in hex
+ */
+public record BlobContents(int chunks, String digest) {
+
+  /**
+   * Reads everything in a store that no process has open, by blob id.
+   *
+   * @deprecated needs memory for each blob; use {@link #visit}
+   */
+  @Deprecated
+  public static SortedMap<String, BlobContents> of(Path folder) {
+    var found = new TreeMap<String, BlobContents>();
+    visit(folder, found::put);
+    return found;
+  }
+
+  /**
+   * Reads everything in a store that no process has open, in the same order on each node.
+   *
+   * @param visitor of each blob's id and contents
+   * @throws ChunkStoreException when it cannot be opened
+   */
+  public static void visit(Path folder, BiConsumer<String, BlobContents> visitor) {
+    try (var store = ChunkStore.openToRead(folder, Clock.systemUTC())) {
+      store
+          .catalogue()
+          .visit(
+              blob ->
+                  visitor.accept(
+                      blob.blobId(), of(store, BlobId.parse(blob.blobId()), blob.chunks())));
+    }
+  }
+
+  private static BlobContents of(ChunkStore store, BlobId blob, int chunks) {
+    try {
+      var sha256 = MessageDigest.getInstance("SHA-256");
+      for (int chunk = 0; chunk < chunks; chunk++) {
+        sha256.update(store.readVerified(blob, chunk));
+      }
+      return new BlobContents(chunks, HexFormat.of().formatHex(sha256.digest()));
+    } catch (ChunkStoreException unread) {
+      return new BlobContents(0, unread.kind().name());
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+}

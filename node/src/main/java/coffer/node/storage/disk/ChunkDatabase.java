@@ -1,0 +1,320 @@
+package coffer.node.storage.disk;
+
+import coffer.kms.durable.DurableFile;
+import coffer.node.runtime.machine.Machine;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.catalogue.CatalogueRows;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
+import org.rocksdb.EnvOptions;
+import org.rocksdb.IndexType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.IngestExternalFileOptions;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileMetaData;
+import org.rocksdb.WALRecoveryMode;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The RocksDB database of a chunk store with its native objects, closed in the order that RocksDB
+ * needs. Must not be used after {@link #close}, which {@link ChunkStore} ensures.
+ *
+ * <p>Column families: {@code default} holds the rows of packed blobs, {@code gathered} their
+ * chunks, {@code tables} large blobs. {@code blobs}, which earlier releases left empty, holds the
+ * catalogue.
+ */
+final class ChunkDatabase implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ChunkDatabase.class);
+  private static final long MIB = 1L << 20;
+
+  /** What a start replays at most: some 100,000 rows. */
+  private static final long LOG_BYTES_MAX = 4 * MIB;
+
+  private static final String CATALOGUE = "blobs";
+
+  /** What the database is opened for. */
+  private enum Purpose {
+    USE,
+    /** Overlooks damage, and compacts nothing of the catalogue. */
+    DISCARD_CATALOGUE
+  }
+
+  final RocksDB rocks;
+  final ColumnFamilyHandle rows;
+  final ColumnFamilyHandle tables;
+  final ColumnFamilyHandle gathered;
+
+  /**
+   * Used for all reads. Authentication would detect damage too, but RocksDB parses a block before
+   * that, and a damaged one may crash the process unless its checksum was verified first.
+   */
+  final ReadOptions verified = new ReadOptions().setVerifyChecksums(true);
+
+  final WriteOptions unsynced = new WriteOptions();
+  final WriteOptions synced = new WriteOptions().setSync(true);
+  final EnvOptions largeTables;
+  final EnvOptions sharedTables = TableFiles.cached();
+  final Options tableOptions;
+
+  private final LRUCache cache =
+      new LRUCache(Math.clamp(Machine.here().memoryBytes() / 128, 16 * MIB, 1024 * MIB));
+
+  /**
+   * A cache without capacity. RocksDB returns a block owned by a cache without copying it, but
+   * copies one that no cache owns: with this, a GET of 1 MiB is a sixth faster.
+   */
+  private final LRUCache passing = new LRUCache(0);
+
+  private final BloomFilter filter = new BloomFilter(10);
+  private final ColumnFamilyDescriptor catalogueSettings;
+  private ColumnFamilyHandle catalogueFamily;
+  private CatalogueRows catalogue;
+  private final DBOptions options;
+  private final List<ColumnFamilyOptions> familyOptions = new ArrayList<>();
+
+  private ChunkDatabase(Path store, Purpose purpose) throws RocksDBException {
+    largeTables = TableFiles.large(store.resolve("pending"));
+    options =
+        new DBOptions()
+            .setCreateIfMissing(true)
+            .setCreateMissingColumnFamilies(true)
+            .setParanoidChecks(purpose == Purpose.USE)
+            .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
+            .setAvoidFlushDuringRecovery(true)
+            .setRecycleLogFileNum(4)
+            .setBytesPerSync(MIB)
+            .setWalBytesPerSync(MIB)
+            .setMaxTotalWalSize(LOG_BYTES_MAX)
+            .setSkipStatsUpdateOnDbOpen(true)
+            .setMaxBackgroundJobs(Machine.here().backgroundJobs())
+            .setMaxOpenFiles(Machine.here().openChunkTables())
+            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+            .setKeepLogFileNum(4)
+            .setMaxLogFileSize(4 * MIB);
+    var families =
+        List.of(
+            family("default", options(cachedInParts())),
+            family(CATALOGUE, catalogueOptions().setDisableAutoCompactions(purpose != Purpose.USE)),
+            family("tables", ingestedOptions()),
+            family("gathered", ingestedOptions()));
+    catalogueSettings = family(CATALOGUE, catalogueOptions());
+    tableOptions = new Options(options, familyOptions.get(2));
+    var handles = new ArrayList<ColumnFamilyHandle>();
+    try {
+      rocks = RocksDB.open(options, store.resolve("db").toString(), families, handles);
+    } catch (RocksDBException failed) {
+      closeSettings();
+      throw failed;
+    }
+    rows = handles.get(0);
+    catalogueFamily = handles.get(1);
+    tables = handles.get(2);
+    gathered = handles.get(3);
+    try {
+      catalogue = new CatalogueRows(rocks, catalogueFamily, unsynced);
+      if (catalogue.isDamaged()) {
+        discardCatalogue();
+      }
+    } catch (RocksDBException | RuntimeException failed) {
+      close();
+      throw failed;
+    }
+  }
+
+  /**
+   * @param store the folder that contains {@code db} and {@code pending}
+   */
+  static ChunkDatabase open(Path store) throws IOException, RocksDBException {
+    RocksDB.loadLibrary();
+    syncLogs(store.resolve("db"));
+    try {
+      return new ChunkDatabase(store, Purpose.USE);
+    } catch (RocksDBException failed) {
+      if (!ChunkStoreException.isDamage(failed) || !opensWithoutCatalogue(store)) {
+        throw failed;
+      }
+      return openWithNewCatalogue(store);
+    }
+  }
+
+  /** As {@link #open}, for a store whose catalogue is known to be damaged. */
+  static ChunkDatabase openWithNewCatalogue(Path store) throws IOException, RocksDBException {
+    LOG.error("the catalogue in {} is damaged; building it again", store);
+    syncLogs(store.resolve("db"));
+    try (var damaged = new ChunkDatabase(store, Purpose.DISCARD_CATALOGUE)) {
+      damaged.discardCatalogue();
+    }
+    syncLogs(store.resolve("db"));
+    return new ChunkDatabase(store, Purpose.USE);
+  }
+
+  /** Writes nothing. */
+  private static boolean opensWithoutCatalogue(Path store) {
+    var handles = new ArrayList<ColumnFamilyHandle>();
+    try (var settings = new ColumnFamilyOptions();
+        var options = new DBOptions().setMaxOpenFiles(Machine.here().openChunkTables())) {
+      var families =
+          Stream.of("default", "tables", "gathered")
+              .map(
+                  name ->
+                      new ColumnFamilyDescriptor(name.getBytes(StandardCharsets.UTF_8), settings))
+              .toList();
+      var rocks = RocksDB.openReadOnly(options, store.resolve("db").toString(), families, handles);
+      handles.forEach(ColumnFamilyHandle::close);
+      rocks.close();
+      return true;
+    } catch (RocksDBException damagedElsewhere) {
+      return false;
+    }
+  }
+
+  CatalogueRows catalogue() {
+    return catalogue;
+  }
+
+  ColumnFamilyHandle catalogueFamily() {
+    return catalogueFamily;
+  }
+
+  /** Replaces the catalogue by an empty one. Nothing else may use the database meanwhile. */
+  void discardCatalogue() throws RocksDBException {
+    rocks.dropColumnFamily(catalogueFamily);
+    var dropped = catalogueFamily;
+    catalogueFamily = rocks.createColumnFamily(catalogueSettings);
+    dropped.close();
+    catalogue = new CatalogueRows(rocks, catalogueFamily, unsynced);
+  }
+
+  /** Whether a message of RocksDB names a file of the catalogue. */
+  boolean isAboutCatalogue(String message) {
+    return filesOf(catalogueFamily).anyMatch(file -> message.contains(file.fileName()));
+  }
+
+  /** The table files of a column family. Needs memory for each. */
+  Stream<SstFileMetaData> filesOf(ColumnFamilyHandle family) {
+    return rocks.getColumnFamilyMetaData(family).levels().stream()
+        .flatMap(level -> level.files().stream());
+  }
+
+  /** RocksDB's message, if writes are refused because a compaction found damage. */
+  Optional<String> stoppingDamage() throws RocksDBException {
+    if (rocks.getLongProperty("rocksdb.background-errors") == 0
+        && rocks.getLongProperty(catalogueFamily, "rocksdb.background-errors") == 0) {
+      return Optional.empty();
+    }
+    try (var nothing = new WriteBatch()) {
+      nothing.putLogData(new byte[1]);
+      rocks.write(unsynced, nothing);
+      return Optional.empty();
+    } catch (RocksDBException refused) {
+      return Optional.of(refused).filter(ChunkStoreException::isDamage).map(String::valueOf);
+    }
+  }
+
+  /**
+   * Syncs the write-ahead logs before RocksDB opens them. RocksDB replays them into memory and
+   * starts a new log, but never syncs the old ones: unsynced records would become a gap after the
+   * next power cut, and everything after a gap is dropped.
+   */
+  private static void syncLogs(Path folder) throws IOException {
+    try (var logs = Files.newDirectoryStream(folder, "*.log")) {
+      for (var log : logs) {
+        DurableFile.force(log);
+      }
+    }
+    DurableFile.forceFolder(folder);
+  }
+
+  private ColumnFamilyDescriptor family(String name, ColumnFamilyOptions settings) {
+    familyOptions.add(settings);
+    return new ColumnFamilyDescriptor(name.getBytes(StandardCharsets.UTF_8), settings);
+  }
+
+  private static ColumnFamilyOptions options(BlockBasedTableConfig tables) {
+    return new ColumnFamilyOptions()
+        .setCompressionType(CompressionType.NO_COMPRESSION)
+        .setWriteBufferSize(8 * MIB)
+        .setTableFormatConfig(tables);
+  }
+
+  /** Indexes and filters take no memory beside the cache, and are read a block at a time. */
+  private BlockBasedTableConfig cachedInParts() {
+    return new BlockBasedTableConfig()
+        .setBlockCache(cache)
+        .setCacheIndexAndFilterBlocks(true)
+        .setIndexType(IndexType.kTwoLevelIndexSearch);
+  }
+
+  /** Each flush spans all partitions, and is merged with the whole first level: keep that small. */
+  private ColumnFamilyOptions catalogueOptions() {
+    return options(cachedInParts().setFilterPolicy(filter).setPartitionFilters(true))
+        .setMaxBytesForLevelBase(16 * MIB)
+        .setTargetFileSizeBase(16 * MIB);
+  }
+
+  /**
+   * Files never overlap, so there is nothing to compact. The index of each open file is in memory,
+   * with the common beginnings of its keys left out.
+   */
+  private ColumnFamilyOptions ingestedOptions() {
+    return options(
+            new BlockBasedTableConfig().setBlockCache(passing).setIndexBlockRestartInterval(16))
+        .setDisableAutoCompactions(true);
+  }
+
+  /**
+   * Ingests sorted table files into a column family; they, their folder and the manifest are
+   * synced.
+   */
+  void ingest(ColumnFamilyHandle family, List<Path> files) throws RocksDBException {
+    try (var how = new IngestExternalFileOptions()) {
+      how.setMoveFiles(true);
+      how.setSnapshotConsistency(false);
+      rocks.ingestExternalFile(family, files.stream().map(Path::toString).toList(), how);
+    }
+  }
+
+  private void closeSettings() {
+    verified.close();
+    unsynced.close();
+    synced.close();
+    tableOptions.close();
+    largeTables.close();
+    sharedTables.close();
+    familyOptions.forEach(ColumnFamilyOptions::close);
+    options.close();
+    filter.close();
+    cache.close();
+    passing.close();
+  }
+
+  @Override
+  public void close() {
+    gathered.close();
+    tables.close();
+    catalogueFamily.close();
+    rows.close();
+    rocks.close();
+    closeSettings();
+  }
+}

@@ -1,0 +1,275 @@
+package coffer.node.storage.disk;
+
+import coffer.kms.durable.DurableFile;
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.runtime.rocksdb.DatabaseState;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.BlobWriter;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.ReadTarget;
+import coffer.node.storage.file.WriteMode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.rocksdb.RocksDB;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The blobs of one local disk, accessed through its {@link StorageActors}. Deletions are never
+ * refused.
+ */
+public final class Disk implements LocalBlobs, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Disk.class);
+
+  /** A read of this size takes less time than two thread switches. */
+  private static final int SHORT_BYTES = 128 << 10;
+
+  private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(5);
+
+  private final ChunkStore store;
+  private final StorageActors actors;
+
+  /**
+   * Number of reads in progress. A single short one runs on the caller's thread: even if the disk
+   * is slow, no other read waits for it.
+   */
+  private final AtomicInteger reading = new AtomicInteger();
+
+  private final Set<BlobId> open = ConcurrentHashMap.newKeySet();
+
+  /** The times in the ids that were written since the store was opened. */
+  private final LongAccumulator earliest = new LongAccumulator(Math::min, Long.MAX_VALUE);
+
+  private final LongAccumulator latest = new LongAccumulator(Math::max, Long.MIN_VALUE);
+  private final Cancellable maintenance;
+
+  private Disk(ChunkStore store, ActorSystem<?> system) {
+    this.store = store;
+    actors = new StorageActors(system);
+    maintenance = scheduleMaintenance(system);
+  }
+
+  private Cancellable scheduleMaintenance(ActorSystem<?> system) {
+    var running = new AtomicBoolean();
+    return Adapter.toClassic(system)
+        .scheduler()
+        .scheduleWithFixedDelay(
+            MAINTENANCE_INTERVAL,
+            MAINTENANCE_INTERVAL,
+            () -> {
+              if (running.compareAndSet(false, true)) {
+                actors
+                    .always(actors.maintenance, Executors.callable(store::maintain))
+                    .whenComplete(
+                        (done, failure) -> {
+                          running.set(false);
+                          if (failure != null) {
+                            LOG.warn(
+                                "maintenance of the chunk store failed: {}", failure.toString());
+                          }
+                        });
+              }
+            },
+            system.executionContext());
+  }
+
+  /**
+   * Opens the store in a folder and starts its actors. Blocks while RocksDB recovers.
+   *
+   * @throws ChunkStoreException when the store cannot be opened or has lost writes
+   */
+  public static Disk open(Path folder, Clock clock, ActorSystem<?> system) {
+    return new Disk(ChunkStore.open(folder, clock), system);
+  }
+
+  /** Unpacks and loads the native library ahead of {@link #open}. */
+  public static void loadLibrary() {
+    RocksDB.loadLibrary();
+  }
+
+  /**
+   * As {@link #open}, but a store that is damaged or has lost writes is renamed to {@code
+   * <name>.damaged-<ms since 1970>}, and replaced by an empty one. For a node whose data is
+   * replicated to others.
+   */
+  public static Disk openOrReplace(Path folder, Clock clock, ActorSystem<?> system) {
+    try {
+      return open(folder, clock, system);
+    } catch (ChunkStoreException failed) {
+      if (failed.kind() != Kind.DAMAGED) {
+        throw failed;
+      }
+      var aside = folder.resolveSibling(folder.getFileName() + ".damaged-" + clock.millis());
+      LOG.error("{}; moved the folder to {}", failed.getMessage(), aside);
+      try {
+        Files.move(folder, aside);
+        DurableFile.forceFolder(aside.toAbsolutePath().resolveSibling(""));
+      } catch (IOException unmoved) {
+        failed.addSuppressed(unmoved);
+        throw failed;
+      }
+      return open(folder, clock, system);
+    }
+  }
+
+  @Override
+  public BlobWriter begin(String blobId, OptionalLong storedBytes) {
+    return writer(store.begin(BlobId.parse(blobId), storedBytes, false));
+  }
+
+  @Override
+  public BlobWriter receive(String blobId, OptionalLong storedBytes) {
+    return writer(new IncomingBlob(store, store.begin(BlobId.parse(blobId), storedBytes, false)));
+  }
+
+  @Override
+  public BlobWriter replace(String blobId, OptionalLong storedBytes) {
+    return writer(store.begin(BlobId.parse(blobId), storedBytes, true));
+  }
+
+  private BlobWriter writer(OpenBlob blob) {
+    earliest.accumulate(blob.id().millis());
+    latest.accumulate(blob.id().millis());
+    return new DiskWriter(blob, actors, open);
+  }
+
+  @Override
+  public String newBlobId(OptionalLong storedBytes, boolean files) {
+    return store.newBlobId(storedBytes, files).hex();
+  }
+
+  @Override
+  public void requireRoom(long bytes) {
+    store.requireRoom(bytes);
+  }
+
+  @Override
+  public boolean isRoomScarce() {
+    return store.isRoomScarce();
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(String blobId, int chunk) {
+    var blob = BlobId.parse(blobId);
+    return actors.ask(actors.reader(), () -> store.read(blob, chunk));
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into) {
+    var blob = BlobId.parse(blobId);
+    var how = ChunkReading.into(into.array());
+    boolean alone = reading.getAndIncrement() == 0;
+    CompletionStage<byte[]> found =
+        alone && into.length() <= SHORT_BYTES
+            ? here(() -> store.read(blob, chunk, how))
+            : actors.ask(actors.reader(), () -> store.read(blob, chunk, how));
+    return found.whenComplete((bytes, failure) -> reading.decrementAndGet());
+  }
+
+  private static CompletionStage<byte[]> here(Supplier<byte[]> read) {
+    try {
+      return CompletableFuture.completedStage(read.get());
+    } catch (RuntimeException failed) {
+      return CompletableFuture.failedStage(failed);
+    }
+  }
+
+  @Override
+  public boolean readCached(String blobId, long from, byte[] into, int length) {
+    var blob = BlobId.parse(blobId);
+    return blob.lane() == BlobId.Lane.FILE && store.files().readCached(blob, from, into, length);
+  }
+
+  @Override
+  public CompletionStage<byte[]> readVerified(String blobId, int chunk) {
+    var blob = BlobId.parse(blobId);
+    return actors.ask(actors.reader(), () -> store.readVerified(blob, chunk));
+  }
+
+  @Override
+  public CompletionStage<int[]> held(List<String> blobIds) {
+    var blobs = blobIds.stream().map(BlobId::parse).toList();
+    return actors.ask(actors.reader(), () -> blobs.stream().mapToInt(store::held).toArray());
+  }
+
+  @Override
+  public CompletionStage<Void> delete(List<String> blobIds) {
+    var blobs = blobIds.stream().map(BlobId::parse).toList();
+    return actors.always(
+        actors.writer(),
+        () -> {
+          store.delete(blobs);
+          return null;
+        });
+  }
+
+  @Override
+  @Deprecated
+  public CompletionStage<Map<String, Integer>> blobs() {
+    return actors.ask(
+        actors.reader(),
+        () -> {
+          var found = new HashMap<String, Integer>();
+          store.catalogue().visit(blob -> found.put(blob.blobId(), blob.chunks()));
+          return Map.copyOf(found);
+        });
+  }
+
+  @Override
+  public Catalogue catalogue() {
+    return store.catalogue();
+  }
+
+  @Override
+  public boolean mayBeNew(String blobId) {
+    long millis = LocalBlobs.millisOf(blobId);
+    return millis >= earliest.get() && millis <= latest.get();
+  }
+
+  @Override
+  public boolean isOpen(String blobId) {
+    return open.contains(BlobId.parse(blobId));
+  }
+
+  /** Whether new objects are refused for lack of room. */
+  public boolean isFull() {
+    return store.isFull();
+  }
+
+  /** The state of the database; fails when it is closed. */
+  public DatabaseState state() {
+    return store.use(database -> DatabaseState.of(database.rocks));
+  }
+
+  /** The way in which large blobs are written to this disk. */
+  public WriteMode writeMode() {
+    return store.writeMode();
+  }
+
+  /** Waits for work in progress, then closes the store; later calls fail with CLOSED. Blocks. */
+  @Override
+  public void close() {
+    maintenance.cancel();
+    store.close();
+  }
+}

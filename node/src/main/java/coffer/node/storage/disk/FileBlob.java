@@ -1,0 +1,72 @@
+package coffer.node.storage.disk;
+
+import coffer.node.storage.BlobId;
+import coffer.node.storage.file.NewBlobFile;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A blob with a file of its own, which becomes visible and durable when it is finished. */
+final class FileBlob implements OpenBlob {
+  private final ChunkStore store;
+  private final BlobId id;
+  private final boolean replaces;
+  private @Nullable NewBlobFile file;
+
+  FileBlob(ChunkStore store, BlobId id, boolean replaces) {
+    this.store = store;
+    this.id = id;
+    this.replaces = replaces;
+  }
+
+  @Override
+  public BlobId id() {
+    return id;
+  }
+
+  @Override
+  public void append(byte[] bytes, int length) {
+    store.requireRoom(length);
+    store.use(
+        db -> {
+          if (file == null) {
+            file = store.createFile(id);
+          }
+          file.append(bytes, length);
+          return id;
+        });
+  }
+
+  @Override
+  public boolean finishIfFree() {
+    finish();
+    return true;
+  }
+
+  @Override
+  public void finish() {
+    store.use(
+        db -> {
+          if (file != null) {
+            var whole = file.complete();
+            store.shelved().change(db, id, () -> store.files().name(whole, id));
+          }
+          return id;
+        });
+  }
+
+  @Override
+  public void abandon() {
+    // Close it first: the store may be closed already.
+    if (file != null) {
+      try {
+        file.close();
+      } catch (IOException ignored) {
+        // The folder of unfinished files is emptied at start.
+      }
+    }
+    if (!replaces) {
+      store.delete(List.of(id));
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package coffer.node.storage.disk;
+
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.ChunkStoreException;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The guard of a disk's free space, which refuses writes before the disk is full. RocksDB and the
+ * Raft log stop all writes after a failed append until a restart, so they must never run into a
+ * full disk. Object data is refused first: the last {@link #LAST_PART} of the reserve is left for
+ * metadata changes such as deletions, and the rest for accepted data that is still in memory.
+ */
+public final class FreeSpace {
+  /**
+   * The reserve, or a quarter of a small disk. The memtables of both databases are flushed there,
+   * and a compaction writes several blob files of 256 MiB before it deletes any. With 256 MiB free,
+   * disks of 4 GiB filled up under constant overwrites.
+   */
+  private static final long RESERVE_BYTES_MAX = 1L << 30;
+
+  private static final int LAST_PART = 4;
+
+  /** Enough for what a fast disk takes in some minutes, or a tenth of a small one. */
+  private static final long SCARCE_BYTES_MAX = 64L << 30;
+
+  private static final int SCARCE_PART = 10;
+  private static final long CHECK_INTERVAL_NANOS = 100_000_000L;
+
+  /** What must be freed before a full disk takes objects again, or a quarter of the reserve. */
+  private static final long RELIEF_BYTES_MAX = 64L << 20;
+
+  private final FileStore disk;
+  private final long reserveBytes;
+  private final long scarceBytes;
+  private volatile long usableBytes;
+  private volatile long checkedAtNanos;
+  private volatile boolean full;
+
+  private FreeSpace(FileStore disk, long totalBytes) throws IOException {
+    this.disk = disk;
+    this.reserveBytes = Math.min(RESERVE_BYTES_MAX, totalBytes / 4);
+    this.scarceBytes = Math.min(SCARCE_BYTES_MAX, totalBytes / SCARCE_PART);
+    this.usableBytes = disk.getUsableSpace();
+    this.checkedAtNanos = System.nanoTime();
+  }
+
+  /** The guard of the disk that contains the folder. */
+  public static FreeSpace of(Path folder) throws IOException {
+    var disk = Files.getFileStore(folder);
+    return new FreeSpace(disk, disk.getTotalSpace());
+  }
+
+  /**
+   * Throws {@link ChunkStoreException.Kind#FULL} while the disk {@link #isFull is full}, and when
+   * {@code bytes} more would use the reserve.
+   */
+  void require(long bytes) {
+    if (isFull() || usable() - bytes < reserveBytes) {
+      throw new ChunkStoreException(ChunkStoreException.Kind.FULL, "the disk is full");
+    }
+  }
+
+  /**
+   * Whether objects of all sizes are refused: from when a whole chunk would use the reserve, until
+   * more is free again than the refused writes themselves give back.
+   */
+  boolean isFull() {
+    long room = usable() - reserveBytes;
+    boolean was = full;
+    long relief = was ? Math.min(RELIEF_BYTES_MAX, reserveBytes / LAST_PART) : 0;
+    boolean now = room < Math.max(BlobStore.CHUNK_BYTES, relief);
+    if (now != was) {
+      full = now;
+    }
+    return now;
+  }
+
+  /** Whether there is room for small metadata changes. */
+  public boolean forChanges() {
+    return usable() >= reserveBytes / LAST_PART;
+  }
+
+  /** Whether what can be deleted should be deleted soon, since writes would else be refused. */
+  boolean isScarce() {
+    return usable() < reserveBytes + scarceBytes;
+  }
+
+  /** Free bytes on the disk, measured at most 100 ms ago. */
+  long usable() {
+    if (System.nanoTime() - checkedAtNanos > CHECK_INTERVAL_NANOS) {
+      try {
+        usableBytes = disk.getUsableSpace();
+      } catch (IOException failed) {
+        throw new ChunkStoreException(ChunkStoreException.Kind.FAILED, failed.toString());
+      }
+      checkedAtNanos = System.nanoTime();
+    }
+    return usableBytes;
+  }
+}

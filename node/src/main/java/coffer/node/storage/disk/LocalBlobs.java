@@ -1,0 +1,106 @@
+package coffer.node.storage.disk;
+
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.partition.MemoryCatalogue;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.BlobWriter;
+import coffer.node.storage.ReadTarget;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The encrypted blobs on this node's own disk. No method blocks; stages fail with {@link
+ * coffer.node.storage.ChunkStoreException}. Blob ids are 32 lower-case hex digits; anything else is
+ * an IllegalArgumentException.
+ */
+public interface LocalBlobs {
+
+  /**
+   * Starts a blob with a new id from {@link #newBlobId}; nothing is written before its first chunk.
+   * While it is being written, a second writer is refused as BUSY, and abandoning that one changes
+   * nothing.
+   *
+   * @param storedBytes the whole length; empty only for ids made for an unknown one
+   */
+  BlobWriter begin(String blobId, OptionalLong storedBytes);
+
+  /**
+   * As {@link #begin}, for an id of another node. If a complete replica was fetched from others
+   * meanwhile, it is kept, whatever the writer does.
+   */
+  BlobWriter receive(String blobId, OptionalLong storedBytes);
+
+  /**
+   * As {@link #begin}, for a blob with an incomplete or damaged replica here: the new one replaces
+   * it. A large blob becomes visible only when {@link BlobWriter#finish} completes.
+   */
+  BlobWriter replace(String blobId, OptionalLong storedBytes);
+
+  /**
+   * Creates an id.
+   *
+   * @param storedBytes the whole length, if known; it selects the storage layout
+   * @param files whether all nodes know blobs with a file of their own
+   */
+  String newBlobId(OptionalLong storedBytes, boolean files);
+
+  /**
+   * Reads one chunk.
+   *
+   * @return the stored bytes, unless the disk has changed them; the receiver owns the array
+   */
+  CompletionStage<byte[]> read(String blobId, int chunk);
+
+  /** As {@link #read}; a short chunk may be read on the calling thread. */
+  CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into);
+
+  /** As {@link coffer.node.storage.BlobReader#readCached}. */
+  boolean readCached(String blobId, long from, byte[] into, int length);
+
+  /** As {@link #read}; fails with DAMAGED when the disk has changed the bytes. */
+  CompletionStage<byte[]> readVerified(String blobId, int chunk);
+
+  /** Number of chunks of each blob: 0 when it is missing or incomplete here. */
+  CompletionStage<int[]> held(List<String> blobIds);
+
+  /** Deletes blobs; ignores unknown ones. */
+  CompletionStage<Void> delete(List<String> blobIds);
+
+  /**
+   * All blobs with a chunk here, with the result of {@link #held}.
+   *
+   * @deprecated needs memory for each blob; use {@link #catalogue}
+   */
+  @Deprecated
+  CompletionStage<Map<String, Integer>> blobs();
+
+  /** The blobs here. The default, for stores that keep no catalogue, lists them all and blocks. */
+  default Catalogue catalogue() {
+    return new MemoryCatalogue(
+        blobs().toCompletableFuture().join().entrySet().stream()
+            .map(blob -> new HeldBlob(blob.getKey(), blob.getValue(), 0))
+            .toList());
+  }
+
+  /** Whether the blob is being written here. */
+  boolean isOpen(String blobId);
+
+  /** False only if no writer has begun the blob since this store was opened. */
+  default boolean mayBeNew(String blobId) {
+    return true;
+  }
+
+  /** Fails with FULL when the disk has no room for so many bytes. */
+  void requireRoom(long bytes);
+
+  /** Whether the disk will soon have no room for writes, unless something is deleted. */
+  boolean isRoomScarce();
+
+  /** The creation time of an id, by the clock of the node that created it, in ms since 1970. */
+  static long millisOf(String blobId) {
+    return BlobId.parse(blobId).millis();
+  }
+}

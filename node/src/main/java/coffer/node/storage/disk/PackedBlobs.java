@@ -1,0 +1,385 @@
+package coffer.node.storage.disk;
+
+import coffer.node.peer.partition.Digest;
+import coffer.node.runtime.mark.Watermark;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.journal.Journal;
+import coffer.node.storage.journal.Place;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+
+/**
+ * The store of packed blobs, those below {@link BlobId#FILE_BYTES_MIN}, which share files. Their
+ * chunks are written to a journal, where they are durable, and read from there until {@link
+ * JournalMover} has copied a full journal file into a RocksDB table and updated the blobs' rows.
+ * Safe for use by several threads.
+ */
+final class PackedBlobs implements AutoCloseable {
+  /** Rows that are changed under the lock at once, for about a millisecond. */
+  static final int STEP = 256;
+
+  /** The number of records limits the heap and the replay of a start, if blobs are tiny. */
+  static final Journal.Limits LIMITS = new Journal.Limits(64 << 20, ChunkLayout.CHUNK_BYTES, 8192);
+
+  private static final long COMPACTED_BYTES_MIN = 64L << 20;
+  private static final long COMPACTED_BYTES_MAX = 4L << 30;
+
+  final JournaledBlobs journaled = new JournaledBlobs();
+
+  private final Watermark watermark;
+  private final DeletedRecords deleted;
+  private final Journal journal;
+  private final JournalBackpressure room;
+
+  /** Bytes deleted since the last compaction; unknown at start, so the maximum is assumed. */
+  private long deletedBytes = COMPACTED_BYTES_MAX;
+
+  private PackedBlobs(Path folder, ChunkDatabase db, Runnable onFull, Watermark watermark)
+      throws IOException, RocksDBException {
+    this.watermark = watermark;
+    deleted = new DeletedRecords(folder.resolveSibling("deleted"));
+    journal =
+        Journal.open(
+            folder,
+            LIMITS,
+            PackedTables.highestNumber(db),
+            (place, head) -> replay(db, place, JournaledBlob.Head.of(head)),
+            onFull);
+    room = new JournalBackpressure(journal);
+    deleted.keepOnly(journal.full());
+    // Records may not have been synced before the restart, but are now.
+    journaled.all().stream().filter(JournaledBlob::allThere).forEach(this::setWhole);
+  }
+
+  /**
+   * @param folder of the journal
+   * @param onFull called when a journal file has become full
+   * @param watermark of RocksDB
+   */
+  static PackedBlobs open(Path folder, ChunkDatabase db, Runnable onFull, Watermark watermark)
+      throws IOException, RocksDBException {
+    return new PackedBlobs(folder, db, onFull, watermark);
+  }
+
+  private void replay(ChunkDatabase db, Place place, JournaledBlob.Head head) throws IOException {
+    if (deleted.has(head.blob(), place)) {
+      return;
+    }
+    try {
+      var blob = journaled.get(head.blob());
+      if (head.chunk() == 0 || blob == null) {
+        blob =
+            head.chunk() == 0 ? new JournaledBlob(head.blob(), head.chunks()) : restore(db, head);
+        journaled.put(blob, PackedRows.entry(db, blob.id()));
+      }
+      blob.placed(head.chunk(), place);
+    } catch (RocksDBException failed) {
+      throw new IOException(failed);
+    }
+  }
+
+  /**
+   * Restores a blob whose first chunks were moved to tables; one that was deleted since stays
+   * incomplete.
+   */
+  private static JournaledBlob restore(ChunkDatabase db, JournaledBlob.Head head)
+      throws RocksDBException {
+    var row = PackedRows.find(db, head.blob());
+    return row != null && row.chunks() == head.chunks()
+        ? new JournaledBlob(head.blob(), row)
+        : new JournaledBlob(head.blob(), head.chunks());
+  }
+
+  /**
+   * Appends a chunk.
+   *
+   * @throws ChunkStoreException {@link Kind#MISSING} when the blob was deleted since its first
+   *     chunk, {@link Kind#BUSY} when too many files wait to be moved
+   */
+  void append(ChunkDatabase db, JournaledBlob blob, int chunk, byte[] bytes, int length)
+      throws IOException {
+    room.await();
+    var head = JournaledBlob.head(blob.id(), chunk, blob.chunks());
+    journal.append(head, bytes, length, place -> placed(db, blob, chunk, place));
+    requireNotDeleted(blob);
+  }
+
+  private synchronized void placed(ChunkDatabase db, JournaledBlob blob, int chunk, Place place) {
+    if (chunk == 0) {
+      var replaced = journaled.get(blob.id());
+      try {
+        journaled.put(blob, PackedRows.entry(db, blob.id()));
+      } catch (RocksDBException failed) {
+        throw ChunkStoreException.of(failed);
+      }
+      if (replaced != null) {
+        replaced.deleted();
+      }
+    }
+    if (!blob.isDeleted()) {
+      blob.placed(chunk, place);
+    }
+  }
+
+  private synchronized void requireNotDeleted(JournaledBlob blob) {
+    if (blob.isDeleted()) {
+      throw new ChunkStoreException(
+          Kind.MISSING, "blob " + blob.id() + " was deleted while it was written");
+    }
+  }
+
+  /** Makes the blob durable and complete. */
+  void finish(JournaledBlob blob) throws IOException {
+    var last = last(blob);
+    if (last != null) {
+      journal.flush(last);
+    }
+    setWhole(blob);
+  }
+
+  /** As {@link #finish}, but returns false instead of waiting for another thread's sync. */
+  boolean finishIfFree(JournaledBlob blob) throws IOException {
+    var last = last(blob);
+    if (last != null && !journal.flushIfFree(last)) {
+      return false;
+    }
+    setWhole(blob);
+    return true;
+  }
+
+  private synchronized @Nullable Place last(JournaledBlob blob) {
+    return blob.last();
+  }
+
+  private synchronized void setWhole(JournaledBlob blob) {
+    requireNotDeleted(blob);
+    blob.whole();
+    journaled.changed(blob);
+  }
+
+  /** Reads one chunk; null when there is none. */
+  byte @Nullable [] read(ChunkDatabase db, BlobId id, int chunk, ChunkReading how)
+      throws IOException, RocksDBException {
+    // A chunk may be moved between the two lookups; then the next iteration finds it.
+    while (true) {
+      Place place = null;
+      long file = 0;
+      synchronized (this) {
+        var blob = journaled.get(id);
+        if (blob != null) {
+          place = blob.place(chunk);
+          file = blob.file(chunk);
+        }
+      }
+      if (place != null) {
+        var found = how.of(journal, place);
+        if (found != null) {
+          return found;
+        }
+      } else {
+        var row = file != 0 ? null : db.rocks.get(db.rows, id.bytes());
+        var number = row == null ? file : PackedRow.of(row).file(chunk);
+        var found = number == 0 ? null : PackedTables.read(db, number, id, chunk, how);
+        if (found != null || !isElsewhere(db, id, chunk, number)) {
+          return found;
+        }
+      }
+    }
+  }
+
+  /** Whether a chunk that was not found in that table has been moved to another. */
+  private boolean isElsewhere(ChunkDatabase db, BlobId id, int chunk, long number)
+      throws RocksDBException {
+    synchronized (this) {
+      var blob = journaled.get(id);
+      if (blob != null) {
+        return blob.place(chunk) != null || blob.file(chunk) != number;
+      }
+    }
+    var row = db.rocks.get(db.rows, id.bytes());
+    return row != null && PackedRow.of(row).file(chunk) != number;
+  }
+
+  /** Number of the blob's chunks if it is complete here, else 0. */
+  int held(ChunkDatabase db, BlobId id) throws RocksDBException {
+    synchronized (this) {
+      var blob = journaled.get(id);
+      if (blob != null) {
+        return blob.isWhole() ? blob.chunks() : 0;
+      }
+    }
+    var row = PackedRows.find(db, id);
+    return row == null ? 0 : row.wholeChunks();
+  }
+
+  /** The digests of all lanes, with each packed blob counted once. */
+  synchronized List<Digest> digests(ChunkDatabase db) {
+    var stored = db.catalogue().digests();
+    var more = journaled.tally.digests();
+    return IntStream.range(0, stored.size())
+        .mapToObj(at -> stored.get(at).plus(more.get(at)))
+        .toList();
+  }
+
+  /** Not synced: the quarantine takes a blob whose deletion was lost in a crash. */
+  synchronized void delete(ChunkDatabase db, BlobId id) throws RocksDBException {
+    var blob = journaled.get(id);
+    if (blob != null) {
+      journaled.remove(id);
+      blob.deleted();
+      deleted.add(blob);
+    }
+    deletedBytes += PackedRows.delete(db, id);
+  }
+
+  /** Gives rows from before the catalogue their entries. */
+  synchronized void enter(ChunkDatabase db, List<BlobId> blobs) throws RocksDBException {
+    PackedRows.enter(db, blobs);
+  }
+
+  /** Gives tables from before the catalogue their size. */
+  void enterTables(ChunkDatabase db) throws RocksDBException {
+    for (var table : PackedTables.sizes(db).entrySet()) {
+      synchronized (this) {
+        var usage = db.catalogue().usage(table.getKey());
+        if (usage.written() == 0) {
+          written(db, usage.table(), Math.max(table.getValue(), usage.live()));
+        }
+      }
+    }
+  }
+
+  /** Notes the weight of a new table. */
+  synchronized void written(ChunkDatabase db, long table, long weight) throws RocksDBException {
+    db.catalogue().written(table, weight);
+  }
+
+  /** The journal files that wait to be moved, oldest first. */
+  List<Long> fullFiles() {
+    return journal.full();
+  }
+
+  /** Releases a journal file whose blobs are settled and synced. */
+  void retire(long number) throws IOException {
+    journal.retire(number);
+    room.released();
+    deleted.drop(number);
+  }
+
+  /** The throttle for writing a table, which is off while more than one full journal file waits. */
+  CompactionThrottle pace() {
+    return new CompactionThrottle(
+        () -> journal.full().size() > 1, System::nanoTime, CompactionThrottle.Rest.THREAD);
+  }
+
+  /** The live chunks in a journal file. */
+  synchronized Map<PackedTables.Chunk, Place> chunksIn(long number) {
+    var chunks = new HashMap<PackedTables.Chunk, Place>();
+    for (var blob : journaled.all()) {
+      for (int chunk : blob.chunksIn(number)) {
+        chunks.put(
+            new PackedTables.Chunk(blob.id(), chunk), Objects.requireNonNull(blob.place(chunk)));
+      }
+    }
+    return chunks;
+  }
+
+  /**
+   * Reads a chunk to be moved; null when it was deleted meanwhile. Takes no lock, for which the
+   * mover would queue behind all writers.
+   */
+  @Nullable ByteBuffer readJournaled(BlobId id, Place place, ByteBuffer into) throws IOException {
+    return journaled.entry(id) == null ? null : journal.readChecked(place, into);
+  }
+
+  /** Writes the rows of blobs whose chunks in a journal file are in its table now, or lost. */
+  synchronized void settle(
+      ChunkDatabase db, long number, List<BlobId> ids, Set<PackedTables.Chunk> lost)
+      throws RocksDBException {
+    var rows = new HashMap<BlobId, PackedRow>();
+    for (var id : ids) {
+      var blob = journaled.get(id);
+      if (blob != null && blob.chunksIn(number).length > 0) {
+        rows.put(id, blob.rowAfter(number, lost));
+      }
+    }
+    PackedRows.put(db, rows);
+    rows.forEach(
+        (id, row) -> {
+          var blob = Objects.requireNonNull(journaled.get(id));
+          blob.moved(number, row);
+          if (blob.isSettled()) {
+            journaled.remove(id);
+          } else {
+            journaled.put(blob, row.entry(id));
+          }
+        });
+  }
+
+  /** Makes the rows durable; call before the data that they replace is deleted. */
+  void sync(ChunkDatabase db) throws IOException, RocksDBException {
+    long written = db.rocks.getLatestSequenceNumber();
+    db.rocks.syncWal();
+    watermark.advance(written);
+  }
+
+  /** The tables with chunks of blobs that are still in the journal in part. */
+  synchronized Set<Long> pinned() {
+    return journaled.all().stream()
+        .flatMapToLong(blob -> Arrays.stream(blob.files()))
+        .boxed()
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Updates rows after chunks were copied to another table. Rows that have changed since are left
+   * alone.
+   *
+   * @param copied the previous table of each chunk
+   * @param number of the new table
+   */
+  synchronized void exchange(
+      ChunkDatabase db, List<Map.Entry<PackedTables.Chunk, Long>> copied, long number)
+      throws RocksDBException {
+    var rows = new HashMap<BlobId, PackedRow>();
+    for (var copy : copied) {
+      var blob = copy.getKey().blob();
+      var row = rows.containsKey(blob) ? rows.get(blob) : PackedRows.find(db, blob);
+      if (row != null) {
+        rows.put(blob, row.moved(copy.getKey().number(), copy.getValue(), number));
+      }
+    }
+    PackedRows.put(db, rows);
+  }
+
+  /** Whether enough was deleted since the last compaction to look for garbage. */
+  synchronized boolean compactionIsDue(ChunkDatabase db) throws RocksDBException {
+    var due =
+        deletedBytes >= COMPACTED_BYTES_MAX
+            || (deletedBytes >= COMPACTED_BYTES_MIN
+                && deletedBytes
+                    >= db.rocks.getLongProperty(db.gathered, "rocksdb.live-sst-files-size") / 50);
+    if (due) {
+      deletedBytes = 0;
+    }
+    return due;
+  }
+
+  @Override
+  public void close() throws IOException {
+    journal.close();
+  }
+}

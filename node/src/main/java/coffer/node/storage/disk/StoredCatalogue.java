@@ -1,0 +1,227 @@
+package coffer.node.storage.disk;
+
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.Digest;
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.BlobId.Lane;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.catalogue.CatalogueRows;
+import coffer.node.storage.catalogue.Entry;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The catalogue of a chunk store: its {@link CatalogueRows}, with the {@link JournaledBlobs} laid
+ * over them. No answer is given before an audit has made up for the last crash. Methods fail with
+ * {@link Kind#BUSY} while it is not complete.
+ */
+final class StoredCatalogue implements Catalogue {
+  private static final Logger LOG = LoggerFactory.getLogger(StoredCatalogue.class);
+  private static final long PAUSE_NANOS_MIN = TimeUnit.MINUTES.toNanos(10);
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /** Audits that nobody has asked for take at most one part in so many of the time. */
+  private static final int PAUSES = 50;
+
+  private static final int PAGE = 1024;
+
+  private final ChunkStore store;
+  private final PackedBlobs packed;
+  private final Clock clock;
+  private final ReentrantLock auditing = new ReentrantLock();
+  private final AtomicBoolean started = new AtomicBoolean();
+  private volatile CatalogueAudit audit;
+  private volatile CatalogueRows rows;
+  private volatile long dueNanos = System.nanoTime();
+
+  StoredCatalogue(ChunkStore store, CatalogueRows rows, Clock clock) {
+    this.store = store;
+    this.packed = store.packed();
+    this.clock = clock;
+    this.rows = rows;
+    this.audit = new CatalogueAudit(store, rows, clock);
+  }
+
+  /** Call while the store is not in use, after it has opened its database or catalogue anew. */
+  void reopened(CatalogueRows anew) {
+    rows = anew;
+    audit = new CatalogueAudit(store, anew, clock);
+    dueNanos = System.nanoTime();
+  }
+
+  /** Starts an audit in the background, if one is due. */
+  void maintain() {
+    if (System.nanoTime() - dueNanos >= 0 && started.compareAndSet(false, true)) {
+      Thread.ofPlatform().name("coffer-chunk-audit").daemon().start(this::auditIfDue);
+    }
+  }
+
+  private void auditIfDue() {
+    auditing.lock();
+    try {
+      if (System.nanoTime() - dueNanos >= 0) {
+        auditCounting();
+      }
+    } catch (ChunkStoreException failed) {
+      dueNanos = System.nanoTime() + (failed.kind() == Kind.BUSY ? 0 : RETRY_NANOS);
+      if (failed.kind() != Kind.CLOSED) {
+        LOG.warn("cannot audit the catalogue of blobs: {}", failed.getMessage());
+      }
+    } finally {
+      auditing.unlock();
+      started.set(false);
+    }
+  }
+
+  @Override
+  public void audit() {
+    auditCounting();
+  }
+
+  /** As {@link #audit}; returns the number of files and tables that it has listed. */
+  long auditCounting() {
+    auditing.lock();
+    try {
+      long since = System.nanoTime();
+      boolean builds = !complete();
+      long listed = audit.run();
+      long now = System.nanoTime();
+      dueNanos = now + Math.max(PAUSE_NANOS_MIN, builds ? 0 : PAUSES * (now - since));
+      return listed;
+    } finally {
+      auditing.unlock();
+    }
+  }
+
+  @Override
+  public void onCorrection(Consumer<String> listener) {
+    store.shelved().onCorrection(listener);
+  }
+
+  @Override
+  public boolean complete() {
+    return rows.isComplete();
+  }
+
+  @Override
+  public Totals totals() {
+    var stored = rows.totals();
+    var journaled = packed.journaled.tally.totals();
+    return new Totals(
+        Math.max(0, stored.blobs() + journaled.blobs()),
+        Math.max(0, stored.storedBytes() + journaled.storedBytes()));
+  }
+
+  @Override
+  public List<Digest> digests() {
+    return answer(packed::digests);
+  }
+
+  @Override
+  public List<HeldBlob> page(int partition, Optional<String> after, int limit) {
+    var from = after.map(BlobId::parse);
+    return answer(
+        db -> {
+          var journaled = journaled(from, blob -> Entry.partitionOf(blob) == partition);
+          return merge(db.catalogue().page(partition, from, limit), journaled, limit);
+        });
+  }
+
+  /** Packed blobs by id, which is the order of their tables, then the shelves. */
+  @Override
+  public List<HeldBlob> inDiskOrder(Optional<String> after, int limit) {
+    var from = after.map(BlobId::parse);
+    var fromShelf = from.filter(blob -> blob.lane() != Lane.PACKED);
+    return answer(
+        db -> {
+          var found = new ArrayList<HeldBlob>();
+          if (fromShelf.isEmpty()) {
+            var journaled = journaled(from, blob -> true);
+            found.addAll(merge(PackedRows.page(db, from, limit), journaled, limit));
+          }
+          for (var entry : db.catalogue().shelved(fromShelf, limit - found.size())) {
+            found.add(entry.held());
+          }
+          return found;
+        });
+  }
+
+  @Override
+  public Optional<HeldBlob> find(String blobId) {
+    var blob = BlobId.parse(blobId);
+    return answer(
+        db -> {
+          var journaled = packed.journaled.entry(blob);
+          return Optional.ofNullable(journaled != null ? journaled : db.catalogue().find(blob))
+              .map(Entry::held);
+        });
+  }
+
+  /** Audits, and visits all blobs in the order of {@link #inDiskOrder}. */
+  void visit(Consumer<HeldBlob> visitor) {
+    audit();
+    var page = inDiskOrder(Optional.empty(), PAGE);
+    while (!page.isEmpty()) {
+      page.forEach(visitor);
+      page = inDiskOrder(Optional.of(page.getLast().blobId()), PAGE);
+    }
+  }
+
+  private List<Entry> journaled(Optional<BlobId> after, Predicate<BlobId> wanted) {
+    return packed.journaled.entries(
+        blob ->
+            wanted.test(blob) && (after.isEmpty() || BlobId.ORDER.compare(blob, after.get()) > 0));
+  }
+
+  private static List<HeldBlob> merge(List<Entry> stored, List<Entry> journaled, int limit) {
+    var byId = new TreeMap<BlobId, Entry>(BlobId.ORDER);
+    stored.forEach(entry -> byId.put(entry.blob(), entry));
+    for (var entry : journaled) {
+      if (byId.size() < limit
+          || limit > 0 && BlobId.ORDER.compare(entry.blob(), byId.lastKey()) <= 0) {
+        byId.put(entry.blob(), entry);
+      }
+      if (byId.size() > limit) {
+        byId.pollLastEntry();
+      }
+    }
+    return byId.values().stream().map(Entry::held).toList();
+  }
+
+  private <T> T answer(ChunkStore.Use<T> question) {
+    requireComplete();
+    if (audit.isOwed()) {
+      auditing.lock();
+      try {
+        if (audit.isOwed()) {
+          auditCounting();
+        }
+      } finally {
+        auditing.unlock();
+      }
+    }
+    return store.use(
+        db -> {
+          requireComplete();
+          return question.with(db);
+        });
+  }
+
+  private void requireComplete() {
+    if (!complete()) {
+      throw new ChunkStoreException(Kind.BUSY, "the catalogue of blobs is being built");
+    }
+  }
+}

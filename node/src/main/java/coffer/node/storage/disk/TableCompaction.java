@@ -1,0 +1,197 @@
+package coffer.node.storage.disk;
+
+import coffer.node.storage.ChunkStoreException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The compaction of packed tables, which frees the space of deleted blobs: live chunks of tables
+ * that are less than half full are copied to a new one, and the old ones deleted. Not thread-safe,
+ * and must not run concurrently with the move of a journal file.
+ */
+final class TableCompaction {
+  private static final Logger LOG = LoggerFactory.getLogger(TableCompaction.class);
+  private static final double LIVE_SHARE_MAX = 0.5;
+
+  /** Approximate limit of live bytes in a new table. */
+  private static final long COPIED_BYTES_MAX = 64L << 20;
+
+  /** Tables that are looked at in one step. */
+  private static final int PAGE = 1024;
+
+  private static final long DONE = -1;
+
+  private final PackedBlobs blobs;
+  private final Deque<List<Long>> chosen = new ArrayDeque<>();
+
+  /** The table at which the search for garbage goes on. */
+  private long next = DONE;
+
+  /** Tables with damaged bytes; they are kept, since reads must report the damage. */
+  private final Set<Long> damaged = new HashSet<>();
+
+  TableCompaction(PackedBlobs blobs) {
+    this.blobs = blobs;
+  }
+
+  /**
+   * Does a step of a compaction, if enough was deleted since the last one.
+   *
+   * @return whether there may be more to do
+   */
+  boolean compact(ChunkDatabase db, Path pending) throws IOException, RocksDBException {
+    if (!db.catalogue().isComplete()) {
+      return false;
+    }
+    if (!chosen.isEmpty()) {
+      copy(db, pending, chosen.remove());
+    } else if (next != DONE) {
+      search(db);
+    } else if (blobs.compactionIsDue(db)) {
+      next = 0;
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void search(ChunkDatabase db) throws RocksDBException {
+    var page = db.catalogue().tables(next, PAGE);
+    next = page.size() < PAGE ? DONE : page.getLast().table() + 1;
+    var sizes = new HashMap<Long, Long>();
+    var live = new HashMap<Long, Long>();
+    for (var usage : page) {
+      sizes.put(usage.table(), usage.written());
+      live.put(usage.table(), Math.max(0, usage.live()));
+    }
+    sizes.keySet().removeAll(blobs.pinned());
+    sizes.keySet().removeAll(damaged);
+    chosen.addAll(choose(sizes, live));
+  }
+
+  /**
+   * Groups tables to be merged into one each; those without live bytes are in the first group.
+   *
+   * @param sizes weights of the tables, by number
+   * @param live weights that rows refer to, by number
+   */
+  static List<List<Long>> choose(Map<Long, Long> sizes, Map<Long, Long> live) {
+    var candidates =
+        sizes.keySet().stream()
+            .filter(
+                table ->
+                    live.getOrDefault(table, 0L) < LIVE_SHARE_MAX * sizes.getOrDefault(table, 0L))
+            .sorted(Comparator.comparing(table -> live.getOrDefault(table, 0L)))
+            .toList();
+    var chosen = new ArrayList<List<Long>>();
+    var together = new ArrayList<Long>();
+    long bytes = 0;
+    for (var table : candidates) {
+      var more = live.getOrDefault(table, 0L);
+      if (bytes + more > COPIED_BYTES_MAX && !together.isEmpty()) {
+        chosen.add(List.copyOf(together));
+        together.clear();
+        bytes = 0;
+      }
+      together.add(table);
+      bytes += more;
+    }
+    // Rewriting a single table would gain too little.
+    if (together.size() > 1 || bytes == 0 && !together.isEmpty()) {
+      chosen.add(together);
+    }
+    return chosen;
+  }
+
+  private void copy(ChunkDatabase db, Path pending, List<Long> tables)
+      throws IOException, RocksDBException {
+    var readable = new ArrayList<Long>();
+    var alive = new HashMap<PackedTables.Chunk, Long>();
+    for (long table : tables) {
+      var found = alive(db, table);
+      if (found != null) {
+        readable.add(table);
+        found.forEach(chunk -> alive.put(chunk, table));
+      }
+    }
+    if (!alive.isEmpty()) {
+      // After a crash the catalogue may name a table that does not exist, and is dropped below.
+      long number = Math.max(PackedTables.nextCompacted(db), Collections.max(tables) + 1);
+      rewrite(db, pending, alive, number);
+    }
+    // Also for deletions: a row that a power cut brings back must find its table.
+    blobs.sync(db);
+    for (long table : readable) {
+      PackedTables.drop(db, table);
+      db.catalogue().dropped(table);
+    }
+  }
+
+  /**
+   * @param alive the present table of each chunk
+   */
+  private void rewrite(
+      ChunkDatabase db, Path pending, Map<PackedTables.Chunk, Long> alive, long number)
+      throws IOException, RocksDBException {
+    // Noted first, so that a later compaction finds the table if this one does not get to its end.
+    blobs.written(db, number, 0);
+    blobs.sync(db);
+    long weight =
+        PackedTables.write(
+            db,
+            pending,
+            number,
+            List.copyOf(alive.keySet()),
+            blobs.pace(),
+            (chunk, into) -> body(db, alive.getOrDefault(chunk, 0L), chunk, into));
+    blobs.written(db, number, weight);
+    blobs.pace().inSteps(List.copyOf(alive.entrySet()), some -> blobs.exchange(db, some, number));
+  }
+
+  private static @Nullable ByteBuffer body(
+      ChunkDatabase db, long table, PackedTables.Chunk chunk, ByteBuffer into)
+      throws RocksDBException {
+    var body = PackedTables.read(db, table, chunk.blob(), chunk.number(), ChunkReading.VERIFIED);
+    return body == null ? null : into.clear().put(body).flip();
+  }
+
+  /** The chunks in a table that rows refer to; null when it is damaged. */
+  private @Nullable List<PackedTables.Chunk> alive(ChunkDatabase db, long table)
+      throws RocksDBException {
+    var alive = new ArrayList<PackedTables.Chunk>();
+    try {
+      PackedTables.visit(
+          db,
+          table,
+          chunk -> {
+            var row = PackedRows.find(db, chunk.blob());
+            if (row != null && row.file(chunk.number()) == table) {
+              alive.add(chunk);
+            }
+          });
+      return alive;
+    } catch (RocksDBException failed) {
+      if (!ChunkStoreException.isDamage(failed)) {
+        throw failed;
+      }
+      LOG.error("table {} is damaged and will not be compacted: {}", table, failed.getMessage());
+      damaged.add(table);
+      return null;
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package coffer.node.storage.file;
+
+import coffer.node.storage.BlobId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+
+/**
+ * The file of a blob that is being written. Not thread-safe. Direct writes take whole blocks only:
+ * the bytes after the last one wait for the next chunk, and the end of the file is written through
+ * the page cache.
+ */
+public final class NewBlobFile implements AutoCloseable {
+  private final BlobId blob;
+  private final Path path;
+  private final FileChannel channel;
+  private final WriteMode mode;
+  private final BlockBuffers buffers;
+  private final byte[] rest = new byte[BlockBuffers.BLOCK_BYTES];
+  private int restBytes;
+  private long written;
+
+  /** The part that the kernel has been asked to write. */
+  private long begun;
+
+  private int[] sums = new int[1];
+  private int chunks;
+
+  /**
+   * @param path of an empty file
+   */
+  NewBlobFile(BlobId blob, Path path, WriteMode mode, BlockBuffers buffers) throws IOException {
+    this.blob = blob;
+    this.path = path;
+    this.mode = mode;
+    this.buffers = buffers;
+    this.channel = mode.open(path);
+  }
+
+  /** Appends the next chunk. */
+  public void append(byte[] chunk, int length) throws IOException {
+    beginWrites();
+    var sum = new CRC32C();
+    var buffer = buffers.take().put(rest, 0, restBytes);
+    try {
+      for (int from = 0; from < length; from += mode.pieceBytes) {
+        int piece = Math.min(mode.pieceBytes, length - from);
+        sum.update(chunk, from, piece);
+        write(channel, buffer.put(chunk, from, piece).flip(), mode.blockBytes);
+        buffer.compact();
+      }
+      restBytes = buffer.flip().remaining();
+      buffer.get(rest, 0, restBytes);
+    } finally {
+      buffers.give(buffer);
+    }
+    if (chunks == sums.length) {
+      sums = Arrays.copyOf(sums, 2 * chunks);
+    }
+    sums[chunks] = (int) sum.getValue();
+    chunks++;
+  }
+
+  /** A single chunk is written by the final flush alone. */
+  private void beginWrites() {
+    long whole = written - written % BlockBuffers.BLOCK_BYTES;
+    if (mode == WriteMode.CACHED && whole > begun) {
+      EarlyWrites.start(path, begun, whole - begun);
+      begun = whole;
+    }
+  }
+
+  /** Writes the whole blocks of the buffer; the rest remains in it. */
+  private void write(FileChannel to, ByteBuffer bytes, int blockBytes) throws IOException {
+    int end = bytes.limit();
+    bytes.limit(end - end % blockBytes);
+    while (bytes.hasRemaining()) {
+      written += to.write(bytes, written);
+    }
+    bytes.limit(end);
+  }
+
+  /** Writes the footer, makes the content durable, and returns where the file is. */
+  public Path complete() throws IOException {
+    var footer = new BlobFooter(blob, written + restBytes, Arrays.copyOf(sums, chunks)).bytes();
+    var end = ByteBuffer.allocate(restBytes + footer.remaining());
+    end.put(rest, 0, restBytes).put(footer).flip();
+    if (mode == WriteMode.DIRECT) {
+      try (var cached = WriteMode.CACHED.open(path)) {
+        write(cached, end, 1);
+        cached.force(false);
+      }
+    } else {
+      write(channel, end, 1);
+      channel.force(false);
+    }
+    channel.close();
+    return path;
+  }
+
+  BlobId blob() {
+    return blob;
+  }
+
+  /** Deletes the file, unless it was finished. */
+  @Override
+  public void close() throws IOException {
+    channel.close();
+    Files.deleteIfExists(path);
+  }
+}

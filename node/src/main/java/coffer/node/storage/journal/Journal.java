@@ -1,0 +1,356 @@
+package coffer.node.storage.journal;
+
+import coffer.kms.durable.DurableFile;
+import coffer.node.runtime.mark.Watermark;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write-ahead log of records with a short header and a body. Threads that wait for durability
+ * share syncs (group commit). A full file is followed by the next, and kept until it is retired.
+ * Safe for use by several threads; blocks.
+ *
+ * <p>The folder holds {@link JournalFile}s and {@code watermark}, a {@link Watermark} of {@code
+ * file number << 32 | offset}: the end of the last acknowledged record. A journal that ends before
+ * it has lost acknowledged records.
+ */
+public final class Journal implements AutoCloseable {
+
+  /** A visitor of the records found when the journal is opened, oldest first. */
+  public interface Replay {
+    /**
+     * @param head the record's header
+     */
+    void record(Place place, ByteBuffer head) throws IOException;
+  }
+
+  /**
+   * The limits of a journal.
+   *
+   * @param fileBytes size at which the next file is started
+   * @param bodyBytesMax longest body
+   * @param fileRecords number of records at which the next file is started
+   */
+  public record Limits(int fileBytes, int bodyBytesMax, int fileRecords) {
+    public Limits(int fileBytes, int bodyBytesMax) {
+      this(fileBytes, bodyBytesMax, Integer.MAX_VALUE);
+    }
+  }
+
+  private final Path folder;
+  private final Limits limits;
+  private final Watermark watermark;
+  private final Runnable onFull;
+  private final ByteBuffer buffer;
+
+  /** All files, by number; records are appended to the last. */
+  private final ConcurrentNavigableMap<Long, JournalFile> files = new ConcurrentSkipListMap<>();
+
+  private final ReentrantLock flushing = new ReentrantLock();
+
+  /** The files with unsynced records, including the current one. */
+  private List<JournalFile> unflushed = new ArrayList<>();
+
+  private JournalFile current;
+  private int currentRecords;
+  private boolean failed;
+
+  private Journal(
+      Path folder, Limits limits, Watermark watermark, Runnable onFull, JournalFile current) {
+    this.folder = folder;
+    this.limits = limits;
+    this.watermark = watermark;
+    this.onFull = onFull;
+    this.buffer = ByteBuffer.allocateDirect(recordBytesMax(limits.bodyBytesMax()));
+    this.current = current;
+  }
+
+  /**
+   * Opens the journal in {@code folder}, and creates it if there is none. Existing files are
+   * replayed and no longer written to.
+   *
+   * @param after the next file gets a higher number than this
+   * @param onFull called by an appending thread when a file has become full
+   * @throws DamagedJournalException when acknowledged records are missing
+   */
+  public static Journal open(Path folder, Limits limits, long after, Replay replay, Runnable onFull)
+      throws IOException {
+    DurableFile.createFolders(folder);
+    var watermark = Watermark.open(folder.resolve("watermark"));
+    var found = new ArrayList<JournalFile>();
+    try {
+      var number = Math.max(after, replay(folder, limits, watermark, replay, found)) + 1;
+      var current = JournalFile.create(folder, number);
+      DurableFile.forceFolder(folder);
+      var journal = new Journal(folder, limits, watermark, onFull, current);
+      found.forEach(file -> journal.files.put(file.number(), file));
+      journal.files.put(number, current);
+      journal.unflushed.add(current);
+      return journal;
+    } catch (IOException | RuntimeException unopened) {
+      watermark.close();
+      for (var file : found) {
+        file.close();
+      }
+      throw unopened;
+    }
+  }
+
+  /** Returns the highest file number. */
+  private static long replay(
+      Path folder, Limits limits, Watermark watermark, Replay replay, List<JournalFile> found)
+      throws IOException {
+    var numbers = numbers(folder);
+    var unread = new ArrayList<JournalFile>();
+    long recovered = 0;
+    boolean continues = true;
+    for (var number : numbers) {
+      var file = JournalFile.reopen(folder, number);
+      if (continues) {
+        found.add(file);
+        continues = file.visit(limits.bodyBytesMax(), replay::record);
+        recovered = sequence(number, file.end());
+      } else {
+        unread.add(file);
+        file.close();
+      }
+    }
+    if (recovered < watermark.sequence()) {
+      throw new DamagedJournalException(
+          "it ends in file %d at byte %d, but records were acknowledged up to file %d, byte %d"
+              .formatted(
+                  recovered >>> 32,
+                  recovered & 0xffff_ffffL,
+                  watermark.sequence() >>> 32,
+                  watermark.sequence() & 0xffff_ffffL));
+    }
+    // Nothing in these files was acknowledged, since the file before them was never completed.
+    for (var file : unread) {
+      file.remove();
+    }
+    if (!continues) {
+      // New records go to a new file.
+      found.getLast().appendEnd(ByteBuffer.allocate(JournalFile.PREFIX_BYTES));
+    }
+    for (var file : found) {
+      // Records that were replayed must also survive the next power cut.
+      file.force();
+    }
+    return numbers.isEmpty() ? 0 : numbers.getLast();
+  }
+
+  private static List<Long> numbers(Path folder) throws IOException {
+    try (var paths = Files.list(folder)) {
+      return paths.map(JournalFile::numberOf).filter(number -> number >= 0).sorted().toList();
+    }
+  }
+
+  private static long sequence(long file, int offset) {
+    return file << 32 | offset;
+  }
+
+  /**
+   * Appends a record, which is durable only after {@link #flush}.
+   *
+   * @param head at most 255 bytes
+   * @param body its first {@code length} bytes are consumed before this returns
+   * @param placed receives the position before the file can be {@link #full}; must not block
+   */
+  public void append(byte[] head, byte[] body, int length, Consumer<Place> placed)
+      throws IOException {
+    boolean full = false;
+    synchronized (this) {
+      if (failed) {
+        throw new IOException("the journal has failed to sync");
+      }
+      var bytes = JournalFile.PREFIX_BYTES + head.length + length;
+      if (current.end() + bytes + JournalFile.PREFIX_BYTES > limits.fileBytes()
+          || currentRecords == limits.fileRecords()) {
+        next();
+        full = true;
+      }
+      var place = current.append(buffer, head, body, length);
+      currentRecords++;
+      placed.accept(place);
+    }
+    if (full) {
+      onFull.run();
+    }
+  }
+
+  private void next() throws IOException {
+    var next = JournalFile.create(folder, current.number() + 1);
+    try {
+      DurableFile.forceFolder(folder);
+      current.appendEnd(buffer);
+    } catch (IOException unwritten) {
+      next.remove();
+      throw unwritten;
+    }
+    files.put(next.number(), next);
+    unflushed.add(next);
+    current = next;
+    currentRecords = 0;
+  }
+
+  /** Returns when the record, and all before it, are durable. */
+  public void flush(Place place) throws IOException {
+    if (isDurable(place)) {
+      return;
+    }
+    flushing.lock();
+    try {
+      flushUnlessDurable(place);
+    } finally {
+      flushing.unlock();
+    }
+  }
+
+  /**
+   * As {@link #flush}, but returns at once when another thread is syncing, possibly without this
+   * record.
+   *
+   * @return whether the record is durable
+   */
+  public boolean flushIfFree(Place place) throws IOException {
+    if (isDurable(place)) {
+      return true;
+    }
+    if (!flushing.tryLock()) {
+      return false;
+    }
+    try {
+      flushUnlessDurable(place);
+      return true;
+    } finally {
+      flushing.unlock();
+    }
+  }
+
+  private boolean isDurable(Place place) {
+    return watermark.sequence() >= sequence(place.file(), place.end());
+  }
+
+  /** The previous holder of the lock may have synced the record. */
+  private void flushUnlessDurable(Place place) throws IOException {
+    if (!isDurable(place)) {
+      flushAll();
+    }
+  }
+
+  private void flushAll() throws IOException {
+    List<JournalFile> written;
+    long end;
+    synchronized (this) {
+      if (failed) {
+        throw new IOException("the journal has failed to sync");
+      }
+      written = unflushed;
+      unflushed = new ArrayList<>(List.of(current));
+      end = sequence(current.number(), current.end());
+    }
+    try {
+      for (var file : written) {
+        file.force();
+      }
+      watermark.advance(end);
+    } catch (IOException unflushable) {
+      // After a failed fsync the disk's state is unknown, and a second fsync may wrongly succeed.
+      synchronized (this) {
+        failed = true;
+      }
+      throw unflushable;
+    }
+  }
+
+  /**
+   * Reads a record's body without verifying it; null when its file was removed.
+   *
+   * @param into has the length of the body, and is returned
+   */
+  public byte @Nullable [] read(Place place, byte[] into) throws IOException {
+    var file = files.get(place.file());
+    return file == null ? null : orRemoved(place, file.body(place, into));
+  }
+
+  /**
+   * As {@link #read}, into a new array, after verifying the checksum.
+   *
+   * @throws DamagedJournalException when the record has changed
+   */
+  public byte @Nullable [] readChecked(Place place) throws IOException {
+    var body = readChecked(place, ByteBuffer.allocate(place.recordBytes()));
+    if (body == null) {
+      return null;
+    }
+    var bytes = new byte[body.remaining()];
+    body.get(bytes);
+    return bytes;
+  }
+
+  /**
+   * As {@link #readChecked(Place)}.
+   *
+   * @param into a buffer of at least {@link #recordBytesMax}, which is overwritten
+   * @return the body, within that buffer
+   */
+  public @Nullable ByteBuffer readChecked(Place place, ByteBuffer into) throws IOException {
+    var file = files.get(place.file());
+    return file == null ? null : orRemoved(place, file.checkedBody(place, into));
+  }
+
+  /** The largest size of a record with a body of this length. */
+  public static int recordBytesMax(int bodyBytes) {
+    return JournalFile.PREFIX_BYTES + JournalFile.HEAD_BYTES_MAX + bodyBytes;
+  }
+
+  /**
+   * A closed file that was not removed, for example because a thread was interrupted, is an error.
+   */
+  private <T> @Nullable T orRemoved(Place place, @Nullable T body) throws IOException {
+    if (body == null && files.containsKey(place.file())) {
+      throw new IOException("a journal file is closed");
+    }
+    return body;
+  }
+
+  /** The full files, oldest first. */
+  public synchronized List<Long> full() {
+    return List.copyOf(files.headMap(current.number()).keySet());
+  }
+
+  /** Releases a {@link #full} file. One such file is kept to be overwritten by a later one. */
+  public void retire(long number) throws IOException {
+    JournalFile file;
+    // A sync in progress may include the file.
+    flushing.lock();
+    try {
+      synchronized (this) {
+        file = files.remove(number);
+        unflushed.remove(file);
+      }
+    } finally {
+      flushing.unlock();
+    }
+    if (file != null) {
+      file.retire();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (var file : files.values()) {
+      file.close();
+    }
+    watermark.close();
+  }
+}

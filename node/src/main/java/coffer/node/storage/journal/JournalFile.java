@@ -1,0 +1,230 @@
+package coffer.node.storage.journal;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file of a {@link Journal}: a sequence of records, each
+ *
+ * <pre>
+ * CRC32C of all that follows (u32) | kind (u8: 1 record, 2 end) | length of the head (u8) |
+ * zero (u16) | number of the file (u64) | length of the body (u32) | head | body
+ * </pre>
+ *
+ * A record of kind 2 has neither head nor body, and marks that the journal continues in the next
+ * file. The number distinguishes the file's records from older ones that remain after them when a
+ * file is reused.
+ */
+final class JournalFile implements AutoCloseable {
+  static final int PREFIX_BYTES = 20;
+  static final int HEAD_BYTES_MAX = 255;
+
+  private static final String SUFFIX = ".journal";
+  private static final String SPARE = "spare";
+  private static final byte RECORD = 1;
+  private static final byte END = 2;
+
+  /** A visitor of a file's records, in order. */
+  interface Visitor {
+    void record(Place place, ByteBuffer head) throws IOException;
+  }
+
+  private final long number;
+  private final Path path;
+  private final FileChannel channel;
+  private int end;
+
+  private JournalFile(long number, Path path, FileChannel channel) {
+    this.number = number;
+    this.path = path;
+    this.channel = channel;
+  }
+
+  /**
+   * Creates a file, reusing one that was {@link #retire}d if there is one: overwriting allocated
+   * blocks leaves the file's metadata unchanged, which halves the time of a sync.
+   */
+  static JournalFile create(Path folder, long number) throws IOException {
+    var spare = folder.resolve(SPARE);
+    if (Files.exists(spare)) {
+      Files.move(spare, folder.resolve(name(number)), StandardCopyOption.ATOMIC_MOVE);
+    }
+    return open(
+        folder,
+        number,
+        StandardOpenOption.CREATE,
+        StandardOpenOption.READ,
+        StandardOpenOption.WRITE);
+  }
+
+  /** Opens an existing file for reading. */
+  static JournalFile reopen(Path folder, long number) throws IOException {
+    return open(folder, number, StandardOpenOption.READ, StandardOpenOption.WRITE);
+  }
+
+  private static JournalFile open(Path folder, long number, StandardOpenOption... how)
+      throws IOException {
+    var path = folder.resolve(name(number));
+    return new JournalFile(number, path, FileChannel.open(path, how));
+  }
+
+  private static String name(long number) {
+    return "%016d%s".formatted(number, SUFFIX);
+  }
+
+  /** The number in a file's name, or -1 for any other file. */
+  static long numberOf(Path path) {
+    var name = path.getFileName().toString();
+    return name.matches("[0-9]{16}\\" + SUFFIX) ? Long.parseLong(name, 0, 16, 10) : -1;
+  }
+
+  long number() {
+    return number;
+  }
+
+  Path path() {
+    return path;
+  }
+
+  /** The end of the last record. */
+  int end() {
+    return end;
+  }
+
+  /**
+   * Appends a record; after a failure, the next one overwrites it.
+   *
+   * @param buffer large enough for the record
+   */
+  Place append(ByteBuffer buffer, byte[] head, byte[] body, int length) throws IOException {
+    write(buffer, RECORD, head, body, length);
+    var place = new Place(number, end, head.length, length);
+    end = place.end();
+    return place;
+  }
+
+  /** Appends the end mark. */
+  void appendEnd(ByteBuffer buffer) throws IOException {
+    write(buffer, END, new byte[0], new byte[0], 0);
+    end += PREFIX_BYTES;
+  }
+
+  private void write(ByteBuffer buffer, byte kind, byte[] head, byte[] body, int length)
+      throws IOException {
+    buffer.clear();
+    buffer.putInt(0).put(kind).put((byte) head.length).putShort((short) 0);
+    buffer.putLong(number).putInt(length).put(head).put(body, 0, length).flip();
+    var crc = new CRC32C();
+    crc.update(buffer.position(Integer.BYTES));
+    buffer.putInt(0, (int) crc.getValue()).rewind();
+    while (buffer.hasRemaining()) {
+      channel.write(buffer, (long) end + buffer.position());
+    }
+  }
+
+  /** Syncs the file: appended records survive a power cut. */
+  void force() throws IOException {
+    channel.force(false);
+  }
+
+  /** Reads a record's body without verifying it; null when the file is closed. */
+  byte @Nullable [] body(Place place, byte[] into) throws IOException {
+    return fill(ByteBuffer.wrap(into), place.bodyOffset()) ? into : null;
+  }
+
+  /**
+   * As {@link #body}, after verifying the checksum.
+   *
+   * @param into receives the whole record, and is returned positioned at the body
+   * @throws DamagedJournalException when the record has changed
+   */
+  @Nullable ByteBuffer checkedBody(Place place, ByteBuffer into) throws IOException {
+    var record = into.clear().limit(place.recordBytes());
+    if (!fill(record, place.offset())) {
+      return null;
+    }
+    if (!isValid(record.flip())) {
+      throw new DamagedJournalException("a record of " + path.getFileName() + " is damaged");
+    }
+    return record.position(record.limit() - place.bodyBytes());
+  }
+
+  private boolean fill(ByteBuffer buffer, long offset) throws IOException {
+    try {
+      while (buffer.hasRemaining()) {
+        if (channel.read(buffer, offset + buffer.position()) < 0) {
+          throw new DamagedJournalException(path.getFileName() + " is truncated");
+        }
+      }
+      return true;
+    } catch (ClosedChannelException removed) {
+      return false;
+    }
+  }
+
+  private boolean isValid(ByteBuffer record) {
+    var crc = new CRC32C();
+    crc.update(record.slice(Integer.BYTES, record.limit() - Integer.BYTES));
+    return record.getInt(0) == (int) crc.getValue() && record.getLong(8) == number;
+  }
+
+  /**
+   * Reads all records, up to the end mark or the first incomplete one.
+   *
+   * @param bodyBytesMax a longer body means that there is no valid record
+   * @return whether the end mark was found
+   */
+  boolean visit(int bodyBytesMax, Visitor visitor) throws IOException {
+    var size = channel.size();
+    end = 0;
+    while (end + PREFIX_BYTES <= size) {
+      var prefix = ByteBuffer.allocate(PREFIX_BYTES);
+      fill(prefix, end);
+      int headBytes = Byte.toUnsignedInt(prefix.get(5));
+      int bodyBytes = prefix.getInt(16);
+      if (bodyBytes < 0 || bodyBytes > bodyBytesMax) {
+        return false;
+      }
+      var place = new Place(number, end, headBytes, bodyBytes);
+      if (place.end() > size) {
+        return false;
+      }
+      var record = ByteBuffer.allocate(place.end() - end);
+      fill(record, end);
+      if (!isValid(record.flip())) {
+        return false;
+      }
+      end = place.end();
+      if (record.get(4) == END) {
+        return true;
+      }
+      visitor.record(place, record.slice(PREFIX_BYTES, headBytes));
+    }
+    return false;
+  }
+
+  /** Closes the file, and keeps it to be overwritten by a later one. */
+  void retire() throws IOException {
+    close();
+    Files.move(path, path.resolveSibling(SPARE), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Closes and deletes the file. */
+  void remove() throws IOException {
+    close();
+    Files.deleteIfExists(path);
+  }
+
+  @Override
+  public void close() throws IOException {
+    channel.close();
+  }
+}

@@ -1,0 +1,122 @@
+package coffer.node.storage.quarantine;
+
+import coffer.node.peer.partition.BlobList;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.node.runtime.mark.RequestFile;
+import coffer.node.storage.disk.LocalBlobs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@link Quarantine} of a data folder: its list outlasts the process, and an operator can
+ * resume it. Whatever happens to the list only makes blobs stay longer.
+ */
+public final class KeptQuarantine implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(KeptQuarantine.class);
+  private static final String RESUME = "quarantine-resume";
+  private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(1);
+
+  /** What a crash adds to a quarantine at most. */
+  private static final Duration KEEP_INTERVAL = Duration.ofMinutes(10);
+
+  private final Path folder;
+  private final Quarantine quarantine;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("coffer-quarantine").daemon().factory());
+
+  /** After a restart in this process the folder is that of the next quarantine. */
+  private volatile boolean closed;
+
+  /**
+   * Reads the list of a locked data folder, and starts to take requests.
+   *
+   * @param period how long a blob stays, in running time of the node
+   * @param steady a clock that never jumps
+   */
+  public KeptQuarantine(
+      Path folder, LocalBlobs local, BlobList index, Duration period, InstantSource steady) {
+    this.folder = folder;
+    quarantine = new Quarantine(local, index, period, steady, read(folder), this::keep);
+    // A request from before the start was meant for other blobs.
+    takeRequest();
+    repeat("resuming the sweep", this::resumeIfAsked, REQUEST_INTERVAL);
+    repeat("keeping the quarantine", quarantine::keepTime, KEEP_INTERVAL);
+  }
+
+  /** The request that the running node of a folder lets its paused sweep go on. */
+  public static RequestFile resumeRequest(Path folder) {
+    return new RequestFile(folder.resolve(RESUME));
+  }
+
+  public Quarantine quarantine() {
+    return quarantine;
+  }
+
+  private static QuarantineList read(Path folder) {
+    try {
+      return QuarantineFile.read(folder);
+    } catch (IOException unreadable) {
+      LOG.warn("the quarantine of unreferenced blobs begins anew: {}", unreadable.getMessage());
+      discard(folder);
+      return QuarantineList.EMPTY;
+    }
+  }
+
+  private void repeat(String name, Runnable work, Duration pause) {
+    var task = new RepeatedTask(name, work);
+    thread.scheduleWithFixedDelay(task, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void resumeIfAsked() {
+    if (takeRequest()) {
+      quarantine.resume();
+    }
+  }
+
+  private boolean takeRequest() {
+    try {
+      return resumeRequest(folder).take();
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot delete " + folder.resolve(RESUME), failed);
+    }
+  }
+
+  /** A full disk must not stop the sweep that makes room. */
+  private void keep(QuarantineList list) {
+    try {
+      if (!closed) {
+        QuarantineFile.write(folder, list);
+      }
+    } catch (IOException failed) {
+      LOG.warn(
+          "cannot write the quarantine's list; a restart begins it anew: {}", failed.getMessage());
+      discard(folder);
+    }
+  }
+
+  /** An outdated list may name a blob that had left the quarantine meanwhile. */
+  private static void discard(Path folder) {
+    try {
+      QuarantineFile.delete(folder);
+    } catch (IOException failed) {
+      LOG.warn("cannot delete the quarantine's outdated list: {}", failed.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    // An interrupt would close the file during a write.
+    thread.shutdown();
+    quarantine.keepTime();
+    closed = true;
+  }
+}

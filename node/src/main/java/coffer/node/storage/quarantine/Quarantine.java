@@ -1,0 +1,245 @@
+package coffer.node.storage.quarantine;
+
+import coffer.node.peer.partition.BlobList;
+import coffer.node.peer.partition.Differences;
+import coffer.node.peer.partition.Partitions;
+import coffer.node.storage.disk.LocalBlobs;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The only way by which a node deletes a blob because no row names it. That alone proves nothing:
+ * the index may be what is wrong. So the blob stays where it is, readable as soon as a row names it
+ * again, and is deleted only if it was unreferenced at every look for the whole period, and still
+ * is right before. More such blobs than interrupted writes explain pause all of this, until rows
+ * name them again or an operator resumes it.
+ *
+ * <p>One thread sweeps; any may ask for the {@link #state}.
+ */
+public final class Quarantine {
+  /** The period if none is configured. */
+  public static final Duration USUAL_PERIOD = Duration.ofDays(1);
+
+  /** The longest period while the disk is nearly full. */
+  public static final Duration SCARCE_PERIOD = Duration.ofHours(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
+  private static final int BATCH = 500;
+
+  /** The rows are scanned once for about so many blobs that are due. */
+  private static final int CONFIRMED_AT_ONCE = 100_000;
+
+  private final LocalBlobs local;
+  private final BlobList index;
+  private final Duration period;
+  private final InstantSource steady;
+  private final Consumer<QuarantineList> keep;
+  private volatile QuarantineList list;
+  private Instant listAt;
+  private Optional<QuarantineList.Entry> oldest;
+
+  /**
+   * What operators see of a quarantine.
+   *
+   * @param blobs number of blobs in it
+   * @param paused whether they are implausibly many, so that none is deleted
+   */
+  public record State(long blobs, boolean paused) {}
+
+  /**
+   * A quarantine of the usual period that begins anew with the process; {@link KeptQuarantine}
+   * opens one that lasts.
+   *
+   * @param steady a clock that never jumps
+   */
+  public Quarantine(LocalBlobs local, BlobList index, InstantSource steady) {
+    this(local, index, USUAL_PERIOD, steady, QuarantineList.EMPTY, changed -> {});
+  }
+
+  Quarantine(
+      LocalBlobs local,
+      BlobList index,
+      Duration period,
+      InstantSource steady,
+      QuarantineList list,
+      Consumer<QuarantineList> keep) {
+    this.local = local;
+    this.index = index;
+    this.period = period;
+    this.steady = steady;
+    this.keep = keep;
+    this.list = list;
+    listAt = steady.instant();
+    oldest = list.oldest();
+  }
+
+  /** Never blocks. */
+  public State state() {
+    var current = list;
+    return new State(current.count(), current.paused());
+  }
+
+  /** The index by which this quarantine judges. */
+  public BlobList index() {
+    return index;
+  }
+
+  /** Whether a {@link #sweep} would find blobs whose quarantine is over. */
+  public synchronized boolean isDue() {
+    var current = current();
+    return oldest.filter(entry -> current.isOver(entry, periodNow())).isPresent();
+  }
+
+  /**
+   * Takes in the blobs that no row names, a partition at a time, and deletes those whose quarantine
+   * is over. Blocks.
+   *
+   * @param blobs number of blobs on the disk
+   * @param held whether a backup or restore needs blobs that no row names
+   * @return the number of deleted blobs
+   */
+  public long sweep(Differences found, LeftBehind rule, long blobs, BooleanSupplier held) {
+    var review = new Review(list);
+    for (int partition = 0; partition < Partitions.COUNT; partition++) {
+      var unnamed = closed(found.unnamed(partition));
+      if (held.getAsBoolean()) {
+        return 0;
+      }
+      review.add(partition, unnamed, rule.among(partition, unnamed));
+    }
+    review(review, blobs);
+    long deleted = deleteDue(found, held);
+    if (deleted > 0) {
+      LOG.info("deleted {} blobs that no row named during their quarantine", deleted);
+    }
+    return deleted;
+  }
+
+  private List<String> closed(List<String> blobs) {
+    return blobs.stream().filter(blob -> !local.isOpen(blob)).toList();
+  }
+
+  private synchronized void review(Review review, long blobs) {
+    var before = list;
+    change(current -> current.reviewed(review, blobs, steady.instant()));
+    if (list.paused()) {
+      LOG.error(
+          "no row names {} of this node's {} blobs, more than interrupted writes explain: the index"
+              + " may have lost rows. None of them is deleted; 'coffer quarantine list' shows them"
+              + " and what to do",
+          list.count(),
+          blobs);
+    } else if (before.paused()) {
+      LOG.info(
+          "rows name the blobs in quarantine again, but for {}: the sweep goes on", list.count());
+    } else if (list.count() > before.count()) {
+      LOG.info("{} blobs that no row names are in quarantine", list.count());
+    }
+  }
+
+  private long deleteDue(Differences found, BooleanSupplier held) {
+    var reviewed = list;
+    var periodNow = periodNow();
+    var due = new ArrayList<String>();
+    reviewed.entries().entrySet().stream()
+        .filter(listed -> reviewed.isOver(listed.getValue(), periodNow))
+        .forEach(listed -> due.add(listed.getKey()));
+    var partitions = new ArrayList<Integer>();
+    long deleted = 0;
+    for (var group : reviewed.groups().entrySet()) {
+      if (reviewed.isOver(group.getValue().entry(), periodNow) && !held.getAsBoolean()) {
+        int partition = group.getKey();
+        due.addAll(reviewed.cohortAmong(partition, closed(found.unnamed(partition))));
+        partitions.add(partition);
+      }
+      if (due.size() >= CONFIRMED_AT_ONCE) {
+        deleted += delete(due, partitions, held);
+        due.clear();
+        partitions.clear();
+      }
+    }
+    return deleted + delete(due, partitions, held);
+  }
+
+  /**
+   * @param partitions those whose groups are among the blobs
+   */
+  private long delete(List<String> due, List<Integer> partitions, BooleanSupplier held) {
+    if (due.isEmpty()) {
+      return 0;
+    }
+    // The list is derived from the rows, so it does not have the last word.
+    index.catchUp();
+    var named = index.namedByRows(Set.copyOf(due));
+    var unnamed = due.stream().filter(blob -> !named.contains(blob)).toList();
+    if (!named.isEmpty()) {
+      LOG.warn("rows name {} blobs whose quarantine is over; they stay", named.size());
+    }
+    // The scan can take hours, and a restore may have begun and ended behind it.
+    index.catchUp();
+    long deleted = 0;
+    for (int from = 0; from < unnamed.size(); from += BATCH) {
+      if (held.getAsBoolean()) {
+        // The next review finds what is left.
+        return deleted;
+      }
+      var batch =
+          closed(unnamed.subList(from, Math.min(unnamed.size(), from + BATCH))).stream()
+              .filter(blob -> index.find(blob).isEmpty())
+              .toList();
+      local.delete(batch).toCompletableFuture().join();
+      deleted += batch.size();
+    }
+    change(current -> current.without(due, partitions));
+    return deleted;
+  }
+
+  /** Lets a paused sweep go on, for an operator who has looked at the blobs. */
+  synchronized void resume() {
+    if (list.paused()) {
+      change(QuarantineList::resumed);
+      LOG.warn("an operator allowed the deletion of {} blobs after their quarantine", list.count());
+    }
+  }
+
+  /** Keeps the list with the time that has passed. */
+  synchronized void keepTime() {
+    if (list.count() > 0 && !list.paused()) {
+      keep.accept(current());
+    }
+  }
+
+  private synchronized void change(UnaryOperator<QuarantineList> how) {
+    var before = current();
+    var after = how.apply(before);
+    if (!after.equals(before)) {
+      keep.accept(after);
+      list = after;
+      oldest = after.oldest();
+    }
+  }
+
+  private QuarantineList current() {
+    var now = steady.instant();
+    var current = list.after(Duration.between(listAt, now));
+    list = current;
+    listAt = now;
+    return current;
+  }
+
+  private Duration periodNow() {
+    return period.compareTo(SCARCE_PERIOD) > 0 && list.count() > 0 && local.isRoomScarce()
+        ? SCARCE_PERIOD
+        : period;
+  }
+}

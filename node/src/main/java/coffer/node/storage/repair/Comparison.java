@@ -1,0 +1,97 @@
+package coffer.node.storage.repair;
+
+import coffer.node.peer.partition.Difference;
+import coffer.node.peer.partition.Differences;
+import coffer.node.peer.partition.Digest;
+import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Scope;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The choice of what a comparison reads. Garbage that was never fetched and blobs in quarantine
+ * make partitions differ for hours, so it remembers the digest of the differences that need no
+ * work. Writes in flight make them differ for moments, so a routine comparison merges the pages of
+ * a partition only if the one before could not explain it either. For one thread.
+ */
+final class Comparison {
+  private final Map<Integer, Digest> idle = new HashMap<>();
+  private final BitSet unexplained = new BitSet();
+  private final BitSet postponed = new BitSet();
+
+  /**
+   * A blob with the scope of its placement.
+   *
+   * @param storedBytes its length; 0 if unknown
+   */
+  record Blob(Scope scope, String blobId, long storedBytes) {
+    static Blob of(Difference difference) {
+      var listed = difference.listed().orElseThrow();
+      return new Blob(listed.scope(), listed.blobId(), listed.storedBytes());
+    }
+  }
+
+  /** Forgets which differences need no work, since their blobs' rows may have changed. */
+  void forget() {
+    idle.clear();
+  }
+
+  /** Number of blobs that are missing, as far as digests show it: surplus ones hide as many. */
+  long missing(Differences found, int partition) {
+    return Math.max(0, rest(found, partition).count());
+  }
+
+  /**
+   * The differences in a partition that may need work.
+   *
+   * @param routine whether nothing is known to be missing
+   * @param needsNoWork tells the differences to pass over from now on
+   */
+  List<Difference> in(
+      Differences found, int partition, boolean routine, Predicate<Difference> needsNoWork) {
+    boolean again = unexplained.get(partition);
+    unexplained.clear(partition);
+    postponed.clear(partition);
+    var rest = rest(found, partition);
+    if (found.digest(partition).equals(Digest.EMPTY)) {
+      idle.remove(partition);
+      return List.of();
+    }
+    if (rest.equals(Digest.EMPTY)) {
+      return List.of();
+    }
+    var single = found.single(partition, rest);
+    if (single.isPresent()) {
+      return List.of(single.get());
+    }
+    unexplained.set(partition);
+    if (routine && !again) {
+      postponed.set(partition);
+      return List.of();
+    }
+    var all = found.in(partition);
+    idle.put(
+        partition,
+        all.stream()
+            .filter(needsNoWork)
+            .map(Difference::digest)
+            .reduce(Digest.EMPTY, Digest::plus));
+    return all;
+  }
+
+  /** Whether the blob's partition differs, and was left to the next comparison. */
+  boolean isPostponed(String blobId) {
+    return postponed.get(Partitions.of(blobId));
+  }
+
+  boolean anyPostponed() {
+    return !postponed.isEmpty();
+  }
+
+  private Digest rest(Differences found, int partition) {
+    return found.digest(partition).minus(idle.getOrDefault(partition, Digest.EMPTY));
+  }
+}

@@ -1,0 +1,135 @@
+package coffer.node.storage.repair;
+
+import coffer.node.peer.Member;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The schedule of comparisons between the blobs that a node has and should have: at start, when the
+ * members have changed, periodically, and earlier on request from any thread. A single thread runs
+ * the comparisons.
+ */
+final class ComparisonSchedule {
+  private static final Duration AGAIN = Duration.ofSeconds(15);
+
+  private final Duration interval;
+  private final Duration quiet;
+  private final InstantSource clock;
+  private Instant next = Instant.MIN;
+  private Optional<Instant> last = Optional.empty();
+
+  /** Whether blobs are known to be missing that the next comparison must find. */
+  private boolean doubtful;
+
+  /** Whether that was so when the running comparison began, or the last one that failed. */
+  private boolean resolving;
+
+  /** Before this time only a comparison that is wanted at once begins. */
+  private Instant restUntil = Instant.MIN;
+
+  private List<Place> places = List.of();
+  private Instant changedAt = Instant.MIN;
+
+  /** The properties of a member that placement depends on. */
+  private record Place(String nodeId, String zone, Member.State state) {}
+
+  /**
+   * @param interval between two comparisons
+   * @param quiet how long the members must be unchanged to count as settled
+   */
+  ComparisonSchedule(Duration interval, Duration quiet, InstantSource clock) {
+    this.interval = interval;
+    this.quiet = quiet;
+    this.clock = clock;
+  }
+
+  synchronized void atOnce() {
+    next = Instant.MIN;
+    restUntil = Instant.MIN;
+  }
+
+  /** Keeps retries that are in vain from taking all the time. */
+  synchronized void restUntil(Instant time) {
+    restUntil = isUrgent() ? Instant.MIN : time;
+  }
+
+  /** Requests a comparison soon, to find blobs that may be missing and are not counted. */
+  synchronized void again() {
+    doubtful = true;
+    soon();
+  }
+
+  /** Requests a comparison soon, to retry blobs that are counted as missing. */
+  void soon() {
+    within(AGAIN);
+  }
+
+  void within(Duration atMost) {
+    by(clock.instant().plus(atMost));
+  }
+
+  synchronized void by(Instant latest) {
+    next = latest.isBefore(next) ? latest : next;
+  }
+
+  /** Updates the members. */
+  synchronized void membersAre(List<Member> members, Instant now) {
+    var found =
+        members.stream()
+            .map(member -> new Place(member.nodeId(), member.zone(), member.state()))
+            .toList();
+    if (!found.equals(places)) {
+      places = found;
+      changedAt = now;
+      doubtful = true;
+      atOnce();
+    }
+  }
+
+  /** Whether a comparison is wanted at once, so that one that is running is out of date. */
+  synchronized boolean isUrgent() {
+    return next.equals(Instant.MIN);
+  }
+
+  /** Whether the members have been unchanged for long enough. */
+  synchronized boolean settled(Instant now) {
+    return !now.isBefore(changedAt.plus(quiet));
+  }
+
+  /** Requests a comparison for the time when the members are settled. */
+  synchronized void onceSettled() {
+    by(changedAt.plus(quiet));
+  }
+
+  synchronized boolean due(Instant now) {
+    return !now.isBefore(next) && !now.isBefore(restUntil);
+  }
+
+  /** Returns whether it was {@linkplain #isUrgent urgent}. */
+  synchronized boolean begun(Instant now) {
+    boolean urgent = isUrgent();
+    next = now.plus(interval);
+    resolving |= doubtful;
+    doubtful = false;
+    return urgent;
+  }
+
+  /** Whether the running comparison has to find blobs that are known to be missing. */
+  synchronized boolean resolving() {
+    return resolving;
+  }
+
+  /** Notes that what is missing is counted; copying it may take much longer. */
+  synchronized void ended(Instant begun) {
+    last = Optional.of(begun);
+    resolving = false;
+  }
+
+  /** The start of the last comparison; empty while blobs may be missing that it has not counted. */
+  synchronized Optional<Instant> last() {
+    return doubtful || resolving ? Optional.empty() : last;
+  }
+}

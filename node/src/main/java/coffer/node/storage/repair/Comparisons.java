@@ -1,0 +1,168 @@
+package coffer.node.storage.repair;
+
+import coffer.node.peer.Member;
+import coffer.node.peer.partition.BlobList;
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.Difference;
+import coffer.node.peer.partition.Differences;
+import coffer.node.peer.partition.ListedBlob;
+import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.Placement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The comparisons of a node's catalogue with its share of the list, and the retries of failed
+ * repairs that go with them. For one thread.
+ */
+final class Comparisons {
+  /** After work in vain, the next attempt waits so many times as long as that took. */
+  private static final int REST = 3;
+
+  /** A survey is repeated only after copying has gone on for so many times as long. */
+  private static final int COPYING_PER_SURVEY = 4;
+
+  private final Healing.Parts node;
+  private final RepairPass.Parts work;
+  private final BlobList list;
+  private final ComparisonSchedule schedule;
+  private final Duration thoroughEvery;
+  private Instant thoroughAt = Instant.MIN;
+  private boolean incomplete;
+
+  /**
+   * @param thoroughEvery how often the disk is audited, and nothing is taken from memory
+   */
+  Comparisons(
+      Healing.Parts node,
+      RepairPass.Parts work,
+      ComparisonSchedule schedule,
+      Duration thoroughEvery) {
+    this.node = node;
+    this.work = work;
+    list = node.list();
+    this.schedule = schedule;
+    this.thoroughEvery = thoroughEvery;
+  }
+
+  /** Compares and repairs, if it is time to. Blocks, during a refill for as long as that takes. */
+  void run() throws InterruptedException {
+    if (incomplete && list.complete() && node.local().catalogue().complete()) {
+      schedule.atOnce();
+    }
+    var begun = work.clock().instant();
+    if (!schedule.due(begun)) {
+      return;
+    }
+    boolean urgent = schedule.begun(begun);
+    boolean thorough = urgent || !begun.isBefore(thoroughAt);
+    long before = progress();
+    try {
+      var catalogue = node.local().catalogue();
+      incomplete = !list.complete() || !catalogue.complete();
+      if (incomplete) {
+        schedule.again();
+        retry(work.shortfall().wanted());
+        retry(node.copies().damaged());
+      } else {
+        if (thorough) {
+          catalogue.audit();
+          work.comparison().forget();
+          thoroughAt = begun.plus(thoroughEvery);
+        }
+        compare(catalogue, urgent, begun);
+      }
+    } catch (RuntimeException failed) {
+      // An election should not put in doubt what was right a minute ago.
+      if (thorough) {
+        thoroughAt = Instant.MIN;
+        schedule.again();
+      } else {
+        schedule.soon();
+      }
+      retry(node.copies().damaged());
+      throw failed;
+    }
+    if (progress() == before) {
+      var now = work.clock().instant();
+      var rest = Duration.between(begun, now).multipliedBy(REST);
+      schedule.restUntil(now.plus(rest.compareTo(thoroughEvery) < 0 ? rest : thoroughEvery));
+    }
+  }
+
+  private long progress() {
+    return work.shortfall().healed() + work.deletions().count();
+  }
+
+  private void compare(Catalogue catalogue, boolean urgent, Instant begun)
+      throws InterruptedException {
+    var share = new Share(node.members().self(), node.members().all());
+    var found = Differences.of(list, catalogue, share);
+    var answering = others().stream().filter(node.calls()::usable).toList();
+    work.shortfall().comparisonBegins();
+    var pass =
+        new RepairPass(
+            work, found, !urgent && !schedule.resolving(), one -> needsNoWork(one, share.node()));
+    try {
+      if (!pass.survey(schedule::isUrgent)) {
+        return;
+      }
+      node.copies().damaged().stream().filter(this::isUnneeded).forEach(node.copies()::forget);
+      retry(node.copies().damaged());
+      schedule.ended(begun);
+      if (!pass.copyRest(outdated(answering, begun))) {
+        schedule.soon();
+        return;
+      }
+    } finally {
+      work.repairs().await();
+    }
+    // The repair of a copy that a reader suspected may have failed.
+    work.shortfall().comparisonEnded(this::staysCounted).forEach(node.copies()::recheck);
+    if (work.comparison().anyPostponed()) {
+      schedule.soon();
+    }
+  }
+
+  /** When a further node fails, other blobs have the fewest copies than the survey has found. */
+  private BooleanSupplier outdated(List<Member> answering, Instant begun) {
+    var now = work.clock().instant();
+    var earliest = now.plus(Duration.between(begun, now).multipliedBy(COPYING_PER_SURVEY));
+    return () ->
+        schedule.isUrgent()
+            || (!work.clock().instant().isBefore(earliest)
+                && !answering.stream().allMatch(node.calls()::usable));
+  }
+
+  private boolean needsNoWork(Difference difference, Member self) {
+    return switch (difference.kind()) {
+      case MISSING -> false;
+      case SURPLUS -> self.state() == Member.State.LEAVING;
+      case UNNAMED, HARMLESS -> !node.local().isOpen(difference.blobId());
+    };
+  }
+
+  private boolean isUnneeded(String blobId) {
+    return list.find(blobId).map(ListedBlob::garbage).orElse(true);
+  }
+
+  private boolean staysCounted(String blobId) {
+    return work.repairs().isBusy(blobId)
+        || work.comparison().isPostponed(blobId)
+        || node.copies().damaged().contains(blobId);
+  }
+
+  private void retry(Iterable<String> blobIds) throws InterruptedException {
+    var sources = others();
+    for (var blobId : blobIds) {
+      work.repairs().addOnceThereIsRoom(blobId, sources);
+    }
+  }
+
+  List<Member> others() {
+    var self = node.members().self();
+    return node.members().all().stream().filter(member -> !Placement.same(member, self)).toList();
+  }
+}

@@ -1,0 +1,103 @@
+package coffer.node.storage.repair;
+
+import coffer.kms.durable.DurableFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The blobs whose copy on this node is known to be damaged, each with a chunk that is. A file keeps
+ * them over restarts, as lines of {@code <blob id> <chunk>}. Safe for use by several threads.
+ */
+final class DamagedCopies {
+  private static final Logger LOG = LoggerFactory.getLogger(DamagedCopies.class);
+  private static final Pattern LINE = Pattern.compile("(0[1-3][0-9a-f]{30}) ([0-9]{1,9})");
+
+  /** A disk with more is beyond counting; repairs make room for the rest. */
+  static final int COPIES_MAX = 100_000;
+
+  private final Optional<Path> file;
+  private final Map<String, Integer> chunks = new ConcurrentHashMap<>();
+  private final AtomicBoolean unsaved = new AtomicBoolean();
+
+  /** Reads the file, if there is one; what is unreadable in it is found again by the scrub. */
+  DamagedCopies(Optional<Path> file) {
+    this.file = file;
+    file.filter(Files::exists).ifPresent(this::load);
+  }
+
+  private void load(Path from) {
+    try (var lines = Files.lines(from, StandardCharsets.ISO_8859_1)) {
+      lines
+          .map(LINE::matcher)
+          .filter(Matcher::matches)
+          .limit(COPIES_MAX)
+          .forEach(line -> chunks.put(line.group(1), Integer.valueOf(line.group(2))));
+    } catch (IOException | UncheckedIOException failed) {
+      LOG.warn("cannot read the list of damaged blobs in {}: {}", from, failed.getMessage());
+    }
+  }
+
+  /** Returns whether the damage is news. */
+  boolean add(String blobId, int chunk) {
+    if (chunks.size() >= COPIES_MAX && !chunks.containsKey(blobId)) {
+      return false;
+    }
+    var before = chunks.put(blobId, chunk);
+    if (before == null || before != chunk) {
+      unsaved.set(true);
+    }
+    return before == null;
+  }
+
+  /** Returns whether it was listed. */
+  boolean remove(String blobId) {
+    boolean listed = chunks.remove(blobId) != null;
+    if (listed) {
+      unsaved.set(true);
+    }
+    return listed;
+  }
+
+  OptionalInt chunk(String blobId) {
+    var chunk = chunks.get(blobId);
+    return chunk == null ? OptionalInt.empty() : OptionalInt.of(chunk);
+  }
+
+  /** A view that follows later changes. */
+  Set<String> blobIds() {
+    return Collections.unmodifiableSet(chunks.keySet());
+  }
+
+  /** Writes the file if anything has changed; a failure is made up for at the next call. Blocks. */
+  synchronized void save() {
+    if (file.isEmpty() || !unsaved.getAndSet(false)) {
+      return;
+    }
+    var text = new StringBuilder();
+    chunks.forEach((blobId, chunk) -> text.append(blobId).append(' ').append(chunk).append('\n'));
+    try {
+      if (text.isEmpty()) {
+        Files.deleteIfExists(file.get());
+      } else {
+        DurableFile.replace(file.get(), text.toString().getBytes(StandardCharsets.US_ASCII));
+      }
+    } catch (IOException failed) {
+      unsaved.set(true);
+      LOG.debug("cannot save the list of damaged blobs: {}", failed.toString());
+    }
+  }
+}

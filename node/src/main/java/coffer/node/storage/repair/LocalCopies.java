@@ -1,0 +1,193 @@
+package coffer.node.storage.repair;
+
+import coffer.node.peer.placement.Scope;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.node.storage.disk.LocalBlobs;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What this node knows of damage to its own copies. The scrub and failed reads tell it; only a
+ * wrong checksum on this disk counts as damage. Safe for use by several threads; no method but
+ * {@link #close} blocks.
+ */
+public final class LocalCopies implements AutoCloseable {
+  /** The name of the list in the data folder. */
+  public static final String FILE = "damaged-blobs";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LocalCopies.class);
+  private static final int DOUBTS_MAX = 10_000;
+  private static final int PAGE = 256;
+  private static final long BYTES_PER_SECOND = 256L << 20;
+  private static final long SAVE_MS = 500;
+  private static final long FORGET_MS = 30_000;
+
+  private final LocalBlobs local;
+  private final DamagedCopies damaged;
+  private final RateLimit limit =
+      new RateLimit(BYTES_PER_SECOND, System::nanoTime, RateLimit.Sleeper.THREAD);
+  private final Set<String> doubts = ConcurrentHashMap.newKeySet();
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("coffer-damage").daemon().factory());
+  private final AtomicLong found = new AtomicLong();
+  private volatile Listener listener = new Listener() {};
+
+  /** The receiver of findings. Must not block. */
+  public interface Listener {
+    /** The copy is damaged; called each time that is seen. */
+    default void damaged(String blobId) {}
+
+    /**
+     * A damaged copy no longer counts as such.
+     *
+     * @param gone whether that is because it has disappeared
+     */
+    default void mended(String blobId, boolean gone) {}
+
+    /** A reader has looked for the blob in vain, and it is not here. */
+    default void absent(Scope scope, String blobId) {}
+  }
+
+  /**
+   * @param folder the data folder; empty to remember nothing over a restart
+   */
+  public LocalCopies(LocalBlobs local, Optional<Path> folder) {
+    this.local = local;
+    damaged = new DamagedCopies(folder.map(data -> data.resolve(FILE)));
+  }
+
+  /** Sets the listener; before {@link #start}. */
+  public void reportTo(Listener listener) {
+    this.listener = listener;
+  }
+
+  /** Starts with the damage known from before, which counts until it proves to be gone. */
+  public void start() {
+    damaged.blobIds().forEach(this::recheck);
+    repeat("saving the list of damaged blobs", damaged::save, SAVE_MS);
+    repeat("forgetting deleted damaged blobs", this::forgetDeleted, FORGET_MS);
+  }
+
+  private void repeat(String name, Runnable work, long millis) {
+    thread.scheduleWithFixedDelay(
+        new RepeatedTask(name, work), millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** The blobs with a damaged copy here; a view that follows later changes. */
+  public Set<String> damaged() {
+    return damaged.blobIds();
+  }
+
+  /** A damaged chunk of the blob's copy, if one is known. */
+  public OptionalInt damagedChunk(String blobId) {
+    return damaged.chunk(blobId);
+  }
+
+  /** Number of different copies found damaged since the start. */
+  public long found() {
+    return found.get();
+  }
+
+  /** Has the copy of a blob read soon, since somebody could not. */
+  public void doubt(Scope scope, String blobId) {
+    inspect(blobId, () -> listener.absent(scope, blobId));
+  }
+
+  /** Whether copies wait to be read. */
+  public boolean hasDoubts() {
+    return !doubts.isEmpty();
+  }
+
+  /** As {@link #doubt}, for a copy that need not be here. */
+  public void recheck(String blobId) {
+    inspect(blobId, () -> {});
+  }
+
+  private void inspect(String blobId, Runnable ifAbsent) {
+    if (doubts.size() >= DOUBTS_MAX || !doubts.add(blobId)) {
+      return;
+    }
+    try {
+      thread.execute(() -> read(blobId, ifAbsent));
+    } catch (RejectedExecutionException closing) {
+      doubts.remove(blobId);
+    }
+  }
+
+  private void read(String blobId, Runnable ifAbsent) {
+    try {
+      if (!local.isOpen(blobId)) {
+        var verdict = CopyVerdict.of(local, blobId, limit);
+        record(blobId, verdict);
+        if (verdict instanceof CopyVerdict.Absent) {
+          ifAbsent.run();
+        }
+      }
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException failed) {
+      LOG.debug("cannot read blob {} now: {}", blobId, failed.toString());
+    } finally {
+      doubts.remove(blobId);
+    }
+  }
+
+  /** Takes note of what reading a whole copy has shown. */
+  void record(String blobId, CopyVerdict verdict) {
+    switch (verdict) {
+      case CopyVerdict.Damaged(var chunk) -> {
+        if (damaged.add(blobId, chunk)) {
+          found.incrementAndGet();
+          LOG.warn("the local replica of blob {} is damaged", blobId);
+        }
+        listener.damaged(blobId);
+      }
+      case CopyVerdict.Sound sound -> forget(blobId);
+      case CopyVerdict.Absent absent -> forget(blobId, true);
+    }
+  }
+
+  /** Forgets the damage of a copy that was replaced, or that nothing needs any more. */
+  void forget(String blobId) {
+    forget(blobId, false);
+  }
+
+  private void forget(String blobId, boolean gone) {
+    if (damaged.remove(blobId)) {
+      listener.mended(blobId, gone);
+    }
+  }
+
+  private void forgetDeleted() {
+    damaged.blobIds().stream().gather(Gatherers.windowFixed(PAGE)).forEach(this::recheckAbsent);
+  }
+
+  private void recheckAbsent(List<String> blobIds) {
+    var held = local.held(blobIds).toCompletableFuture().join();
+    for (int at = 0; at < held.length; at++) {
+      if (held[at] == 0) {
+        recheck(blobIds.get(at));
+      }
+    }
+  }
+
+  /** Saves what is known. */
+  @Override
+  public void close() {
+    damaged.save();
+    thread.shutdownNow();
+  }
+}

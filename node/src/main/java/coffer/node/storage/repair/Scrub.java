@@ -1,0 +1,109 @@
+package coffer.node.storage.repair;
+
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.runtime.pace.PaceLimits;
+import coffer.node.runtime.pace.Pacing;
+import coffer.node.runtime.pace.Rates;
+import coffer.node.runtime.pace.Throttle;
+import coffer.node.runtime.scrub.ScrubProgress;
+import coffer.node.runtime.scrub.Scrubbed;
+import coffer.node.runtime.scrub.Scrubber;
+import coffer.node.storage.disk.LocalBlobs;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The periodic scrub of local blobs, which verifies the checksums on disk. */
+public final class Scrub implements AutoCloseable {
+  private static final Duration FIRST = Duration.ofMinutes(1);
+
+  private final Scrubbed blobs;
+  private final Pacing pacing;
+  private final Optional<Path> data;
+  private final InstantSource clock;
+  private volatile Optional<Scrubber> running = Optional.empty();
+
+  /**
+   * A scrub whose findings go to {@code copies}.
+   *
+   * @param catalogue of {@code local}; asked only when the scrub has begun
+   * @param data the data folder, for the position; empty to begin anew at each start
+   */
+  public Scrub(
+      LocalBlobs local,
+      Supplier<Catalogue> catalogue,
+      LocalCopies copies,
+      Pacing pacing,
+      Optional<Path> data,
+      InstantSource clock) {
+    this(new ScrubbedBlobs(local, catalogue, copies::record), pacing, data, clock);
+  }
+
+  /** A scrub at a fixed rate that begins anew at each start. */
+  Scrub(
+      LocalBlobs local,
+      Supplier<Catalogue> catalogue,
+      long bytesPerSecond,
+      LocalCopies copies,
+      InstantSource clock) {
+    this(local, catalogue, copies, fixed(bytesPerSecond), Optional.empty(), clock);
+  }
+
+  private Scrub(Scrubbed blobs, Pacing pacing, Optional<Path> data, InstantSource clock) {
+    this.blobs = blobs;
+    this.pacing = pacing;
+    this.data = data;
+    this.clock = clock;
+  }
+
+  private static Pacing fixed(long bytesPerSecond) {
+    var usual = PaceLimits.USUAL;
+    long rate = PaceLimits.RATES.nearest(bytesPerSecond);
+    return new Pacing(new PaceLimits(usual.repair(), new Rates(rate, rate), usual.scrubPeriod()));
+  }
+
+  /**
+   * Starts soon, where it stopped.
+   *
+   * @param pause the least rest between two passes
+   */
+  public void start(Duration pause) {
+    var setup = new Scrubber.Setup("blobs", data, FIRST, pause);
+    running = Optional.of(Scrubber.start(setup, blobs, pacing, clock));
+  }
+
+  /** The start of the last completed pass. */
+  public Optional<Instant> last() {
+    return progress().last();
+  }
+
+  public ScrubProgress progress() {
+    return running.map(Scrubber::progress).orElse(ScrubProgress.NONE);
+  }
+
+  /**
+   * Reads each blob once, at full speed and beside the schedule. Blocks.
+   *
+   * @return the number of blobs
+   */
+  public long pass() throws InterruptedException {
+    long count = 0;
+    var page = blobs.next(Optional.empty());
+    while (!page.isEmpty()) {
+      for (var blob : page) {
+        blob.verify(Throttle.NONE);
+      }
+      count += page.size();
+      page = blobs.next(Optional.of(page.getLast().name()));
+    }
+    return count;
+  }
+
+  @Override
+  public void close() {
+    running.ifPresent(Scrubber::close);
+  }
+}

@@ -1,0 +1,213 @@
+package coffer.node.storage.replica;
+
+import coffer.kms.stage.StageFailure;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.disk.LocalBlobs;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The client for chunk calls to other nodes, which also tracks their recent responsiveness. Stages
+ * fail with {@link PeerException}.
+ */
+public final class ChunkCalls {
+  /**
+   * Long, since a slow replica beyond the quorum delays nobody, and one within it has no
+   * substitute.
+   */
+  static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
+
+  static final Duration FINISH_TIMEOUT = Duration.ofSeconds(10);
+  static final Duration READ_TIMEOUT = Duration.ofMillis(1500);
+  private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
+  private static final long SLOW_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final byte[] NO_BYTES = {};
+
+  private final PeerCalls calls;
+  private final LongSupplier nanoTime;
+  private final long bytesUnansweredMax;
+  private final Map<String, Peer> peers = new ConcurrentHashMap<>();
+
+  /** The recent state of a node. */
+  private static final class Peer {
+    private final AtomicLong unanswered = new AtomicLong();
+    private volatile long slowUntil;
+    private volatile boolean slow;
+  }
+
+  /**
+   * @param nanoTime a monotonic clock
+   * @param bytesUnansweredMax limit of chunk bytes in flight to a node before it gets no new blobs
+   */
+  public ChunkCalls(PeerCalls calls, LongSupplier nanoTime, long bytesUnansweredMax) {
+    this.calls = calls;
+    this.nanoTime = nanoTime;
+    this.bytesUnansweredMax = bytesUnansweredMax;
+  }
+
+  /** Uses the system clock; up to an eighth of the heap may be in flight to each node. */
+  public static ChunkCalls over(PeerCalls calls) {
+    return new ChunkCalls(calls, System::nanoTime, Runtime.getRuntime().maxMemory() / 8);
+  }
+
+  /**
+   * Whether the node should be preferred: it is reachable, has answered in time lately, and has few
+   * bytes in flight.
+   */
+  public boolean usable(Member member) {
+    var peer = peer(member);
+    return calls.reachable(member)
+        && !(peer.slow && nanoTime.getAsLong() - peer.slowUntil < 0)
+        && peer.unanswered.get() <= bytesUnansweredMax;
+  }
+
+  /** Whether so many bytes are in flight to the node that writers should let it catch up. */
+  boolean backlogged(Member member) {
+    return peer(member).unanswered.get() >= bytesUnansweredMax / 4;
+  }
+
+  /**
+   * Sends a chunk.
+   *
+   * @param storedBytes the blob's length, if known
+   * @param last whether to finish the blob after it
+   */
+  CompletionStage<Void> write(
+      Member to,
+      String blobId,
+      int chunk,
+      byte[] bytes,
+      int length,
+      OptionalLong storedBytes,
+      boolean last) {
+    var options = new ArrayList<String>();
+    if (chunk == 0 && storedBytes.isPresent()) {
+      options.add(ChunkPaths.BYTES + storedBytes.getAsLong());
+    }
+    if (last) {
+      options.add(ChunkPaths.LAST);
+    }
+    var path = path(ChunkPaths.WRITE, blobId, String.valueOf(chunk)) + query(options);
+    var body = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+    return done(call(to, path, body, last && chunk > 0 ? FINISH_TIMEOUT : WRITE_TIMEOUT));
+  }
+
+  /** Makes a blob of {@code chunks} chunks durable. */
+  CompletionStage<Void> finish(Member to, String blobId, int chunks) {
+    var path = path(ChunkPaths.FINISH, blobId, String.valueOf(chunks));
+    return done(call(to, path, NO_BYTES, FINISH_TIMEOUT));
+  }
+
+  CompletionStage<Void> abandon(Member to, String blobId) {
+    return done(call(to, path(ChunkPaths.ABANDON, blobId), NO_BYTES, WRITE_TIMEOUT));
+  }
+
+  /** Reads one chunk. */
+  CompletionStage<byte[]> read(Member from, String blobId, int chunk) {
+    var path = path(ChunkPaths.READ, blobId, String.valueOf(chunk));
+    return call(from, path, NO_BYTES, READ_TIMEOUT);
+  }
+
+  /**
+   * Reads one chunk after verifying its checksum on disk; fails with status 410 when that is wrong.
+   */
+  public CompletionStage<byte[]> readChecked(Member from, String blobId, int chunk) {
+    var path = path(ChunkPaths.READ, blobId, String.valueOf(chunk));
+    return call(from, path + query(List.of(ChunkPaths.CHECKED)), NO_BYTES, LIST_TIMEOUT);
+  }
+
+  CompletionStage<Void> delete(Member to, List<String> blobIds) {
+    CompletionStage<Void> all = CompletableFuture.completedFuture(null);
+    for (int from = 0; from < blobIds.size(); from += ChunkPaths.BLOBS_MAX) {
+      var body = ids(blobIds.subList(from, Math.min(blobIds.size(), from + ChunkPaths.BLOBS_MAX)));
+      all = all.thenCompose(nothing -> done(call(to, path(ChunkPaths.DELETE), body, LIST_TIMEOUT)));
+    }
+    return all;
+  }
+
+  /**
+   * As {@link LocalBlobs#held}.
+   *
+   * @param blobIds at most 4096
+   */
+  public CompletionStage<int[]> held(Member from, List<String> blobIds) {
+    return call(from, path(ChunkPaths.HELD), ids(blobIds), LIST_TIMEOUT)
+        .thenApply(
+            answer -> {
+              if (answer.length != blobIds.size() * Integer.BYTES) {
+                throw new PeerException(
+                    PeerException.Kind.UNKNOWN, 0, "an answer of the wrong length");
+              }
+              var held = new int[blobIds.size()];
+              ByteBuffer.wrap(answer).asIntBuffer().get(held);
+              return held;
+            });
+  }
+
+  /** Asks a node to replace its replica by that of another, which has proved to be good. */
+  CompletionStage<Void> verify(Member at, String blobId, String goodNodeId) {
+    var path = path(ChunkPaths.VERIFY, blobId) + query(List.of(ChunkPaths.FROM + goodNodeId));
+    return done(call(at, path, NO_BYTES, WRITE_TIMEOUT));
+  }
+
+  private CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
+    var peer = peer(to);
+    peer.unanswered.addAndGet(body.length);
+    return attempt(() -> calls.call(to, path, body, timeout))
+        .whenComplete(
+            (answer, failed) -> {
+              peer.unanswered.addAndGet(-body.length);
+              if (failed == null) {
+                peer.slow = false;
+              } else if (StageFailure.cause(failed) instanceof PeerException failure
+                  && failure.kind() == PeerException.Kind.UNKNOWN) {
+                peer.slowUntil = nanoTime.getAsLong() + SLOW_NANOS;
+                peer.slow = true;
+              }
+            });
+  }
+
+  private static CompletionStage<byte[]> attempt(Supplier<CompletionStage<byte[]>> call) {
+    try {
+      return call.get();
+    } catch (RuntimeException failed) {
+      return CompletableFuture.failedFuture(failed);
+    }
+  }
+
+  private Peer peer(Member member) {
+    return peers.computeIfAbsent(member.nodeId(), id -> new Peer());
+  }
+
+  private static CompletionStage<Void> done(CompletionStage<byte[]> call) {
+    return call.thenAccept(answer -> {});
+  }
+
+  private static String path(String... parts) {
+    return "/" + ChunkPaths.PREFIX + String.join("/", parts);
+  }
+
+  private static String query(List<String> options) {
+    return options.isEmpty() ? "" : "?" + String.join("&", options);
+  }
+
+  private static byte[] ids(List<String> blobIds) {
+    var ids = ByteBuffer.allocate(blobIds.size() * BlobId.BYTES);
+    blobIds.forEach(id -> ids.put(BlobId.parse(id).bytes()));
+    return ids.array();
+  }
+}

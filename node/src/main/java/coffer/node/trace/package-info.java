@@ -1,5 +1,0 @@
-/** Traces of requests by OpenTelemetry. Its classes are loaded only when traces are switched on. */
-@NullMarked
-package coffer.node.trace;
-
-import org.jspecify.annotations.NullMarked;

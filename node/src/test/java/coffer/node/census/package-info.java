@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.census;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.check;
-
-import org.jspecify.annotations.NullMarked;

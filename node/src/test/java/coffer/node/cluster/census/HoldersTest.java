@@ -1,0 +1,117 @@
+package coffer.node.cluster.census;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import coffer.node.cluster.census.Holding.State;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.Scope;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The state of a blob in a cluster of four nodes. */
+final class HoldersTest {
+  private static final Scope REGION = new Scope.Region();
+  private static final String BLOB = "03" + "7".repeat(30);
+
+  private final List<Member> members =
+      Stream.of("a", "b", "c", "d")
+          .map(id -> new Member(id, "z", "h", 1, id, Member.State.ACTIVE, ""))
+          .toList();
+  private final List<Member> targets = Placement.targets(REGION, BLOB, members);
+  private final Member spare =
+      members.stream().filter(node -> !targets.contains(node)).findFirst().orElseThrow();
+  private final Map<Member, NodeCopies.Copy> copies = new HashMap<>();
+  private final Set<Member> down = new HashSet<>();
+  private final List<Member> asked = new ArrayList<>();
+  private Consumer<Member> onAsked = node -> {};
+
+  private final class Nodes implements NodeCopies {
+    @Override
+    public CompletionStage<List<Copy>> copies(Member node, List<String> blobIds) {
+      asked.add(node);
+      onAsked.accept(node);
+      return down.contains(node)
+          ? CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNKNOWN, 0, "down"))
+          : CompletableFuture.completedStage(List.of(copies.getOrDefault(node, Copy.ABSENT)));
+    }
+
+    @Override
+    public CompletionStage<Boolean> verify(Member node, String blobId, int chunk) {
+      throw new AssertionError("a count reads no data");
+    }
+
+    @Override
+    public CompletionStage<Boolean> doubt(Member node, Scope scope, String blobId) {
+      throw new AssertionError("a count changes nothing");
+    }
+  }
+
+  private Holding holding() throws InterruptedException {
+    return new Holders(new Nodes(), REGION, members, List.of()).of(List.of(BLOB)).getFirst();
+  }
+
+  @Test
+  void wholeBlobIsAskedForAtItsTargetsAlone() throws InterruptedException {
+    targets.forEach(node -> copies.put(node, NodeCopies.Copy.SOUND));
+    assertEquals(State.WHOLE, holding().state());
+    assertEquals(Set.copyOf(targets), Set.copyOf(asked));
+  }
+
+  @Test
+  void copyOfAStandInCounts() throws InterruptedException {
+    targets.forEach(node -> copies.put(node, NodeCopies.Copy.SOUND));
+    down.add(targets.getFirst());
+    assertEquals(State.DEGRADED, holding().state());
+    copies.put(spare, NodeCopies.Copy.SOUND);
+    assertEquals(State.MISPLACED, holding().state());
+    assertEquals(List.of(targets.getFirst()), holding().lacking());
+  }
+
+  @Test
+  void blobLacksTheCopyOfAJoiningReplacement() throws InterruptedException {
+    var two = members.subList(0, 2);
+    two.forEach(node -> copies.put(node, NodeCopies.Copy.SOUND));
+    var leaving = members.get(2).in(Member.State.LEAVING);
+    var joining = members.get(3).in(Member.State.JOINING);
+    assertEquals(State.WHOLE, stateWith(two, leaving));
+    assertEquals(State.DEGRADED, stateWith(two, joining));
+    assertEquals(State.DEGRADED, stateWith(two, leaving, joining));
+    copies.put(leaving, NodeCopies.Copy.SOUND);
+    assertEquals(State.WHOLE, stateWith(two, leaving, joining));
+  }
+
+  private State stateWith(List<Member> active, Member... others) throws InterruptedException {
+    var all = Stream.concat(active.stream(), Stream.of(others)).toList();
+    return new Holders(new Nodes(), REGION, all, List.of()).of(List.of(BLOB)).getFirst().state();
+  }
+
+  @Test
+  void blobIsLostOnlyIfEveryNodeAnswers() throws InterruptedException {
+    copies.put(targets.getFirst(), NodeCopies.Copy.DAMAGED);
+    assertEquals(State.LOST, holding().state());
+    down.add(spare);
+    assertEquals(State.UNAVAILABLE, holding().state());
+  }
+
+  @Test
+  void blobThatMovesWhileItIsSoughtIsNotLost() throws InterruptedException {
+    onAsked =
+        node -> {
+          if (node.equals(spare)) {
+            targets.forEach(target -> copies.put(target, NodeCopies.Copy.SOUND));
+          }
+        };
+    assertEquals(State.WHOLE, holding().state());
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.cluster.census;
+
+import org.jspecify.annotations.NullMarked;

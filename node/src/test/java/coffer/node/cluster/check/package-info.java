@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.cluster.check;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,119 @@
+package coffer.node.cluster.credentials;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import coffer.kms.ring.KeyRing;
+import coffer.kms.rootkey.RootKey;
+import coffer.store.identity.ConfiguredIdentities;
+import coffer.store.identity.ConfiguredIdentities.Account;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Rotations among nodes that share a key ring. */
+final class RootUserTest {
+  private static final Credentials OLD = new Credentials("AKIAOLD", "the old secret");
+  private static final CompletionStage<Void> ALL_FOLLOW = CompletableFuture.completedStage(null);
+
+  private final Ring ring = new Ring();
+  private final BlockingQueue<Credentials> saved = new LinkedBlockingQueue<>();
+
+  private RootUser node(CompletionStage<Void> others) {
+    return new RootUser(
+        new RootCredentialsRow(ring, RootKey.copyOf(new byte[RootKey.BYTES])),
+        OLD,
+        saved::add,
+        root ->
+            new ConfiguredIdentities(
+                List.of(new Account("000000000000", List.of(root), List.of()))),
+        () -> others);
+  }
+
+  private static boolean accepts(RootUser node, String accessKeyId) {
+    return node.identities().accessKey(accessKeyId).isPresent();
+  }
+
+  @Test
+  void otherNodesFollowAtOnceAndSaveTheSameCredentials() throws InterruptedException {
+    try (var asked = node(ALL_FOLLOW);
+        var other = node(ALL_FOLLOW)) {
+      assertTrue(accepts(other, OLD.accessKeyId()));
+      var done = assertInstanceOf(Rotation.Done.class, asked.rotate());
+      assertTrue(done.everywhere() && accepts(other, done.accessKeyId()));
+      assertFalse(accepts(asked, OLD.accessKeyId()) || accepts(other, OLD.accessKeyId()));
+      assertFalse(
+          other.identities().hasRootKey("000000000000", key -> key.secret().equals(OLD.secret())));
+
+      var credentials = saved.remove();
+      assertEquals(credentials, saved.poll(1, TimeUnit.MINUTES));
+      var row = new String(ring.row.orElseThrow().value(), StandardCharsets.ISO_8859_1);
+      assertFalse(row.contains(credentials.secret()));
+    }
+  }
+
+  @Test
+  void nodeOfAnEarlierReleaseHoldsItBackButOneThatIsDownDoesNot() {
+    try (var asked = node(CompletableFuture.failedStage(new S3Exception(S3Error.NotImplemented)))) {
+      assertInstanceOf(Rotation.Failed.class, asked.rotate());
+      assertTrue(accepts(asked, OLD.accessKeyId()));
+    }
+    try (var asked =
+        node(CompletableFuture.failedStage(new S3Exception(S3Error.ServiceUnavailable)))) {
+      assertFalse(assertInstanceOf(Rotation.Done.class, asked.rotate()).everywhere());
+    }
+  }
+
+  @Test
+  void withoutAQuorumNothingIsReportedOrSaved() {
+    ring.quorum = false;
+    try (var asked = node(ALL_FOLLOW)) {
+      assertInstanceOf(Rotation.Failed.class, asked.rotate());
+      assertTrue(accepts(asked, OLD.accessKeyId()) && saved.isEmpty());
+    }
+  }
+
+  /** A key ring of one row. */
+  private static final class Ring implements KeyRing {
+    private volatile Optional<Row> row = Optional.empty();
+    private boolean quorum = true;
+
+    @Override
+    public Optional<Row> read(String id) {
+      return row;
+    }
+
+    @Override
+    public List<Row> scan(String prefix) {
+      return row.stream().toList();
+    }
+
+    @Override
+    public long revision() {
+      return row.map(Row::version).orElse(0L);
+    }
+
+    @Override
+    public CompletionStage<Boolean> write(List<Write> writes) {
+      if (!quorum) {
+        return CompletableFuture.failedStage(new S3Exception(S3Error.ServiceUnavailable));
+      }
+      var write = writes.getFirst();
+      row =
+          Optional.ofNullable(write.value())
+              .map(value -> new Row(write.id(), revision() + 1, value));
+      return CompletableFuture.completedStage(true);
+    }
+  }
+}

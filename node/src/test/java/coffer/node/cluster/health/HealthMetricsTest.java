@@ -1,0 +1,35 @@
+package coffer.node.cluster.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import coffer.node.cluster.status.BlobCounts;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.Condition;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class HealthMetricsTest {
+  private static final List<String> LOST = List.of("BLOBS_LOST", "error");
+
+  private static ClusterStatus status(BlobCounts blobs, Condition... conditions) {
+    return new ClusterStatus(
+        "c1", false, 0, List.of(), List.of(), List.of(conditions), blobs, null);
+  }
+
+  @Test
+  void unknownIsNoZero() {
+    var partly = new BlobCounts(2L, null, null);
+    assertEquals(Map.of("degraded", 2L), HealthMetrics.blobs(partly));
+    assertFalse(HealthMetrics.conditions(status(partly)).containsKey(LOST));
+    assertEquals(0L, HealthMetrics.conditions(status(new BlobCounts(0L, 0L, 0L))).get(LOST));
+  }
+
+  @Test
+  void lossesOfOneGroupShowWhileAnotherIsUnknown() {
+    var lost = new Condition("BLOBS_LOST", Condition.Severity.ERROR, 5, "", "");
+    var series = HealthMetrics.conditions(status(new BlobCounts(null, null, null), lost));
+    assertEquals(5L, series.get(LOST));
+  }
+}

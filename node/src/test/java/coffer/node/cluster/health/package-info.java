@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.cluster.health;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.cluster.join;
+
+import org.jspecify.annotations.NullMarked;

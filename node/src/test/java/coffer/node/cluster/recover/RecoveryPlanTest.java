@@ -1,0 +1,169 @@
+package coffer.node.cluster.recover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.cluster.recover.RecoveryPlan.LostGroup;
+import coffer.node.cluster.recover.Survivor.Replica;
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.LogTail;
+import coffer.node.peer.Member;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A node's name is its zone and a number; its Raft peer id is that name in upper case. */
+final class RecoveryPlanTest {
+  private static final List<Member> NODES =
+      Stream.of("a1", "a2", "a3", "b1", "b2", "c1").map(RecoveryPlanTest::member).toList();
+  private static final List<String> REGION = List.of("A1", "B1", "C1");
+  private static final List<String> ZONE_A = List.of("A1", "A2", "A3");
+
+  private static Member member(String name) {
+    var peer = name.toUpperCase(Locale.ROOT);
+    return new Member(name, name.substring(0, 1), "127.0.0.1", 1, peer, Member.State.ACTIVE, "");
+  }
+
+  private static LogPosition at(long term, long index) {
+    return new LogPosition(term, index);
+  }
+
+  private static LogTail log(List<String> voters, LogPosition applied, LogPosition... ends) {
+    return new LogTail(7, applied, List.of(ends), List.of(voters));
+  }
+
+  private static Survivor survivor(String name, LogTail region, LogTail zone) {
+    var replicas =
+        List.of(
+            new Replica("region", false, region),
+            new Replica("zone/" + name.charAt(0), false, zone));
+    return new Survivor(member(name), NODES, replicas, Set.of());
+  }
+
+  private static Survivor survivor(String name) {
+    var zone =
+        switch (name.charAt(0)) {
+          case 'a' -> ZONE_A;
+          case 'b' -> List.of("B1", "B2");
+          default -> List.of("C1");
+        };
+    return survivor(name, log(REGION, at(1, 5)), log(zone, at(1, 5)));
+  }
+
+  private static RecoveryPlan plan(Survivor... survivors) {
+    return RecoveryPlan.of(List.of(survivors), NODES);
+  }
+
+  private static RecoveryPlan plan(String... names) {
+    return plan(Stream.of(names).map(RecoveryPlanTest::survivor).toArray(Survivor[]::new));
+  }
+
+  private static List<String> lost(RecoveryPlan plan) {
+    return plan.lost().stream().map(LostGroup::name).toList();
+  }
+
+  private static String sourceOfRegion(RecoveryPlan plan) {
+    return plan.lost().getFirst().source().self().nodeId();
+  }
+
+  @Test
+  void groupsWithQuorumAreLeftAlone() {
+    var plan = plan("a1", "a2", "b1", "b2");
+    assertEquals(List.of(), lost(plan));
+    assertEquals(Set.of(), plan.fenced());
+    assertEquals(List.of("c"), plan.silentZones());
+  }
+
+  @Test
+  void recoveryOfZoneFencesNoNodeOfAnother() {
+    var plan = plan("a1", "b1", "b2");
+    assertEquals(List.of("zone/a"), lost(plan));
+    assertEquals(Set.of("a2", "a3", "A2", "A3"), plan.fenced());
+    assertFalse(String.join("\n", PlanText.consequences(plan)).contains("ALL"));
+  }
+
+  @Test
+  void recoveryOfRegionFencesAllSilentNodesAndWarnsOfTheirZones() {
+    var plan = plan("a1", "a2");
+    assertEquals(List.of("region"), lost(plan));
+    assertEquals(Set.of("a3", "b1", "b2", "c1", "B1", "C1"), plan.fenced());
+    var text = String.join("\n", PlanText.consequences(plan));
+    assertTrue(text.contains("ALL directory buckets of b") && text.contains("of c"), text);
+  }
+
+  @Test
+  void halfOfTheVotersIsNoQuorum() {
+    assertEquals(List.of("zone/b"), lost(plan("a1", "a2", "b1")));
+  }
+
+  @Test
+  void changeOfMembersNeedsBothQuorums() {
+    var changing = new LogTail(7, at(1, 5), List.of(), List.of(List.of("A1", "A2"), REGION));
+    var zone = log(ZONE_A, at(1, 5));
+    assertEquals(
+        List.of("region"),
+        lost(plan(survivor("a1", changing, zone), survivor("a2", changing, zone))));
+  }
+
+  @Test
+  void laterTermWinsOverLongerLogAndListenersCount() {
+    var zone = log(ZONE_A, at(1, 5));
+    var plan =
+        plan(
+            survivor("a1", log(REGION, at(1, 5), at(1, 90)), zone),
+            survivor("a2", log(REGION, at(1, 5), at(1, 6), at(2, 8)), zone),
+            survivor("a3", log(REGION, at(1, 5), at(1, 6), at(2, 7)), zone));
+    assertEquals("a2", sourceOfRegion(plan));
+    assertEquals(7 + RecoveryPlan.TERMS_AHEAD, plan.lost().getFirst().term());
+  }
+
+  @Test
+  void logThatLacksAnAppliedEntryIsNeverChosen() {
+    var zone = log(ZONE_A, at(1, 5));
+    var plan =
+        plan(
+            survivor("a1", log(REGION, at(2, 6)), zone),
+            survivor("a2", log(REGION, at(1, 5), at(3, 6)), zone));
+    assertEquals("a1", sourceOfRegion(plan));
+  }
+
+  @Test
+  void emptyReplacementsAreNoVoters() {
+    var region = log(REGION, at(1, 5));
+    var none = new LogTail(0, LogPosition.NONE, List.of(), List.of());
+    var old = log(List.of("A1", "X", "Y"), at(1, 5));
+    var plan =
+        plan(
+            survivor("a1", region, old),
+            survivor("a2", region, none),
+            survivor("a3", region, none),
+            survivor("b1"),
+            survivor("b2"));
+    assertEquals(List.of("zone/a"), lost(plan));
+    assertEquals("a1", plan.lost().getFirst().source().self().nodeId());
+    assertEquals(Set.of("X", "Y"), plan.fenced());
+    assertTrue(
+        plan(survivor("a2", region, none), survivor("b1"), survivor("c1"))
+            .lost()
+            .getFirst()
+            .empty());
+  }
+
+  @Test
+  void returningNodeChangesThePlan() {
+    assertTrue(plan("a1", "a2").equivalent(plan("a1", "a2")));
+    assertFalse(plan("a1", "a2").equivalent(plan("a1", "a2", "a3")));
+  }
+
+  @Test
+  void reportSurvivesTheWire() {
+    var sent = survivor("a1", log(REGION, at(1, 5), at(2, 9)), log(ZONE_A, at(1, 5)));
+    var json = StatusPage.json(sent).getBytes(StandardCharsets.UTF_8);
+    assertEquals(sent, StatusPage.parse(json, Survivor.class));
+  }
+}

@@ -1,0 +1,66 @@
+package coffer.node.cluster.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import coffer.node.peer.Member;
+import coffer.node.runtime.clock.ClockReading;
+import java.util.HashMap;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class ClusterStatusTest {
+  /**
+   * The status of a zone.
+   *
+   * @param up the number of members that are up, as each node reports it; null from one of the
+   *     first release
+   */
+  private static ClusterStatus zone(@Nullable Integer... up) {
+    var members =
+        IntStream.range(0, up.length)
+            .mapToObj(
+                node ->
+                    new Member(
+                        "n" + node,
+                        "zone1-az1",
+                        "127.0.0.1",
+                        9100 + 3 * node,
+                        "p" + node,
+                        Member.State.ACTIVE,
+                        "http://127.0.0.1:" + (9000 + node)))
+            .toList();
+    var reports = new HashMap<String, NodeStatus>();
+    for (int node = 0; node < up.length; node++) {
+      var id = "n" + node;
+      reports.put(
+          id,
+          new NodeStatus(
+              id, 0, 0, 0, true, 0, List.of(), ClockReading.NONE, up[node], false, DiskRoom.NONE));
+    }
+    return ClusterStatus.of("c1", members, reports);
+  }
+
+  private static List<String> states(ClusterStatus status) {
+    return status.nodes().stream().map(ClusterStatus.Node::state).toList();
+  }
+
+  @Test
+  void zoneIsHealthyOnceAllItsNodesAreUp() {
+    assertEquals(true, zone(3, 3, 3).healthy());
+    assertEquals(false, zone(2, 2, 0).healthy());
+    assertEquals(List.of("ACTIVE", "ACTIVE", "JOINING"), states(zone(2, 2, 0)));
+  }
+
+  @Test
+  void zoneWithTwoPekkoClustersIsNotHealthy() {
+    assertEquals(false, zone(2, 2, 1).healthy());
+  }
+
+  @Test
+  void nodesOfTheFirstReleaseAreTakenAsJoined() {
+    assertEquals(true, zone(null, 3, 3).healthy());
+    assertEquals(List.of("ACTIVE", "ACTIVE", "ACTIVE"), states(zone(null, 3, 3)));
+  }
+}

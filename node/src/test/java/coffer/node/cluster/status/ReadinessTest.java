@@ -1,0 +1,56 @@
+package coffer.node.cluster.status;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class ReadinessTest {
+  private final ReportingNodes cluster = new ReportingNodes();
+  private long now;
+
+  private boolean serves(String id) {
+    return Readiness.serves(id, cluster.reports(), Set.of());
+  }
+
+  @Test
+  void zoneThatIsCutOffIsReadyForItsBucketsAlone() {
+    assertTrue(serves("c"));
+    cluster.node("a").down = true;
+    cluster.node("b").down = true;
+    cluster.node("c").leader = "";
+    assertFalse(serves("c"));
+    cluster.emptyGroups.remove("zone/zc");
+    assertTrue(serves("c"));
+  }
+
+  @Test
+  void bucketsOfAnotherZoneCount() {
+    cluster.nodes.values().forEach(node -> node.leader = "");
+    cluster.emptyGroups.remove("zone/zb");
+    assertTrue(serves("c"));
+  }
+
+  @Test
+  void listenerDoesNotTrustTheLeaderThatItRemembers() {
+    cluster.voters = List.of("a", "b");
+    cluster.node("b").down = true;
+    cluster.node("a").leader = "";
+    assertFalse(serves("c"));
+    assertTrue(Readiness.serves("c", cluster.reports(), Set.of("a")), "until it has asked");
+  }
+
+  @Test
+  void electionIsBridgedButTheStartIsNot() {
+    var readiness = new Readiness(() -> now);
+    assertFalse(readiness.ready(false));
+    assertTrue(readiness.ready(true));
+    now += Readiness.GRACE.toNanos() - 1;
+    assertTrue(readiness.ready(false));
+    now += 1;
+    assertFalse(readiness.ready(false));
+    assertTrue(readiness.ready(true));
+  }
+}

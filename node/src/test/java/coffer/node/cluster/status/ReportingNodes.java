@@ -1,0 +1,122 @@
+package coffer.node.cluster.status;
+
+import coffer.node.cluster.census.Census;
+import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.peer.Member;
+import coffer.node.peer.level.Levels;
+import coffer.node.peer.placement.Scope;
+import coffer.node.peer.tls.CertificateState;
+import coffer.node.runtime.clock.ClockReading;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Nodes {@code a}, {@code b}, {@code c}, each a zone, whose reports tests change. {@code a} leads.
+ */
+final class ReportingNodes {
+  static final List<String> IDS = List.of("a", "b", "c");
+
+  final Map<String, Node> nodes = new TreeMap<>();
+  final Set<String> emptyGroups = new HashSet<>(Set.of("zone/za", "zone/zb", "zone/zc"));
+  List<String> voters = IDS;
+  Levels levels = new Levels(3, Map.of("a", 3, "b", 3, "c", 3));
+
+  /** What a node reports. */
+  static final class Node {
+    Member.State state = Member.State.ACTIVE;
+    boolean down;
+    boolean earlierRelease;
+    boolean compared = true;
+    boolean full;
+    boolean indexDamaged;
+    boolean sweepPaused;
+    CertificateState certificate = CertificateState.SOUND;
+    Background background = Background.NONE;
+    long missing;
+    long damaged;
+    long quarantined;
+    long applied = 5000;
+    Duration day = Duration.ofDays(1);
+    String leader = "a";
+    List<Census> censuses = List.of();
+  }
+
+  ReportingNodes() {
+    IDS.forEach(id -> nodes.put(id, new Node()));
+  }
+
+  Node node(String id) {
+    return Objects.requireNonNull(nodes.get(id));
+  }
+
+  Reports reports() {
+    var members =
+        IDS.stream().map(id -> new Member(id, "z" + id, "h", 1, id, node(id).state, id)).toList();
+    var byNode = new HashMap<String, NodeStatus>();
+    nodes.forEach(
+        (id, node) -> {
+          if (!node.down) {
+            byNode.put(id, report(id, node));
+          }
+        });
+    return new Reports(members, byNode, emptyGroups);
+  }
+
+  private NodeStatus report(String id, Node node) {
+    var groups =
+        List.of(
+            new Group("region", node.leader, node.applied, voters, List.of()),
+            new Group("zone/z" + id, id, 1, List.of(id), List.of()));
+    var findings =
+        new Findings(
+            node.damaged,
+            node.full,
+            false,
+            false,
+            node.indexDamaged,
+            false,
+            List.of(),
+            node.quarantined,
+            node.sweepPaused,
+            node.day.toMillis(),
+            node.censuses,
+            node.certificate);
+    return new NodeStatus(
+        id,
+        node.missing,
+        0,
+        0,
+        node.compared,
+        0,
+        groups,
+        ClockReading.NONE,
+        1,
+        false,
+        DiskRoom.NONE,
+        node.earlierRelease ? null : findings,
+        node.background,
+        node.earlierRelease ? null : LevelStatus.of(levels));
+  }
+
+  /** Lets {@code a} report a count of the region, of the nodes that answer now. */
+  void counted(long degraded, long unavailable, long lost, Map<String, Long> lacking) {
+    var basis = CensusDuties.basis(new Scope.Region(), reports());
+    node("a").censuses =
+        List.of(new Census("region", basis, 0, degraded, unavailable, lost, lacking));
+  }
+
+  ClusterStatus status() {
+    return ClusterStatus.of("c1", reports());
+  }
+
+  /** Each condition as its name and count. */
+  List<String> conditions() {
+    return status().conditions().stream().map(one -> one.name() + " " + one.count()).toList();
+  }
+}

@@ -1,0 +1,74 @@
+package coffer.node.cluster.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.config.StartException;
+import coffer.node.peer.ReleasedMessages;
+import coffer.node.runtime.clock.ClockReading;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The status as nodes, scripts and dashboards of the first release read it. */
+final class StatusPageTest {
+  private static <T> T assertKept(String name, Class<T> type) throws IOException {
+    var released =
+        ReleasedMessages.of("status").stream()
+            .filter(message -> message.name().equals(name))
+            .findFirst()
+            .orElseThrow()
+            .bytes();
+    var status = StatusPage.parse(released, type);
+    var json = new JsonMapper();
+    ReleasedMessages.assertKept(
+        name, json.readTree(released), json.readTree(StatusPage.json(status)));
+    return status;
+  }
+
+  @Test
+  void portThatClosesConnectionsMayHaveTls() throws IOException {
+    try (var port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      Thread.startVirtualThread(() -> closeAll(port));
+      var url = URI.create("http://127.0.0.1:" + port.getLocalPort());
+      var refused = assertThrows(StartException.class, () -> StatusPage.ask(url, Optional.empty()));
+      assertTrue(String.valueOf(refused.getMessage()).contains("https://"), refused.getMessage());
+    }
+  }
+
+  private static void closeAll(ServerSocket port) {
+    try {
+      while (true) {
+        var client = port.accept();
+        client.getInputStream().read(new byte[8192]);
+        client.close();
+      }
+    } catch (IOException closed) {
+      // The test has ended.
+    }
+  }
+
+  @Test
+  void statusOfFirstReleaseIsReadable() throws IOException {
+    assertEquals(ClockReading.NONE, assertKept("NodeStatus", NodeStatus.class).clock());
+  }
+
+  @Test
+  void statusIsCompatibleAsJsonAndReadableAsText() throws IOException {
+    var status = assertKept("ClusterStatus", ClusterStatus.class);
+    assertEquals(
+        """
+        cluster c1
+          node zone1-az1/n1           up        http://127.0.0.1:9000 n1, 1 missing blob, 2 repaired blobs, 3 blobs to move away
+          group region                leader zone1-az1/n1, voters zone1-az1/n1, 1 listener
+          blobs with too few replicas: 4
+        NOT HEALTHY
+        """,
+        StatusPage.text(status));
+  }
+}

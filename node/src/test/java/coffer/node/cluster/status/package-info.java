@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.cluster.status;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.health;
-
-import org.jspecify.annotations.NullMarked;

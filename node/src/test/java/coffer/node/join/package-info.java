@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.join;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.journal;
-
-import org.jspecify.annotations.NullMarked;

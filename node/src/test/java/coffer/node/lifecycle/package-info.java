@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.lifecycle;
-
-import org.jspecify.annotations.NullMarked;

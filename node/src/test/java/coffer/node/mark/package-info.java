@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.mark;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.object.lifecycle;
+
+import org.jspecify.annotations.NullMarked;

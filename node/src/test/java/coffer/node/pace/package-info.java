@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.pace;
-
-import org.jspecify.annotations.NullMarked;

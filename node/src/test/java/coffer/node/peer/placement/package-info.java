@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.peer.placement;
+
+import org.jspecify.annotations.NullMarked;

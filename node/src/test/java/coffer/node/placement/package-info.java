@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.placement;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.quarantine;
-
-import org.jspecify.annotations.NullMarked;

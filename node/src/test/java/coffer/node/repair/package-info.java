@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.repair;
-
-import org.jspecify.annotations.NullMarked;

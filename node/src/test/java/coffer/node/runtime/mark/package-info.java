@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.runtime.mark;
+
+import org.jspecify.annotations.NullMarked;

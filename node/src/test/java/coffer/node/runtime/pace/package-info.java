@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.runtime.pace;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.runtime.scrub;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.scrub;
-
-import org.jspecify.annotations.NullMarked;

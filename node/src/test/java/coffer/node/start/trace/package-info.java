@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.start.trace;
+
+import org.jspecify.annotations.NullMarked;

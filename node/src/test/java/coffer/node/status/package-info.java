@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.status;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,175 @@
+package coffer.node.storage;
+
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.disk.LocalBlobs;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** An in-memory implementation of {@link coffer.node.storage.disk.LocalBlobs}. */
+public final class MemoryLocalBlobs implements LocalBlobs {
+  public final Map<String, List<byte[]>> blobs = new ConcurrentHashMap<>();
+  public final Set<String> damaged = ConcurrentHashMap.newKeySet();
+  public final Set<String> open = new HashSet<>();
+
+  /** The ids made since the process began; a test clears them for a restart. */
+  public final Set<String> made = ConcurrentHashMap.newKeySet();
+
+  public volatile boolean full;
+  public volatile boolean fullAtEnd;
+  private final SecureRandom random = new SecureRandom();
+  private final Clock clock;
+
+  public MemoryLocalBlobs(Clock clock) {
+    this.clock = clock;
+  }
+
+  @Override
+  public BlobWriter receive(String blobId, OptionalLong storedBytes) {
+    return blobs.containsKey(blobId) ? new Kept(blobId) : begin(blobId, storedBytes);
+  }
+
+  /** The writer of a blob that is already complete. */
+  private record Kept(String blobId) implements BlobWriter {
+    @Override
+    public CompletionStage<Void> append(byte[] bytes, int length) {
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletionStage<Void> finish() {
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void abandon() {}
+  }
+
+  @Override
+  public BlobWriter begin(String blobId, OptionalLong storedBytes) {
+    BlobId.parse(blobId);
+    open.add(blobId);
+    var chunks = new ArrayList<byte[]>();
+    return new BlobWriter() {
+      @Override
+      public String blobId() {
+        return blobId;
+      }
+
+      @Override
+      public CompletionStage<Void> append(byte[] bytes, int length) {
+        if (full) {
+          return failed(Kind.FULL);
+        }
+        chunks.add(Arrays.copyOf(bytes, length));
+        return CompletableFuture.completedFuture(null);
+      }
+
+      @Override
+      public CompletionStage<Void> finish() {
+        if (fullAtEnd) {
+          return failed(Kind.FULL);
+        }
+        open.remove(blobId);
+        blobs.put(blobId, chunks);
+        damaged.remove(blobId);
+        return CompletableFuture.completedFuture(null);
+      }
+
+      @Override
+      public void abandon() {
+        open.remove(blobId);
+        if (blobs.get(blobId) == chunks) {
+          blobs.remove(blobId);
+        }
+      }
+    };
+  }
+
+  @Override
+  public BlobWriter replace(String blobId, OptionalLong storedBytes) {
+    return begin(blobId, storedBytes);
+  }
+
+  @Override
+  public String newBlobId(OptionalLong storedBytes, boolean files) {
+    var blobId = BlobId.create(BlobId.laneFor(storedBytes, files), clock, random).hex();
+    made.add(blobId);
+    return blobId;
+  }
+
+  @Override
+  public boolean mayBeNew(String blobId) {
+    return made.contains(blobId);
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(String blobId, int chunk) {
+    var chunks = blobs.get(blobId);
+    return chunks == null || chunk >= chunks.size()
+        ? failed(Kind.MISSING)
+        : CompletableFuture.completedFuture(chunks.get(chunk).clone());
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into) {
+    return read(blobId, chunk);
+  }
+
+  @Override
+  public boolean readCached(String blobId, long from, byte[] into, int length) {
+    return false;
+  }
+
+  @Override
+  public CompletionStage<byte[]> readVerified(String blobId, int chunk) {
+    return damaged.contains(blobId) ? failed(Kind.DAMAGED) : read(blobId, chunk);
+  }
+
+  @Override
+  public CompletionStage<int[]> held(List<String> blobIds) {
+    return CompletableFuture.completedFuture(
+        blobIds.stream().mapToInt(id -> blobs.getOrDefault(id, List.of()).size()).toArray());
+  }
+
+  @Override
+  public CompletionStage<Void> delete(List<String> blobIds) {
+    blobIds.forEach(blobs::remove);
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  @SuppressWarnings("deprecation") // The default catalogue is made of it.
+  public CompletionStage<Map<String, Integer>> blobs() {
+    return CompletableFuture.completedFuture(
+        blobs.entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().size())));
+  }
+
+  @Override
+  public boolean isOpen(String blobId) {
+    return open.contains(blobId);
+  }
+
+  @Override
+  public void requireRoom(long bytes) {}
+
+  @Override
+  public boolean isRoomScarce() {
+    return false;
+  }
+
+  private static <T> CompletionStage<T> failed(Kind kind) {
+    return CompletableFuture.failedFuture(new ChunkStoreException(kind, "test"));
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.storage.journal;
+
+import org.jspecify.annotations.NullMarked;

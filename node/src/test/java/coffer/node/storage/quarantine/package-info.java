@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.storage.quarantine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,351 @@
+package coffer.node.storage.repair;
+
+import static coffer.node.storage.repair.RepairedCluster.GRACE;
+import static coffer.node.storage.repair.RepairedCluster.REGION;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.peer.Member;
+import coffer.node.runtime.pace.Throttle;
+import coffer.node.storage.quarantine.Quarantine;
+import coffer.node.storage.replica.MemoryCluster.Node;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+final class HealingTest {
+  private final RepairedCluster cluster = new RepairedCluster(3, 2);
+  private final Node gateway = cluster.nodes.getFirst();
+  private final Set<String> rows = cluster.rows;
+  private final Set<String> garbage = cluster.garbage;
+
+  @Test
+  void wipedDiskIsRestored() {
+    for (int number = 0; number < 30; number++) {
+      rows.add(write(100 + number));
+    }
+    var wiped = cluster.nodes.get(3);
+    var before = Map.copyOf(wiped.disk.blobs);
+    assertFalse(before.isEmpty());
+    wiped.disk.blobs.clear();
+    tick();
+    assertEquals(before.keySet(), wiped.disk.blobs.keySet());
+    before.forEach(
+        (blob, chunks) ->
+            assertArrayEquals(
+                chunks.getFirst(), wiped.disk.blobs.getOrDefault(blob, List.of()).getFirst()));
+    assertEquals(before.size(), healing(wiped).progress().healed());
+  }
+
+  @Test
+  void blobFinishedMeanwhileIsNotFetched() {
+    cluster.beforeRowsAreRead = () -> rows.add(write(100));
+    tick();
+    assertTrue(rows.size() >= 6);
+    for (var node : cluster.nodes) {
+      assertEquals(0, healing(node).progress().healed());
+      assertEquals(0, healing(node).progress().lost());
+    }
+  }
+
+  @Test
+  void missingBlobIsRetriedSoon() {
+    var blob = write(100);
+    rows.add(blob);
+    cluster.nodes.forEach(node -> node.disk.blobs.remove(blob));
+    tick();
+    assertEquals(3, lost());
+    rows.remove(blob);
+    cluster.pass(Duration.ofSeconds(61));
+    tick();
+    assertEquals(0, lost());
+  }
+
+  private long lost() {
+    return cluster.nodes.stream().mapToLong(node -> healing(node).progress().lost()).sum();
+  }
+
+  @Test
+  void garbageIsKeptWhereItIsAndCopiedNowhere() {
+    var blob = write(100);
+    garbage.add(blob);
+    cluster.list.catchUp();
+    var target = holder(blob, 0);
+    var kept = holder(blob, 1);
+    target.disk.blobs.remove(blob);
+    healing(target).applied(REGION, blob);
+    tick();
+    cluster.pass(GRACE.plusSeconds(20));
+    healing(target).requestComparison();
+    tick();
+    assertEquals(0, healing(target).progress().healed());
+    assertEquals(0, healing(target).progress().missing());
+    assertTrue(kept.disk.blobs.containsKey(blob), "requests may still read it");
+  }
+
+  @Test
+  void garbageDoesNotKeepANodeFromLeaving() {
+    for (int number = 0; number < 20; number++) {
+      garbage.add(write(100));
+    }
+    var leaving = cluster.nodes.get(2);
+    leaving.state(Member.State.LEAVING);
+    tick();
+    assertFalse(leaving.disk.blobs.isEmpty());
+    assertTrue(get(healing(leaving).moved()));
+  }
+
+  @Test
+  void newBlobIsCheckedAfterDelay() {
+    tick();
+    var blob = write(100);
+    rows.add(blob);
+    var target = holder(blob, 0);
+    target.disk.blobs.remove(blob);
+    healing(target).applied(REGION, blob);
+    tick();
+    assertFalse(target.disk.blobs.containsKey(blob));
+    cluster.pass(Duration.ofSeconds(6));
+    tick();
+    assertTrue(target.disk.blobs.containsKey(blob));
+  }
+
+  @Test
+  void blobBeingWrittenIsSkipped() {
+    var blob = write(100);
+    rows.add(blob);
+    var target = holder(blob, 0);
+    target.disk.blobs.remove(blob);
+    target.disk.open.add(blob);
+    var told = new ArrayList<String>();
+    healing(target).onOpenBlobs(told::add);
+    tick();
+    assertFalse(target.disk.blobs.containsKey(blob));
+    assertEquals(List.of(blob), told);
+    assertEquals(1, healing(target).progress().missing(), "it must not pass for whole");
+    cluster.pass(Duration.ofSeconds(6));
+    tick();
+    assertEquals(List.of(blob, blob), told);
+    assertEquals(1, healing(target).progress().missing());
+    target.disk.open.remove(blob);
+    cluster.pass(Duration.ofSeconds(6));
+    tick();
+    assertTrue(target.disk.blobs.containsKey(blob));
+    assertEquals(0, healing(target).progress().missing());
+  }
+
+  @Test
+  void unreferencedBlobIsForgotten() {
+    var blob = write(100);
+    rows.add(blob);
+    var target = holder(blob, 0);
+    target.disk.blobs.remove(blob);
+    target.disk.open.add(blob);
+    tick();
+    assertEquals(1, healing(target).progress().missing());
+    rows.remove(blob);
+    healing(target).requestComparison();
+    tick();
+    assertEquals(0, healing(target).progress().missing());
+  }
+
+  @Test
+  void damagedReplicaIsReplaced() {
+    var blob = write(100);
+    rows.add(blob);
+    var bad = holder(blob, 0);
+    var good = holder(blob, 1);
+    var bytes = bad.disk.blobs.getOrDefault(blob, List.of()).getFirst();
+    bytes[50] ^= 1;
+    holder(blob, 2).disk.damaged.add(blob);
+    healing(bad).suspect(blob, good.member.nodeId());
+    assertArrayEquals(new byte[100], bad.disk.blobs.getOrDefault(blob, List.of()).getFirst());
+  }
+
+  @Test
+  void replicaBeingWrittenIsNotChecked() {
+    var blob = write(100);
+    var good = holder(blob, 0).member.nodeId();
+    var late = holder(blob, 1);
+    late.disk.blobs.remove(blob);
+    late.disk.open.add(blob);
+    healing(late).suspect(blob, good);
+    assertFalse(late.disk.blobs.containsKey(blob));
+    late.disk.open.remove(blob);
+    healing(late).suspect(blob, good);
+    assertTrue(late.disk.blobs.containsKey(blob));
+  }
+
+  @Test
+  void surplusReplicaIsDeletedOnlyWhenFullyReplicated() {
+    var blob = write(100);
+    rows.add(blob);
+    var other = notHolding(blob);
+    other.disk.blobs.put(blob, new ArrayList<>(List.of(new byte[100])));
+    tick();
+    assertTrue(other.disk.blobs.containsKey(blob), "the members are new");
+    cluster.pass(Duration.ofMinutes(3));
+    var target = holder(blob, 0);
+    target.down = target != gateway;
+    healing(other).requestComparison();
+    healing(other).tick();
+    assertEquals(target.down, other.disk.blobs.containsKey(blob), "a target did not answer");
+    target.down = false;
+    cluster.pass(Duration.ofMinutes(1));
+    tick();
+    assertFalse(other.disk.blobs.containsKey(blob));
+    assertEquals(3, holders(blob).size());
+  }
+
+  @Test
+  void unreferencedBlobIsDeletedAfterGracePeriodAndQuarantine() {
+    var blob = write(100);
+    var node = holder(blob, 0);
+    cluster.pass(Duration.ofHours(5));
+    node.disk.open.add(blob);
+    healing(node).tick();
+    node.disk.open.remove(blob);
+    cluster.pass(Duration.ofHours(1));
+    healing(node).requestComparison();
+    healing(node).tick();
+    assertTrue(node.disk.blobs.containsKey(blob), "old, and closed a moment ago");
+    cluster.pass(GRACE.plusSeconds(20));
+    healing(node).tick();
+    cluster.pass(Quarantine.USUAL_PERIOD.minusSeconds(1));
+    healing(node).tick();
+    assertTrue(node.disk.blobs.containsKey(blob), "in quarantine");
+    cluster.pass(Duration.ofSeconds(1));
+    healing(node).tick();
+    cluster.pass(Duration.ofSeconds(20));
+    healing(node).tick();
+    assertFalse(node.disk.blobs.containsKey(blob));
+  }
+
+  @Test
+  void leavingNodeCanStopWhenBlobsAreReplicated() {
+    for (int number = 0; number < 20; number++) {
+      rows.add(write(100));
+    }
+    var leaving = cluster.nodes.get(2);
+    leaving.state(Member.State.LEAVING);
+    assertFalse(get(healing(leaving).moved()));
+    tick();
+    assertTrue(get(healing(leaving).moved()));
+    assertFalse(leaving.disk.blobs.isEmpty(), "it goes on serving");
+  }
+
+  @Test
+  void scrubbingFindsDamagedBlob() throws InterruptedException {
+    var blob = write(100);
+    var node = holder(blob, 0);
+    node.disk.damaged.add(blob);
+    var copies = new LocalCopies(node.disk, Optional.empty());
+    var scrub = new Scrub(node.disk, node.disk::catalogue, 1 << 20, copies, InstantSource.system());
+    scrub.pass();
+    assertEquals(Set.of(blob), copies.damaged());
+    assertEquals(new BlobCopier.Copied(100), copy(node, blob, holder(blob, 1)));
+    scrub.pass();
+    assertEquals(Set.of(), copies.damaged());
+  }
+
+  @Test
+  void failedRepairIsRetried() {
+    var blob = write(100);
+    var node = holder(blob, 0);
+    var other = holder(blob, 1);
+    rows.add(blob);
+    node.disk.damaged.add(blob);
+    other.down = true;
+    holder(blob, 2).down = true;
+    healing(node).copies().record(blob, new CopyVerdict.Damaged(0));
+    healing(node).tick();
+    assertEquals(0, healing(node).progress().healed());
+    assertEquals(1, healing(node).progress().missing());
+    other.down = false;
+    cluster.tickAfter(node, Duration.ofSeconds(15));
+    assertEquals(1, healing(node).progress().healed());
+    cluster.tickAfter(node, Duration.ofMinutes(1));
+    assertEquals(1, healing(node).progress().healed());
+    assertEquals(0, healing(node).progress().missing());
+  }
+
+  @Test
+  void blobWithoutCompleteReplicaIsKept() throws InterruptedException {
+    var blob = write(100);
+    var node = holder(blob, 0);
+    var other = holder(blob, 1);
+    other.disk.damaged.add(blob);
+    assertInstanceOf(BlobCopier.Later.class, copy(node, blob, other));
+    assertTrue(node.disk.blobs.containsKey(blob));
+    assertEquals(new BlobCopier.Nowhere(), copy(node, blob, notHolding(blob)));
+    other.down = true;
+    assertInstanceOf(BlobCopier.Later.class, copy(node, blob, other));
+    assertTrue(node.disk.blobs.containsKey(blob));
+  }
+
+  @Test
+  void repairRateIsLimited() throws InterruptedException {
+    long[] time = {0};
+    var limit = new RateLimit(1000, () -> time[0], nanos -> time[0] += nanos);
+    for (int taken = 0; taken < 11; taken++) {
+      limit.take(100);
+    }
+    assertEquals(1_000_000_000L, time[0]);
+  }
+
+  private static BlobCopier.Outcome copy(Node node, String blob, Node source)
+      throws InterruptedException {
+    var outcomes = new ArrayList<BlobCopier.Outcome>();
+    var wanted = new Holders.Wanted(blob, 0, List.of(source.member));
+    new BlobCopier(node.disk, node.calls, Throttle.NONE)
+        .copy(new Holders(node.calls).locate(List.of(wanted)), (_, end) -> outcomes.add(end));
+    return outcomes.getFirst();
+  }
+
+  private void tick() {
+    cluster.tick();
+  }
+
+  private Healing healing(Node node) {
+    return cluster.healing(node);
+  }
+
+  private String write(int length) {
+    var blob = gateway.blobs.begin(REGION, OptionalLong.of(length));
+    get(blob.append(new byte[length], length));
+    get(blob.finish());
+    return blob.blobId();
+  }
+
+  private Set<Node> holders(String blob) {
+    return cluster.nodes.stream()
+        .filter(node -> node.disk.blobs.containsKey(blob))
+        .collect(Collectors.toSet());
+  }
+
+  private Node holder(String blob, int number) {
+    return cluster.holder(blob, number);
+  }
+
+  private Node notHolding(String blob) {
+    return cluster.nodes.stream()
+        .filter(node -> !node.disk.blobs.containsKey(blob))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static <T> T get(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+}

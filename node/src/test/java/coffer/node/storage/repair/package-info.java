@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.storage.repair;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,173 @@
+package coffer.node.storage.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.peer.FakePeerCalls;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.placement.Placement.Plan;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests of a blob whose third replica answers only when the test lets it, by the test's clock. */
+final class ReplicatedBlobTest {
+  private static final int CHUNK_BYTES = 10;
+  private static final int BACKLOG_CHUNKS = 5;
+  private static final List<Member> NODES =
+      Stream.of("a", "b", "c")
+          .map(id -> new Member(id.repeat(32), "zone", "h", 1, "r", Member.State.ACTIVE, ""))
+          .toList();
+
+  private record Alarm(CompletableFuture<?> end, long dueNanos, Runnable otherwise) {}
+
+  private long now;
+  private final List<Alarm> alarms = new ArrayList<>();
+  private final Deque<CompletableFuture<byte[]>> unanswered = new ArrayDeque<>();
+  private final List<String> lateCalls = new ArrayList<>();
+  private final List<byte[]> reused = new ArrayList<>();
+  private final ChunkCalls calls =
+      new ChunkCalls(new Calls(), () -> now, 4 * BACKLOG_CHUNKS * CHUNK_BYTES);
+  private final Stragglers stragglers =
+      new Stragglers(
+          () -> now, (end, nanos, otherwise) -> alarms.add(new Alarm(end, now + nanos, otherwise)));
+
+  private final class Calls implements FakePeerCalls {
+    @Override
+    public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
+      if (!to.equals(NODES.getLast())) {
+        return CompletableFuture.completedFuture(new byte[0]);
+      }
+      lateCalls.add(path.split("/")[2]);
+      unanswered.add(new CompletableFuture<>());
+      return unanswered.getLast();
+    }
+  }
+
+  private ReplicatedBlob blob(int chunks) {
+    return new ReplicatedBlob(
+        "blob",
+        OptionalInt.of(chunks),
+        new Plan(NODES, List.of(), 2, 1),
+        NODES,
+        List.of(),
+        node -> new CopyWriter.Remote(calls, node, "blob", OptionalLong.empty()),
+        stragglers);
+  }
+
+  private CompletableFuture<Void> append(ReplicatedBlob blob) {
+    return blob.append(new byte[CHUNK_BYTES], CHUNK_BYTES, reused::add).toCompletableFuture();
+  }
+
+  /** A long blob, whose third replica is as far behind as it may be. */
+  private ReplicatedBlob lagging() {
+    var blob = blob(1_000);
+    for (int chunk = 0; chunk < ReplicatedBlob.BEHIND_MAX; chunk++) {
+      assertTrue(append(blob).isDone());
+    }
+    return blob;
+  }
+
+  private void answer() {
+    unanswered.remove().complete(new byte[0]);
+  }
+
+  private void answerAll() {
+    while (!unanswered.isEmpty()) {
+      answer();
+    }
+  }
+
+  private void pass(Duration time) {
+    now += time.toNanos();
+    var due = alarms.stream().filter(alarm -> alarm.dueNanos <= now).toList();
+    alarms.removeAll(due);
+    due.stream().filter(alarm -> !alarm.end.isDone()).forEach(alarm -> alarm.otherwise.run());
+  }
+
+  @Test
+  void blobWaitsForAReplicaThatCatchesUp() {
+    var next = append(lagging());
+    pass(Stragglers.PATIENCE.minusMillis(1));
+    assertFalse(next.isDone());
+    answer();
+    assertTrue(next.isDone());
+    answerAll();
+    assertEquals(List.of("write", "write", "write", "write", "write"), lateCalls);
+  }
+
+  @Test
+  void hangingNodeIsDroppedAndThenNotWaitedFor() {
+    var next = append(lagging());
+    pass(Stragglers.PATIENCE);
+    assertTrue(next.isDone() && !next.isCompletedExceptionally());
+    answerAll();
+    assertEquals(List.of("write", "abandon"), lateCalls);
+    assertTrue(append(lagging()).isDone());
+    pass(Stragglers.IMPATIENCE);
+    assertFalse(append(lagging()).isDone());
+  }
+
+  @Test
+  void slowNodeDoesNotSetThePace() {
+    var blob = lagging();
+    int waits = 0;
+    for (; waits < 100 && !append(blob).isDone(); waits++) {
+      pass(Duration.ofMillis(100));
+      answer();
+    }
+    assertTrue(waits > 5 && waits <= 10, waits + " waits");
+  }
+
+  @Test
+  void shortBlobsWaitOnlyForANodeWithABacklog() {
+    for (int blob = 0; blob < BACKLOG_CHUNKS; blob++) {
+      assertTrue(append(blob(1)).isDone());
+    }
+    var held = append(blob(1));
+    assertFalse(held.isDone());
+    answerAll();
+    assertTrue(held.isDone());
+  }
+
+  @Test
+  void finishedBlobKeepsAReplicaThatComesTooLate() {
+    var blobs = Stream.generate(() -> append(blob(1))).limit(BACKLOG_CHUNKS + 1).toList();
+    assertFalse(blobs.getLast().isDone());
+    pass(Stragglers.PATIENCE);
+    assertTrue(blobs.getLast().isDone() && !blobs.getLast().isCompletedExceptionally());
+    answerAll();
+    assertFalse(lateCalls.contains("abandon"));
+  }
+
+  @Test
+  void arraysAreReusedOnceWhenEveryReplicaHasThem() {
+    var blob = blob(3);
+    append(blob);
+    answer();
+    assertEquals(0, reused.size(), "another node may yet have to get the first chunk");
+    append(blob);
+    append(blob);
+    assertEquals(1, reused.size());
+    answerAll();
+    assertEquals(3, reused.size());
+    assertEquals(3, reused.stream().distinct().count());
+  }
+
+  @Test
+  void arrayOfACallThatTimedOutIsNotReused() {
+    append(blob(1));
+    unanswered.remove().completeExceptionally(new PeerException(PeerException.Kind.UNKNOWN, 0, ""));
+    assertEquals(List.of(), reused);
+  }
+}

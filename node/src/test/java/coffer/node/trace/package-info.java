@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.trace;
-
-import org.jspecify.annotations.NullMarked;
