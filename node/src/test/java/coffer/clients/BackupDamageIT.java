@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.backup.Backup;
-import coffer.node.backup.Manifest;
 import coffer.node.backup.Verification;
+import coffer.node.backup.format.Manifest;
 import coffer.node.backup.place.FolderPlace;
 import java.io.IOException;
 import java.nio.file.Files;

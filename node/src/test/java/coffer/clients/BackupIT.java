@@ -123,7 +123,7 @@ final class BackupIT {
       assertFalse(process.contains("awssdk"));
     }
     assertTrue(Files.readString(ofCommand).contains(" software.amazon.awssdk."));
-    assertTrue(Files.readString(ofNode).contains(" coffer.node.backup.BackupCalls "));
+    assertTrue(Files.readString(ofNode).contains(" coffer.node.backup.service.BackupCalls "));
     assertFalse(Files.readString(ofNode).contains(" software.amazon.awssdk."));
   }
 

@@ -1,7 +1,10 @@
 package coffer.node.backup;
 
 import coffer.kms.rootkey.RootKey;
-import coffer.node.backup.NodeCall.Description;
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.service.NodeCall;
+import coffer.node.backup.service.NodeCall.Description;
+import coffer.node.backup.service.NodeSecrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

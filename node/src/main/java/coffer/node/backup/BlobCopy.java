@@ -1,9 +1,14 @@
 package coffer.node.backup;
 
-import coffer.node.backup.NodeCall.Chunk;
+import coffer.node.backup.format.BlobIds;
+import coffer.node.backup.format.PackDirectory;
+import coffer.node.backup.format.PackWriter;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.place.UnreachablePlaceException;
 import coffer.node.backup.progress.Heartbeat;
+import coffer.node.backup.service.ChunkReads;
+import coffer.node.backup.service.NodeCall;
+import coffer.node.backup.service.NodeCall.Chunk;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.node.storage.disk.ChunkLayout;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package coffer.node.backup;
 
+import coffer.node.backup.service.GarbageHold;
+import coffer.node.backup.service.NodeCall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executors;

@@ -1,6 +1,10 @@
 package coffer.node.backup;
 
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.service.BackupService;
+import coffer.node.backup.service.NodeCall;
 import coffer.node.config.StartException;
+import coffer.node.peer.FolderSocket;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,7 +1,8 @@
 package coffer.node.backup;
 
-import coffer.node.backup.NodeCall.SavedFile;
 import coffer.node.backup.place.BackupPlace.Content;
+import coffer.node.backup.service.NodeCall;
+import coffer.node.backup.service.NodeCall.SavedFile;
 import java.io.IOException;
 
 /** A file that a node has saved for a backup, read through the node once from begin to end. */

@@ -1,5 +1,11 @@
 package coffer.node.backup;
 
+import coffer.node.backup.format.BlobIds;
+import coffer.node.backup.format.PackDirectory;
+import coffer.node.backup.format.PackReader;
+import coffer.node.backup.format.PackWriter;
+import coffer.node.backup.format.PackedBlob;
+import coffer.node.backup.format.PlaceLock;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.runtime.scratch.ScratchTable;

@@ -1,6 +1,11 @@
 package coffer.node.backup;
 
-import coffer.node.backup.Manifest.StoredFile;
+import coffer.node.backup.format.BlobIds;
+import coffer.node.backup.format.BlobList;
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.format.Manifest.StoredFile;
+import coffer.node.backup.format.PlaceLock;
+import coffer.node.backup.format.PlaceOwner;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.runtime.scratch.Scratch;

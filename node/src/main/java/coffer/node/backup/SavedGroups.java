@@ -1,7 +1,10 @@
 package coffer.node.backup;
 
-import coffer.node.backup.Manifest.Group;
-import coffer.node.backup.Manifest.StoredFile;
+import coffer.node.backup.format.BlobIds;
+import coffer.node.backup.format.FileCipher;
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.format.Manifest.Group;
+import coffer.node.backup.format.Manifest.StoredFile;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.config.DataFolder;

@@ -1,6 +1,13 @@
 package coffer.node.backup;
 
-import coffer.node.backup.Manifest.StoredFile;
+import coffer.node.backup.format.BlobIds;
+import coffer.node.backup.format.BlobList;
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.format.Manifest.StoredFile;
+import coffer.node.backup.format.PackDirectory;
+import coffer.node.backup.format.PackReader;
+import coffer.node.backup.format.PackedBlob;
+import coffer.node.backup.format.PlaceLock;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.resume.VerifiedFiles;

@@ -1,7 +1,7 @@
 package coffer.node.cli;
 
-import coffer.node.backup.BucketRestore.Request;
-import coffer.node.backup.BucketRestore.Result;
+import coffer.node.backup.restore.BucketRestore.Request;
+import coffer.node.backup.restore.BucketRestore.Result;
 import coffer.node.config.StartException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package coffer.node.cli;
 
-import coffer.node.backup.BucketRestore;
-import coffer.node.backup.Manifest;
-import coffer.node.backup.Restore;
+import coffer.node.backup.format.Manifest;
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.restore.BucketRestore;
+import coffer.node.backup.restore.Restore;
+import coffer.node.cli.folder.FolderRestore;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
-import coffer.node.start.FolderRestore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

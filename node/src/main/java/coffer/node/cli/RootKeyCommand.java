@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.node.cli.folder.RootKeyTransfer;
 import coffer.node.cluster.rotation.KeyReplacement;
 import coffer.node.cluster.rotation.KeyStatus;
 import coffer.node.cluster.rotation.PassphraseChange;
@@ -7,7 +8,6 @@ import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
-import coffer.node.start.RootKeyTransfer;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package coffer.node.cli;
 
+import coffer.node.cli.folder.FolderRestore;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
-import coffer.node.start.FolderRestore;
 import coffer.node.start.Node;
 import coffer.node.start.NodeSupervisor;
 import java.io.Console;

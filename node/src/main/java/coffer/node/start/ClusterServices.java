@@ -1,7 +1,9 @@
 package coffer.node.start;
 
 import coffer.http.observe.audit.AuditSource;
-import coffer.node.backup.BackupService;
+import coffer.node.backup.service.BackupService;
+import coffer.node.cluster.IndexCatchUp;
+import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.health.ClusterHealth;
 import coffer.node.cluster.health.RepairProgress;

@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.ConditionKind;

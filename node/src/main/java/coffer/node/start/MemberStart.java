@@ -1,6 +1,6 @@
 package coffer.node.start;
 
-import coffer.node.backup.GarbageHold;
+import coffer.node.backup.service.GarbageHold;
 import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.join.JoinReply;
 import coffer.node.cluster.join.JoinServer;

@@ -1,7 +1,7 @@
 package coffer.node.start;
 
 import coffer.kms.rootkey.RootKey;
-import coffer.node.backup.BackupService;
+import coffer.node.backup.service.BackupService;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;

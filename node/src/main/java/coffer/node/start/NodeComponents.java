@@ -1,6 +1,6 @@
 package coffer.node.start;
 
-import coffer.node.backup.GarbageHold;
+import coffer.node.backup.service.GarbageHold;
 import coffer.node.bucket.ShardedBuckets.BucketActors;
 import coffer.node.cluster.check.FolderCommands;
 import coffer.node.index.IndexNode;

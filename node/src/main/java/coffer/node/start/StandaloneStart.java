@@ -1,11 +1,12 @@
 package coffer.node.start;
 
-import coffer.node.backup.GarbageHold;
+import coffer.node.backup.service.GarbageHold;
 import coffer.node.bucket.StandaloneBuckets;
 import coffer.node.config.part.StoreParts;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.storage.disk.DeferredDisk;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.disk.StandaloneBlobStore;

@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.backup.Manifest.Group;
-import coffer.node.backup.Manifest.StoredFile;
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.format.Manifest.Group;
+import coffer.node.backup.format.Manifest.StoredFile;
+import coffer.node.backup.format.PlaceLock;
+import coffer.node.backup.format.PlaceOwner;
 import coffer.node.backup.place.BackupPlace.Content;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.place.ProcessMark;
+import coffer.node.backup.service.GarbageHold;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.backup.Manifest.Group;
-import coffer.node.backup.Manifest.StoredFile;
+import coffer.node.backup.format.BlobList;
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.format.Manifest.Group;
+import coffer.node.backup.format.Manifest.StoredFile;
+import coffer.node.backup.format.PackWriter;
+import coffer.node.backup.format.PlaceOwner;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.resume.VerifiedFiles;
 import coffer.node.runtime.scratch.Scratch;

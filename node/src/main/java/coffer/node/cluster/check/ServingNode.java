@@ -1,8 +1,8 @@
 package coffer.node.cluster.check;
 
-import coffer.node.backup.FolderSocket;
 import coffer.node.cluster.credentials.Rotation;
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.peer.FolderSocket;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

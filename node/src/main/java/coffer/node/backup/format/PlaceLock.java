@@ -1,0 +1,190 @@
+package coffer.node.backup.format;
+
+import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.place.ProcessMark;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A mark that a command works in a place of backups: a file in {@code running/} with its kind and
+ * the time, renewed every minute. Backups and reads go on beside each other, a prune alone. A mark
+ * that was not renewed for {@link #DEAD_AFTER} is that of a killed command, and so is at once one
+ * whose {@link ProcessMark} says so.
+ */
+public final class PlaceLock implements AutoCloseable {
+  public static final String FOLDER = "running";
+  public static final Duration DEAD_AFTER = Duration.ofMinutes(15);
+  private static final Duration RENEWAL = Duration.ofMinutes(1);
+
+  private final BackupPlace place;
+  private final Clock clock;
+  private final String name;
+  private final boolean exclusive;
+  private final ScheduledExecutorService renewing =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("coffer-lock").factory());
+  private final Thread atExit = new Thread(this::giveUp, "coffer-unlock");
+  private volatile Instant renewed = Instant.MIN;
+
+  /** Whether others may have taken this command for dead at some time. */
+  private volatile boolean lapsed;
+
+  private PlaceLock(BackupPlace place, Clock clock, boolean exclusive) {
+    this.place = place;
+    this.clock = clock;
+    this.exclusive = exclusive;
+    // In the name, since earlier releases take a file with more than the time for a dead one's.
+    var process = ProcessMark.of(ProcessHandle.current().pid());
+    name = FOLDER + "/" + (exclusive ? "prune-" : "backup-") + UUID.randomUUID() + process;
+  }
+
+  /** For work that only adds files, or reads them. */
+  public static PlaceLock shared(BackupPlace place, Clock clock) throws IOException {
+    return take(new PlaceLock(place, clock, false));
+  }
+
+  /** As {@link #shared}, for work that only reads, which needs no permission to write. */
+  public static PlaceLock readOnly(BackupPlace place, Clock clock) throws IOException {
+    var lock = new PlaceLock(place, clock, false);
+    try {
+      lock.renew();
+    } catch (IOException readOnly) {
+      // Nobody deletes backups there either.
+      lock.renewed = Instant.MAX;
+      return lock;
+    }
+    return take(lock);
+  }
+
+  /** For work that deletes files which others may rely on. */
+  public static PlaceLock exclusive(BackupPlace place, Clock clock) throws IOException {
+    return take(new PlaceLock(place, clock, true));
+  }
+
+  /** Writes the mark first and looks then, so that of two commands at least one sees the other. */
+  private static PlaceLock take(PlaceLock lock) throws IOException {
+    try {
+      lock.renew();
+      lock.requireFree();
+      long pause = RENEWAL.toMillis();
+      lock.renewing.scheduleWithFixedDelay(lock::renewOrRetry, pause, pause, TimeUnit.MILLISECONDS);
+      if (!lock.exclusive) {
+        Runtime.getRuntime().addShutdownHook(lock.atExit);
+      }
+      return lock;
+    } catch (IOException | RuntimeException refused) {
+      try {
+        lock.close();
+      } catch (IOException left) {
+        refused.addSuppressed(left);
+      }
+      throw refused;
+    }
+  }
+
+  private void requireFree() throws IOException {
+    for (var other : place.list(FOLDER).keySet()) {
+      boolean excludes = exclusive || other.startsWith(FOLDER + "/prune-");
+      if (!other.equals(name) && excludes && isAlive(other)) {
+        throw new IOException(
+            "another command "
+                + (other.startsWith(FOLDER + "/prune-") ? "deletes backups" : "works")
+                + " in "
+                + place
+                + ": wait for its end. If it was killed, "
+                + other
+                + " counts for "
+                + DEAD_AFTER.toMinutes()
+                + " minutes after its last sign of life, or until you delete that file");
+      }
+    }
+  }
+
+  private boolean isAlive(String other) throws IOException {
+    try (var in = place.read(other)) {
+      var since = Instant.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8).strip());
+      if (clock.instant().isBefore(since.plus(DEAD_AFTER)) && !ProcessMark.hasEnded(other)) {
+        return true;
+      }
+    } catch (FileNotFoundException ended) {
+      return false;
+    } catch (DateTimeParseException damaged) {
+      // Nobody renews it.
+    }
+    if (exclusive) {
+      place.delete(other);
+    }
+    return false;
+  }
+
+  private void renew() throws IOException {
+    var now = clock.instant();
+    place.write(name, (now + "\n").getBytes(StandardCharsets.UTF_8));
+    lapsed |= !renewed.equals(Instant.MIN) && isOverdue();
+    renewed = now;
+  }
+
+  private boolean isOverdue() {
+    return clock.instant().minus(DEAD_AFTER.dividedBy(2)).isAfter(renewed);
+  }
+
+  /** At SIGTERM or SIGINT, for commands on other machines. A prune goes on deleting until then. */
+  private void giveUp() {
+    lapsed = true;
+    renewing.shutdownNow();
+    try {
+      place.delete(name);
+    } catch (IOException left) {
+      // It ends by itself.
+    }
+  }
+
+  private void renewOrRetry() {
+    try {
+      renew();
+    } catch (IOException | RuntimeException failed) {
+      // The next renewal is soon enough; requireHeld tells when none was.
+    }
+  }
+
+  /**
+   * Checks that nobody can have taken this command for dead, as after a long sleep of the machine.
+   */
+  public void requireHeld() throws IOException {
+    if (lapsed || isOverdue()) {
+      throw new IOException(
+          "this command stood still for too long, and files that it needs in "
+              + place
+              + " may be deleted: start it again");
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      Runtime.getRuntime().removeShutdownHook(atExit);
+    } catch (IllegalStateException exiting) {
+      // The hook runs.
+    }
+    renewing.shutdown();
+    try {
+      if (!renewing.awaitTermination(1, TimeUnit.MINUTES)) {
+        renewing.shutdownNow();
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
+    if (!renewed.equals(Instant.MAX)) {
+      place.delete(name);
+    }
+  }
+}

@@ -1,0 +1,356 @@
+package coffer.node.backup.restore;
+
+import coffer.node.backup.HeldGarbage;
+import coffer.node.backup.NodeConnection;
+import coffer.node.backup.SavedGroups;
+import coffer.node.backup.format.BlobIds;
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.format.PlaceLock;
+import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.place.PlaceFiles;
+import coffer.node.backup.resume.UnusedIds;
+import coffer.node.backup.service.FrozenIndexes;
+import coffer.node.backup.service.NodeCall;
+import coffer.node.backup.service.NodeCall.Description;
+import coffer.node.backup.service.NodeCall.FoundBucket;
+import coffer.node.backup.service.NodeCall.From;
+import coffer.node.index.NewIds;
+import coffer.node.index.ObjectRestore.Target;
+import coffer.node.index.SavedBucket;
+import coffer.node.index.SavedIndex;
+import coffer.node.index.SavedVersion;
+import coffer.node.index.record.RestorePlacement;
+import coffer.node.runtime.scratch.Scratch;
+import coffer.node.runtime.scratch.ScratchTable;
+import coffer.store.bucket.BucketNames;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * The restore of one bucket, or of the objects under a prefix, into a cluster that is in use. First
+ * it asks which objects the cluster lacks, then it writes their blobs, then the bucket if there is
+ * none, then their rows. An interrupted restore can be repeated, and keeps the blobs that it has
+ * written under its {@link UnusedIds}.
+ */
+public final class BucketRestore {
+  private final NodeConnection node;
+  private final Manifest manifest;
+  private final Request request;
+  private final SavedIndex region;
+  private final SavedBucket saved;
+  private final From from;
+  private final UnusedIds unused;
+  private final NewIds ids;
+  private final Consumer<String> report;
+
+  /** Whether the cluster has a key, by its ARN. */
+  private final Map<String, Boolean> keys = new HashMap<>();
+
+  /** The versions to write, by their number in the order of the pages. */
+  private final ScratchTable planned;
+
+  private final BlobIds wanted;
+  private long seen;
+
+  private long restored;
+  private long there;
+  private long kept;
+  private long unversioned;
+  private long leftOut;
+  private long refused;
+
+  /**
+   * What to restore.
+   *
+   * @param bucket its name in the backup
+   * @param prefix of the keys; empty for all
+   * @param as the bucket that gets the objects; created if there is none
+   * @param overwrite whether objects that it has are replaced
+   * @param withKeys whether KMS keys that the cluster lacks are restored, too
+   * @param skipDamaged whether to go on without the objects whose data the backup has lost
+   */
+  public record Request(
+      String bucket,
+      String prefix,
+      String as,
+      boolean overwrite,
+      boolean withKeys,
+      boolean skipDamaged) {}
+
+  /**
+   * Numbers of objects and older versions.
+   *
+   * @param created whether the bucket was
+   * @param expiring whether the bucket has lifecycle rules
+   * @param there the bucket had them
+   * @param kept the bucket has others in their place
+   * @param unversioned older versions, for a bucket without versioning
+   * @param leftOut their data or their key is lacking
+   * @param refused rows left out, since they had been changed on the disk before the backup
+   */
+  public record Result(
+      boolean created,
+      boolean expiring,
+      long restored,
+      long there,
+      long kept,
+      long unversioned,
+      long leftOut,
+      long refused) {}
+
+  private BucketRestore(
+      NodeConnection node,
+      Manifest manifest,
+      Request request,
+      SavedIndex region,
+      SavedBucket saved,
+      String group,
+      UnusedIds unused,
+      Scratch scratch,
+      Consumer<String> report) {
+    this.node = node;
+    this.manifest = manifest;
+    this.request = request;
+    this.region = region;
+    this.saved = saved;
+    this.unused = unused;
+    ids = unused.ids();
+    planned = scratch.table();
+    wanted = new BlobIds(scratch);
+    this.report = report;
+    from = new From(group, manifest.unbound());
+  }
+
+  /**
+   * Restores objects. Blocks.
+   *
+   * @param data the folder of a running node, which also gets temporary files
+   * @param id of the backup
+   * @param report receives sentences about the progress, and the name of each object left out
+   * @throws IOException with a sentence
+   */
+  public static Result run(
+      Path data,
+      BackupPlace place,
+      String id,
+      Request request,
+      Clock clock,
+      Consumer<String> report)
+      throws IOException {
+    if (!BucketNames.valid(request.as)
+        || BucketNames.kindOf(request.as) != BucketNames.kindOf(request.bucket)) {
+      throw new IOException(request.as + " is not a name for a bucket of this kind");
+    }
+    var job = "restore-" + UUID.randomUUID();
+    try (var node = NodeConnection.open(data);
+        var lock = PlaceLock.readOnly(place, clock)) {
+      var about = node.call(new NodeCall.Describe(), Description.class);
+      var manifest = Restore.authentic(place, id, node, about, data);
+      requireReady(node, about, request);
+      var attempt = String.join("/", id, request.bucket, request.as, request.prefix);
+      try (var held = HeldGarbage.hold(node, job);
+          var scratch = Scratch.in(FrozenIndexes.folder(data, job));
+          var unused =
+              UnusedIds.take(
+                      FrozenIndexes.isOwn(data) ? data : scratch.folder(), attempt, clock.millis())
+                  .orElseThrow(() -> new IOException("another command restores these objects"))) {
+
+        var files = new PlaceFiles(place, scratch);
+        try (var groups = new SavedGroups(files, node)) {
+          var group = groups.holding(manifest, request.bucket);
+          var restore =
+              new BucketRestore(
+                  node,
+                  manifest,
+                  request,
+                  groups.index(manifest, Manifest.REGION),
+                  groups.index(manifest, group).bucket(request.bucket).orElseThrow(),
+                  group,
+                  unused,
+                  scratch,
+                  report);
+          var result = restore.restore(about, new BlobRestore(files, node, report), held);
+          lock.requireHeld();
+          return result;
+        }
+      }
+    }
+  }
+
+  private static void requireReady(NodeConnection node, Description about, Request request)
+      throws IOException {
+    if (!about.restoresObjects()) {
+      throw new IOException("the node runs an earlier release: start it again with this one");
+    }
+    node.call(new NodeCall.RequireObjectRestore(false));
+    if (node.call(new NodeCall.FindRestore()).length > 0) {
+      throw new IOException("the restore of a whole backup into this cluster has to end first");
+    }
+    var zone = BucketNames.zone(request.as).filter(named -> !about.alone());
+    if (zone.isPresent() && !about.groups().contains("zone/" + zone.get())) {
+      throw new IOException(
+          "the cluster has no node in zone " + zone.get() + ": name another bucket with --as");
+    }
+  }
+
+  private Result restore(Description about, BlobRestore blobs, HeldGarbage held)
+      throws IOException {
+    var found = open(about, false);
+    saved.forEachPage(request.prefix, page -> plan(page, found));
+    if (seen == 0 && !request.prefix.isEmpty()) {
+      throw new IOException(
+          "backup " + manifest.id() + " has no key with this prefix in " + request.bucket);
+    }
+    BlobRestore.OnDamage check = () -> requireWhole(blobs);
+    check.check();
+    boolean again = unused.resumed() && about.findsBlobs();
+    var lost = blobs.restore(found.group(), wanted, ids::blob, again, check);
+    held.requireHeld();
+    unused.use();
+    var bucket = open(about, true);
+    if (found.id() != null && !found.id().equals(bucket.id())) {
+      throw new IOException(request.as + " was deleted meanwhile: repeat the restore");
+    }
+    var defaultKey = saved.bucket().encryption().pinnedKeyArn();
+    if (bucket.created() && defaultKey.isPresent()) {
+      hasKey(defaultKey.get());
+    }
+    var write = new NodeCall.WriteObjects(from, target(bucket), ids);
+    forEachPlanned(
+        page -> {
+          var whole = without(page, lost, "left out, its data is lost: ");
+          SavedBucket.forEachBatch(
+              whole, rows -> refused += ByteBuffer.wrap(node.call(write, rows)).getInt());
+          restored += whole.stream().filter(version -> !version.isMarker()).count();
+        });
+    held.requireHeld();
+    return new Result(
+        bucket.created(), bucket.expiring(), restored, there, kept, unversioned, leftOut, refused);
+  }
+
+  private FoundBucket open(Description about, boolean create) throws IOException {
+    var zone = BucketNames.zone(request.as).map(named -> about.alone() ? about.zone() : named);
+    var call =
+        new NodeCall.OpenBucket(
+            from, request.bucket, request.as, zone.orElse(null), ids.millis(), create);
+    return NodeCall.JSON.readValue(node.call(call, saved.row()), FoundBucket.class);
+  }
+
+  private Target target(FoundBucket bucket) {
+    return new Target(request.as, String.valueOf(bucket.id()), bucket.group(), request.overwrite);
+  }
+
+  private void plan(List<SavedVersion> page, FoundBucket bucket) throws IOException {
+    var placements =
+        bucket.id() == null
+            ? Collections.nCopies(page.size(), RestorePlacement.CURRENT)
+            : List.of(
+                NodeCall.JSON.readValue(
+                    node.call(
+                        new NodeCall.PlanObjects(from, target(bucket), ids),
+                        SavedBucket.encode(page)),
+                    RestorePlacement[].class));
+    for (int at = 0; at < page.size(); at++) {
+      var version = page.get(at);
+      count(version, placements.get(at));
+      if (placements.get(at).isWritten() && hasKey(version)) {
+        planned.put(key(seen), 0);
+        version.blobs().forEach(wanted::add);
+      }
+      seen++;
+    }
+  }
+
+  private void count(SavedVersion version, RestorePlacement placement) {
+    int objects = version.isMarker() ? 0 : 1;
+    switch (placement) {
+      case THERE -> there += objects;
+      case KEPT -> kept += objects;
+      case UNVERSIONED -> unversioned += objects;
+      case OLDER -> kept += version.isCurrent() ? 1 : 0;
+      case CURRENT, ON_TOP, MENDED -> {}
+    }
+  }
+
+  private boolean hasKey(SavedVersion version) throws IOException {
+    var arn = version.keyArn();
+    if (arn.isEmpty() || hasKey(arn.get())) {
+      return true;
+    }
+    leftOut++;
+    report.accept("left out, its KMS key is lacking: " + version.name());
+    return false;
+  }
+
+  private boolean hasKey(String arn) throws IOException {
+    var known = keys.get(arn);
+    if (known == null) {
+      var row = region.keyRow(arn);
+      var call = new NodeCall.EnsureKey(manifest.unbound(), request.withKeys);
+      known = row.isPresent() && node.call(call, row.get())[0] == 1;
+      keys.put(arn, known);
+      if (!known) {
+        report.accept(
+            row.isPresent() && !request.withKeys
+                ? "the cluster lacks the key " + arn + ": --with-keys restores it"
+                : "the backup lacks the key " + arn);
+      }
+    }
+    return known;
+  }
+
+  /** Blobs that the backup never had do not count: nobody can expect them. */
+  private void requireWhole(BlobRestore blobs) throws IOException {
+    if (!request.skipDamaged) {
+      var lost = blobs.lacking(wanted);
+      if (blobs.hasLost(manifest, lost)) {
+        leftOut = 0;
+        forEachPlanned(page -> without(page, lost, "lost in the backup: "));
+        throw BlobRestore.refusal(manifest, leftOut);
+      }
+    }
+  }
+
+  /** Reports the versions that consist of lost blobs, and returns the others. */
+  private List<SavedVersion> without(List<SavedVersion> page, BlobIds lost, String sentence)
+      throws IOException {
+    var whole = new ArrayList<SavedVersion>();
+    for (var version : page) {
+      if (lost.size() > 0 && version.blobs().stream().anyMatch(lost::contains)) {
+        leftOut++;
+        report.accept(sentence + version.name());
+      } else {
+        whole.add(version);
+      }
+    }
+    return whole;
+  }
+
+  private static byte[] key(long number) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+  }
+
+  private void forEachPlanned(SavedBucket.Pages visitor) throws IOException {
+    var number = new long[1];
+    saved.forEachPage(
+        request.prefix,
+        page -> {
+          var chosen = new ArrayList<SavedVersion>();
+          for (var version : page) {
+            if (planned.contains(key(number[0]++))) {
+              chosen.add(version);
+            }
+          }
+          visitor.accept(chosen);
+        });
+  }
+}

@@ -1,0 +1,290 @@
+package coffer.node.backup.service;
+
+import coffer.kms.rootkey.Rotation;
+import coffer.kms.stage.StageFailure;
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.service.NodeCall.Description;
+import coffer.node.index.ObjectRestore;
+import coffer.node.index.SavedIndex;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.replica.ChunkCalls;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Carries out {@link NodeCall}s on a node. Calls about a group that another zone has are passed on
+ * to a node there. Blocks.
+ */
+final class BackupCalls {
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final byte[] NOTHING = {};
+  private static final String WAY_OUT =
+      "start the nodes that are down, or use coffer recover if they are gone for good";
+  private static final String NOT_WRITTEN = "the rows were not written";
+  private static final String OVERTAKEN =
+      "another command or a client has written to this cluster meanwhile: this restore has stopped";
+
+  private final BackupService.Dependencies node;
+  private final GarbageHold hold;
+  private final FrozenIndexes frozen;
+  private final NodeSecrets secrets;
+  private final RestoreMark mark;
+  private final RestoredBuckets buckets;
+  private final ChunkReads chunks;
+
+  /** The node that has the saved files, by job and group. */
+  private final Map<String, Member> remote = new ConcurrentHashMap<>();
+
+  BackupCalls(BackupService.Dependencies node, GarbageHold hold) {
+    this.node = node;
+    this.hold = hold;
+    frozen = new FrozenIndexes(node.data(), node.index().backup(), hold);
+    secrets = new NodeSecrets(node.rootKey());
+    mark = new RestoreMark(node.index().keyRing());
+    buckets = new RestoredBuckets(node.index());
+    chunks =
+        new ChunkReads(
+            node.disk(),
+            node.others()
+                .map(
+                    others ->
+                        new ChunkReads.Others(others.members(), ChunkCalls.over(others.calls()))));
+  }
+
+  /** Frees the room of backups that ended without a word. */
+  void dropAbandoned() throws IOException {
+    frozen.dropAbandoned();
+  }
+
+  RestoredBlobs restoredBlobs() {
+    return new RestoredBlobs(node.blobs(), node.disk());
+  }
+
+  /**
+   * Carries out a call and returns the answer.
+   *
+   * @param restored what the caller is restoring
+   * @throws IOException with a sentence for the operator
+   */
+  byte[] execute(byte[] received, RestoredBlobs restored) throws IOException {
+    var call = NodeCall.Received.of(received);
+    return switch (call.call()) {
+      case NodeCall.Describe() -> NodeCall.JSON.writeValueAsBytes(describe());
+      case NodeCall.Hold(var job, var here) -> {
+        hold.renew(job);
+        yield here ? NOTHING : broadcast(new NodeCall.Hold(job, true));
+      }
+      case NodeCall.Release(var job, var here) -> {
+        hold.end(job);
+        remote.keySet().removeIf(known -> known.startsWith(job));
+        frozen.release(job);
+        yield here ? NOTHING : broadcast(new NodeCall.Release(job, true));
+      }
+      case NodeCall.Freeze(var job, var group) when isHere(group) -> {
+        hold.renew(job);
+        awaitIndex();
+        yield NodeCall.JSON.writeValueAsBytes(
+            new NodeCall.Frozen(frozen.freeze(job, group), secrets.recognition()));
+      }
+      case NodeCall.ListBlobs list when isHere(list.group()) ->
+          NodeCall.JSON.writeValueAsBytes(frozen.listBlobs(list));
+      case NodeCall.ReadFile(var job, var group, var name, var offset, var length)
+          when isHere(group) ->
+          frozen.read(job, group, name, offset, length);
+      case NodeCall.IsEmpty(var group) when isHere(group) -> {
+        awaitIndex();
+        yield new byte[] {(byte) (node.index().backup().isEmpty(group) ? 1 : 0)};
+      }
+      case NodeCall.FindRestore() -> {
+        awaitIndex();
+        var begun = mark.read();
+        yield begun.isEmpty() ? NOTHING : NodeCall.JSON.writeValueAsBytes(begun.get());
+      }
+      case NodeCall.MarkRestore(var progress) -> {
+        awaitIndex();
+        if (!mark.admits(progress, node.index().backup().isEmpty(Manifest.REGION))) {
+          throw new IOException(OVERTAKEN);
+        }
+        yield changed(mark.write(progress));
+      }
+      case NodeCall.EndRestore() -> changed(mark.remove());
+      case NodeCall.Freeze(var job, var group) -> forward(received, job, group);
+      case NodeCall.ListBlobs list -> forward(received, list.job(), list.group());
+      case NodeCall.ReadFile read -> forward(received, read.job(), read.group());
+      case NodeCall.IsEmpty(var group) -> forward(received, "", group);
+      case NodeCall.ReadChunks(var group, var wanted) -> chunks.read(Scope.parse(group), wanted);
+      case NodeCall.FindBlobs(var group, var blobs) -> chunks.find(Scope.parse(group), blobs);
+      case NodeCall.FileKey(var stored, var rootKey) -> secrets.of(rootKey).fileKey(stored);
+      case NodeCall.Seal(var digest, var rootKey) ->
+          NodeCall.JSON.writeValueAsBytes(secrets.of(rootKey).seal(digest));
+      case NodeCall.WriteRows(var from, var to, var unbound) -> {
+        var rows = call.bytes();
+        if (!SavedIndex.isNameBatch(rows)) {
+          requireDataTaken();
+        }
+        yield refused(node.index().backup().restore(from, to, unbound, rows));
+      }
+      case NodeCall.HideObjects(var from, var to, var unbound) -> {
+        requireDataTaken();
+        done(node.index().backup().hide(from, to, unbound, call.bytes()), NOT_WRITTEN);
+        yield NOTHING;
+      }
+      case NodeCall.RequireObjectRestore(var here) ->
+          here ? NOTHING : broadcast(new NodeCall.RequireObjectRestore(true));
+      case NodeCall.OpenBucket open ->
+          NodeCall.JSON.writeValueAsBytes(buckets.open(open, call.bytes()));
+      case NodeCall.EnsureKey key ->
+          new byte[] {(byte) (buckets.ensureKey(key, call.bytes()) ? 1 : 0)};
+      case NodeCall.PlanObjects(var from, var target, var ids) when isHere(target.group()) -> {
+        awaitIndex();
+        yield NodeCall.JSON.writeValueAsBytes(objects(from).plan(target, ids, call.bytes()));
+      }
+      case NodeCall.PlanObjects plan -> forward(received, "", plan.target().group());
+      case NodeCall.WriteObjects(var from, var target, var ids) ->
+          refused(objects(from).write(target, ids, call.bytes()));
+      case NodeCall.WriteChunks(var group, var written) -> {
+        restored.write(Scope.parse(group), written, call.data());
+        yield NOTHING;
+      }
+    };
+  }
+
+  private void requireDataTaken() throws IOException {
+    awaitIndex();
+    if (!mark.takesData()) {
+      throw new IOException(OVERTAKEN);
+    }
+  }
+
+  private ObjectRestore objects(NodeCall.From from) {
+    return node.index().backup().objects(from.group(), from.unbound());
+  }
+
+  private static byte[] refused(CompletionStage<Integer> written) throws IOException {
+    return ByteBuffer.allocate(Integer.BYTES).putInt(done(written, NOT_WRITTEN)).array();
+  }
+
+  private Description describe() throws IOException {
+    var zones = new TreeSet<String>();
+    zones.add(node.zone());
+    node.others()
+        .ifPresent(others -> others.members().all().forEach(member -> zones.add(member.zone())));
+    var groups = new ArrayList<String>();
+    zones.forEach(zone -> groups.add(new Scope.Zone(zone).id()));
+    groups.add(new Scope.Region().id());
+    return new Description(
+        node.cluster(),
+        node.id(),
+        node.zone(),
+        groups,
+        node.others().isEmpty(),
+        node.index().backup().unbound(),
+        secrets.recognition(),
+        secrets.sealed(node.data(), node.credentials()),
+        true,
+        secrets.earlier(),
+        node.rootKey().rotation().stage() != Rotation.Stage.DONE,
+        true);
+  }
+
+  private void awaitIndex() throws IOException {
+    try {
+      done(node.index().caughtUp(), "no answer");
+    } catch (IOException | RuntimeException leaderless) {
+      throw new IOException("a group of the index has no quorum: " + WAY_OUT, leaderless);
+    }
+  }
+
+  private static byte[] changed(CompletionStage<Boolean> mark) throws IOException {
+    if (!done(mark, "the progress of the restore was not noted")) {
+      throw new IOException("another command restores into this cluster");
+    }
+    return NOTHING;
+  }
+
+  private boolean isHere(String group) {
+    return node.index().backup().groups().contains(group);
+  }
+
+  /** Nodes that are down delete nothing, and are told when they are back. */
+  private byte[] broadcast(NodeCall call) throws IOException {
+    if (node.others().isPresent()) {
+      var others = node.others().get();
+      for (var member : others.members().all()) {
+        if (!member.nodeId().equals(node.id())) {
+          try {
+            call(others, member, call.with(NOTHING));
+          } catch (PeerException failed) {
+            if (failed.kind() == PeerException.Kind.REFUSED) {
+              throw new IOException(
+                  "node "
+                      + member.nodeId()
+                      + " does not take part: it runs an earlier release, or is"
+                      + " starting",
+                  failed);
+            }
+          }
+        }
+      }
+    }
+    return NOTHING;
+  }
+
+  private byte[] forward(byte[] received, String job, String group) throws IOException {
+    var others =
+        node.others().orElseThrow(() -> new IOException("this node has no group " + group));
+    var known = remote.get(job + " " + group);
+    var failure =
+        new IOException("no node of " + group + " answers, or they have no quorum: " + WAY_OUT);
+    for (var member :
+        known != null ? List.of(known) : Scope.parse(group).among(others.members().all())) {
+      try {
+        var answer = call(others, member, received);
+        if (!job.isEmpty()) {
+          remote.put(job + " " + group, member);
+        }
+        return answer;
+      } catch (PeerException failed) {
+        failure.addSuppressed(failed);
+      }
+    }
+    throw failure;
+  }
+
+  private static byte[] call(BackupService.Others others, Member member, byte[] body)
+      throws IOException {
+    return done(
+        others.calls().call(member, BackupService.PATH, body, TIMEOUT),
+        "node " + member.nodeId() + " did not answer");
+  }
+
+  /** Waits for a stage; unchecked failures keep their type. */
+  static <T> T done(CompletionStage<T> stage, String otherwise) throws IOException {
+    try {
+      return stage.toCompletableFuture().get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException failed) {
+      if (failed.getCause() != null
+          && StageFailure.cause(failed.getCause()) instanceof RuntimeException cause) {
+        throw cause;
+      }
+      throw new IOException(otherwise, failed);
+    } catch (TimeoutException late) {
+      throw new IOException(otherwise, late);
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the node stops", stopping);
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package coffer.node.backup.service;
+
+import coffer.kms.durable.DurableFile;
+import coffer.kms.durable.ProcessUser;
+import coffer.node.backup.format.BlobList;
+import coffer.node.backup.service.NodeCall.Listed;
+import coffer.node.backup.service.NodeCall.SavedFile;
+import coffer.node.config.DataFolder;
+import coffer.node.index.IndexBackup;
+import coffer.node.index.SavedIndex;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * The index tables that running backups copy: folders of hard links in {@code backup/} of the data
+ * folder, which the next start empties. Blocks.
+ */
+public final class FrozenIndexes {
+  private static final Pattern NAME = Pattern.compile("[0-9A-Za-z][0-9A-Za-z._-]{0,100}");
+  private static final String LIST = ".blobs";
+  private static final String FOLDER = "backup";
+
+  /** Few enough for a slow disk to read well within the time of a call between nodes. */
+  private static final long STEP_BYTES = 64L << 20;
+
+  private final Path folder;
+  private final IndexBackup index;
+  private final GarbageHold hold;
+
+  FrozenIndexes(Path data, IndexBackup index, GarbageHold hold) {
+    this.folder = data.resolve(FOLDER);
+    this.index = index;
+    this.hold = hold;
+    DataFolder.delete(folder);
+  }
+
+  /** A folder for a job's temporary files, which is deleted when its {@link GarbageHold} ends. */
+  public static Path folder(Path data, String job) {
+    return data.resolve(FOLDER).resolve(checked(job));
+  }
+
+  /** Whether the node could delete what this process makes in its folder, and not as with sudo. */
+  public static boolean isOwn(Path data) throws IOException {
+    return Files.isWritable(data) && Files.getOwner(data).getName().equals(ProcessUser.name());
+  }
+
+  List<SavedFile> freeze(String job, String group) throws IOException {
+    dropAbandoned();
+    var saved = folder(job, group);
+    DurableFile.createFolders(folder.resolve(checked(job)));
+    index.checkpoint(group, saved);
+    var files = new ArrayList<SavedFile>();
+    try (var entries = Files.newDirectoryStream(saved)) {
+      for (var file : entries) {
+        var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        var name = file.getFileName().toString();
+        // A table never changes; its inode number and time tell it from another of that name.
+        files.add(
+            new SavedFile(
+                name,
+                attributes.size(),
+                name
+                    + " "
+                    + attributes.size()
+                    + " "
+                    + attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS)
+                    + " "
+                    + attributes.fileKey()));
+      }
+    }
+    return files;
+  }
+
+  /** Writes the list of a table's blobs beside it, or its next part. */
+  Listed listBlobs(NodeCall.ListBlobs call) throws IOException {
+    var saved = folder(call.job(), call.group());
+    var list = saved.resolve(checked(call.table()) + LIST);
+    var after = HexFormat.of().parseHex(Objects.requireNonNullElse(call.after(), ""));
+    if (after.length == 0) {
+      Files.deleteIfExists(list);
+    } else if (!Files.exists(list)) {
+      throw new IOException("the list of " + call.table() + " is gone: start the backup again");
+    }
+    Optional<byte[]> next;
+    try (var rows = new SavedIndex(saved);
+        var writer = new BlobList.Writer(list)) {
+      next =
+          rows.forSomeBlobsOf(
+              saved.resolve(call.table()),
+              after,
+              call.after() == null ? Long.MAX_VALUE : STEP_BYTES,
+              blob -> {
+                try {
+                  writer.add(blob.blobId(), blob.storedLength());
+                } catch (IOException failed) {
+                  throw new UncheckedIOException(failed);
+                }
+              });
+    } catch (UncheckedIOException failed) {
+      throw new IOException("cannot list the blobs of " + call.table(), failed.getCause());
+    }
+    return new Listed(
+        list.getFileName().toString(),
+        Files.size(list),
+        "",
+        next.map(HexFormat.of()::formatHex).orElse(null));
+  }
+
+  byte[] read(String job, String group, String name, long offset, int length) throws IOException {
+    if (length < 0 || length > NodeCall.DATA_BYTES_MAX || offset < 0) {
+      throw new IOException("cannot read " + length + " bytes at once");
+    }
+    try (var file = FileChannel.open(folder(job, group).resolve(checked(name)))) {
+      var bytes = ByteBuffer.allocate((int) Math.min(length, Math.max(0, file.size() - offset)));
+      while (bytes.hasRemaining() && file.read(bytes, offset + bytes.position()) >= 0) {
+        // Until all of it is there.
+      }
+      return bytes.array();
+    }
+  }
+
+  void release(String job) {
+    DataFolder.delete(folder.resolve(checked(job)));
+  }
+
+  /** Deletes what backups left that ended without a word: tables take room as long as a link is. */
+  void dropAbandoned() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return;
+    }
+    try (var jobs = Files.newDirectoryStream(folder)) {
+      for (var job : jobs) {
+        if (!hold.has(job.getFileName().toString())) {
+          DataFolder.delete(job);
+        }
+      }
+    }
+  }
+
+  private Path folder(String job, String group) {
+    return folder.resolve(checked(job)).resolve(checked(group.replace('/', '.')));
+  }
+
+  private static String checked(String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException("not a name");
+    }
+    return name;
+  }
+}

@@ -1,0 +1,90 @@
+package coffer.node.backup.service;
+
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.service.NodeCall.FoundBucket;
+import coffer.node.backup.service.NodeCall.OpenBucket;
+import coffer.node.index.IndexNode;
+import coffer.node.index.KeyRestore;
+import coffer.node.peer.placement.Scope;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketNames;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A node's side of a {@code BucketRestore}: the bucket that gets objects, and their keys. Blocks.
+ */
+record RestoredBuckets(IndexNode index) {
+  /**
+   * Finds the bucket that gets the objects, or creates it if the call says so.
+   *
+   * @param row of the saved bucket
+   */
+  FoundBucket open(OpenBucket call, byte[] row) throws IOException {
+    var saved =
+        index
+            .backup()
+            .objects(call.from().group(), call.from().unbound())
+            .bucket(call.saved(), row)
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "the row of bucket " + call.saved() + " was changed on a disk"));
+    var made = made(saved, call);
+    var buckets = index.index();
+    var present = BackupCalls.done(buckets.findBucket(call.name()), "the index does not answer");
+    if (present.isEmpty() && call.create()) {
+      BackupCalls.done(buckets.requireSupport(made), "a node does not answer");
+      present = BackupCalls.done(buckets.createBucket(made), "the bucket was not created");
+      if (present.isEmpty()) {
+        return new FoundBucket(made.id(), Scope.of(made).id(), true, made.lifecycle().isPresent());
+      }
+    }
+    if (present.filter(bucket -> !bucket.account().equals(saved.account())).isPresent()) {
+      throw new IOException(
+          "the bucket " + call.name() + " belongs to another account: choose a name with --as");
+    }
+    var bucket = present.orElse(made);
+    return new FoundBucket(
+        present.map(Bucket::id).orElse(null),
+        Scope.of(bucket).id(),
+        false,
+        bucket.lifecycle().isPresent());
+  }
+
+  /**
+   * Under another name a bucket has no policy, whose resources are of the old name, and no
+   * lifecycle rules, which would delete again what the operator wants to look at.
+   */
+  private static Bucket made(Bucket saved, OpenBucket call) {
+    boolean same = call.name().equals(saved.name());
+    var bucket =
+        new Bucket(
+            call.name(),
+            BucketNames.kindOf(call.name()),
+            UUID.randomUUID().toString().replace("-", ""),
+            saved.account(),
+            saved.region(),
+            Optional.ofNullable(call.zone()),
+            saved.locationType(),
+            same ? saved.created() : Instant.ofEpochMilli(call.millis()),
+            saved.configuration(),
+            1);
+    return same ? bucket : bucket.withPolicy(Optional.empty()).withLifecycle(Optional.empty());
+  }
+
+  /** Whether the cluster has the key of this saved row now. */
+  boolean ensureKey(NodeCall.EnsureKey call, byte[] row) throws IOException {
+    var saved = index.backup().objects(Manifest.REGION, call.unbound()).keyRow(row);
+    // Twice, since a client's first write makes Coffer's own key, too.
+    for (int attempt = 0; attempt < 2 && saved.isPresent(); attempt++) {
+      var there = KeyRestore.ensure(index.keyRing(), saved.get(), call.restore());
+      if (BackupCalls.done(there, "a key was not restored")) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

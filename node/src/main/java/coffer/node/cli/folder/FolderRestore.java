@@ -1,0 +1,277 @@
+package coffer.node.cli.folder;
+
+import coffer.kms.durable.DurableFile;
+import coffer.kms.rootkey.RootKey;
+import coffer.kms.rootkey.RootKeySource;
+import coffer.kms.rootkey.RootKeys;
+import coffer.node.backup.format.Manifest;
+import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.restore.Restore;
+import coffer.node.backup.service.NodeSecrets;
+import coffer.node.config.DataFolder;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import coffer.node.start.Node;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The restore of a backup into an empty data folder: a node serves the folder on loopback while it
+ * is filled. The file {@code restoring} is there from the first change to the last; no node starts
+ * on a folder that has it. Once the folder is that of a node, the file names backup and zone: the
+ * next restore of these goes on, and any other begins anew.
+ */
+public final class FolderRestore {
+  private static final String MARK = "restoring";
+
+  private final Path data;
+  private final Manifest manifest;
+  private final RootKeySource source;
+  private final BackupRootKey key;
+
+  private FolderRestore(
+      Path data, Manifest manifest, RootKeySource source, Optional<Path> rootKeyFile) {
+    this.data = data;
+    this.manifest = manifest;
+    this.source = source;
+    key = new BackupRootKey(manifest, source, rootKeyFile);
+  }
+
+  /**
+   * Refuses a folder that an interrupted restore has left.
+   *
+   * @throws StartException with what to do
+   */
+  public static void requireWhole(Path data) {
+    if (Files.exists(data.resolve(MARK))) {
+      throw new StartException(
+          "the restore into "
+              + data
+              + " was interrupted: run coffer restore again, or delete the folder");
+    }
+  }
+
+  /**
+   * Restores a backup. Blocks.
+   *
+   * @param settings of the node that will serve the folder; asked again once the folder has a zone
+   * @param keyFile the operator's copy of the root key's file, if data folders have one
+   * @throws IOException with a sentence; the folder is as empty as before, unless it has data that
+   *     the next attempt goes on with
+   */
+  public static Restore.Result run(
+      Supplier<NodeSettings> settings,
+      Optional<String> zone,
+      Optional<Path> keyFile,
+      BackupPlace place,
+      String id,
+      Clock clock,
+      Consumer<String> progress)
+      throws IOException {
+    return run(settings, zone, keyFile, place, id, false, clock, progress);
+  }
+
+  /**
+   * Restores a backup. Blocks.
+   *
+   * @param skipDamaged whether to go on without what the backup has lost
+   */
+  public static Restore.Result run(
+      Supplier<NodeSettings> settings,
+      Optional<String> zone,
+      Optional<Path> keyFile,
+      BackupPlace place,
+      String id,
+      boolean skipDamaged,
+      Clock clock,
+      Consumer<String> progress)
+      throws IOException {
+    var first = settings.get();
+    var data = first.data();
+    requireEmpty(data);
+    if (Files.exists(data.resolve(MARK)) && DataFolder.inUse(data)) {
+      throw new StartException("another command restores into " + data);
+    }
+    var restore = new FolderRestore(data, Manifest.of(place, id), first.rootKey(), keyFile);
+    restore.key.open().close();
+    boolean existed = Files.exists(data);
+    var chosenZone = zone.orElse(restore.manifest.zone());
+    var mark = "see coffer restore\n%s\n%s\n".formatted(id, chosenZone);
+    boolean resumable = false;
+    try {
+      var node = restore.resume(mark, settings, clock, progress);
+      if (node.isEmpty()) {
+        DurableFile.createFolders(data);
+        restore.mark("see coffer restore\n");
+        restore.empty();
+        restore.prepare(chosenZone);
+        node = Optional.of(start(settings, clock));
+      }
+      Restore.Result result;
+      try {
+        restore.mark(mark);
+        result = Restore.run(data, place, id, skipDamaged, clock, progress);
+      } catch (IOException | RuntimeException failed) {
+        resumable = restore.isUnfinished();
+        throw failed;
+      } finally {
+        node.get().close();
+      }
+      Files.delete(data.resolve(MARK));
+      DurableFile.forceFolder(data);
+      return result;
+    } catch (IOException | RuntimeException failed) {
+      if (resumable) {
+        progress.accept(data + " keeps what is restored: the same command goes on from there");
+        throw failed;
+      }
+      restore.empty();
+      Files.deleteIfExists(data.resolve(MARK));
+      if (!existed) {
+        Files.deleteIfExists(data);
+      }
+      throw failed;
+    }
+  }
+
+  private static Node start(Supplier<NodeSettings> settings, Clock clock) {
+    return Node.start(onLoopback(settings.get()), clock, () -> {}).node();
+  }
+
+  private void mark(String text) throws IOException {
+    DurableFile.replace(data.resolve(MARK), text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Starts the node of an interrupted restore with this mark, if that has written something. */
+  private Optional<Node> resume(
+      String mark, Supplier<NodeSettings> settings, Clock clock, Consumer<String> progress)
+      throws IOException {
+    var file = data.resolve(MARK);
+    if (!Files.exists(file)
+        || !Arrays.equals(Files.readAllBytes(file), mark.getBytes(StandardCharsets.UTF_8))) {
+      return Optional.empty();
+    }
+    try {
+      var node = start(settings, clock);
+      if (isUnfinished()) {
+        return Optional.of(node);
+      }
+      node.close();
+    } catch (StartException refused) {
+      progress.accept("beginning anew, since " + refused.getMessage());
+    }
+    return Optional.empty();
+  }
+
+  private boolean isUnfinished() {
+    try {
+      return Restore.isUnfinished(data);
+    } catch (IOException | StartException silent) {
+      return false;
+    }
+  }
+
+  private static void requireEmpty(Path data) throws IOException {
+    if (!Files.exists(data) || Files.exists(data.resolve(MARK))) {
+      return;
+    }
+    try (var files = Files.newDirectoryStream(data)) {
+      for (var file : files) {
+        if (!file.endsWith("lost+found")) {
+          throw new StartException(
+              data + " is not empty, it has " + file.getFileName() + ": restore into a new folder");
+        }
+      }
+    }
+  }
+
+  /**
+   * Makes an empty data folder of the cluster that a backup is of, with its root key, authority and
+   * credentials: the first node of a new cluster, which the data is restored into once it runs.
+   *
+   * @see #run
+   */
+  public static void keys(
+      NodeSettings settings,
+      Optional<String> zone,
+      Optional<Path> keyFile,
+      BackupPlace place,
+      String id)
+      throws IOException {
+    requireEmpty(settings.data());
+    var restore =
+        new FolderRestore(settings.data(), Manifest.of(place, id), settings.rootKey(), keyFile);
+    restore.key.open().close();
+    DurableFile.createFolders(settings.data());
+    restore.prepare(zone.orElse(restore.manifest.zone()));
+  }
+
+  /** Deletes everything but the mark. */
+  private void empty() throws IOException {
+    if (!Files.isDirectory(data)) {
+      return;
+    }
+    try (var files = Files.newDirectoryStream(data)) {
+      for (var file : files) {
+        if (!file.endsWith(MARK) && !file.endsWith("lost+found")) {
+          DataFolder.delete(file);
+        }
+      }
+    }
+  }
+
+  private void writeSealed(String name) throws IOException {
+    var content = manifest.sealed().get(name);
+    if (content != null) {
+      DurableFile.createFolders(data.resolve(name).resolveSibling(""));
+      DurableFile.replace(data.resolve(name), content);
+    }
+  }
+
+  /** Writes the files by which the folder belongs to the cluster of the backup. */
+  private void prepare(String zone) throws IOException {
+    for (var name : NodeSecrets.files()) {
+      writeSealed(name);
+    }
+    writeSealed(RootKeys.CHECK_FILE);
+    key.writeTo(data);
+    try (var folder = DataFolder.open(data, zone, Optional.of(manifest.cluster()));
+        RootKey rootKey = RootKeys.open(source, data)) {
+      new NodeSecrets(rootKey).credentials(manifest.sealed()).ifPresent(folder::save);
+    }
+  }
+
+  private static NodeSettings onLoopback(NodeSettings settings) {
+    return new NodeSettings(
+        settings.data(),
+        "127.0.0.1",
+        0,
+        settings.zone(),
+        settings.region(),
+        false,
+        settings.domains(),
+        settings.account(),
+        settings.rootCredentials(),
+        settings.rootKey(),
+        true,
+        settings.accounts(),
+        settings.lifecycle(),
+        settings.audit(),
+        Optional.empty(),
+        settings.metricsBuckets(),
+        Map.of(),
+        settings.indexCache(),
+        settings.strictSessions(),
+        settings.newBucketsUnblocked(),
+        settings.newBucketOwnership(),
+        Optional.empty());
+  }
+}

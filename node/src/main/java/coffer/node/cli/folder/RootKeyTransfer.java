@@ -1,0 +1,105 @@
+package coffer.node.cli.folder;
+
+import coffer.kms.rootkey.RootKeyMove;
+import coffer.kms.rootkey.RootKeySource;
+import coffer.kms.rootkey.RootKeySource.GeneratedFile;
+import coffer.kms.rootkey.RootKeySource.KeyFile;
+import coffer.kms.rootkey.RootKeySource.Outside;
+import coffer.kms.rootkey.RootKeySource.Passphrase;
+import coffer.kms.rootkey.RootKeys;
+import coffer.node.config.DataFolder;
+import coffer.node.config.NodeOptions;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The change of where a stopped node has its root key, from what one configuration file says to
+ * what another says. A passphrase in the environment is that of the side that is configured to have
+ * none of the other sources.
+ */
+public final class RootKeyTransfer {
+  private static final String PASSPHRASE = "COFFER_ROOT_PASSPHRASE";
+
+  private final Map<String, String> environment;
+  private final Optional<RootKeySource> passphrase;
+
+  private RootKeyTransfer(Map<String, String> variables) {
+    environment = new HashMap<>(variables);
+    passphrase =
+        Optional.ofNullable(environment.remove(PASSPHRASE))
+            .filter(text -> !text.isEmpty())
+            .map(text -> new Passphrase(text.toCharArray()));
+  }
+
+  /**
+   * Moves the root key. Blocks.
+   *
+   * @param from the configuration file until now; null for what lies in the data folder
+   * @param to the configuration file from now on; null for none
+   * @return a sentence about what was done
+   */
+  public static String run(
+      @Nullable String data,
+      @Nullable String from,
+      @Nullable String to,
+      Map<String, String> environment) {
+    return new RootKeyTransfer(environment).run(data, from, to);
+  }
+
+  private String run(@Nullable String data, @Nullable String from, @Nullable String to) {
+    var settings = settings(data, to);
+    var folder = settings.data();
+    DataFolder.clusterIdOf(folder);
+    try (var locked = DataFolder.open(folder, settings.zone())) {
+      var old = from == null ? inFolder(folder) : settings(folder.toString(), from).rootKey();
+      var source = old instanceof GeneratedFile ? inFolder(folder) : old;
+      var target =
+          settings.rootKey() instanceof GeneratedFile && !(source instanceof Passphrase)
+              ? passphrase.orElse(settings.rootKey())
+              : settings.rootKey();
+      if (source.equals(target)) {
+        throw new StartException("the root key is " + described(target, folder) + " already");
+      }
+      RootKeyMove.run(source, target, locked.path());
+      var rest =
+          source instanceof KeyFile(var file) && Files.exists(file)
+              ? "; " + file + " is no longer used"
+              : "";
+      return "the root key is now " + described(target, folder) + rest;
+    }
+  }
+
+  private NodeSettings settings(@Nullable String data, @Nullable String config) {
+    return NodeSettings.of(NodeOptions.ofFolder(data, config), environment);
+  }
+
+  /** The source that the files in the data folder belong to. */
+  private RootKeySource inFolder(Path folder) {
+    if (Files.exists(folder.resolve(RootKeys.GENERATED_FILE))) {
+      return new GeneratedFile();
+    }
+    if (Files.exists(folder.resolve(RootKeys.SEALED_FILE))) {
+      return passphrase.orElseThrow(
+          () -> new StartException("the root key has a passphrase: set " + PASSPHRASE));
+    }
+    throw new StartException(
+        "the root key is not in "
+            + folder
+            + ": name with --from the configuration file that the node had until now");
+  }
+
+  private static String described(RootKeySource source, Path folder) {
+    return switch (source) {
+      case GeneratedFile() -> "in " + folder.resolve(RootKeys.GENERATED_FILE) + ", unprotected";
+      case Passphrase secret -> "under the passphrase of " + PASSPHRASE;
+      case KeyFile(var file) -> "in " + file + ": keep a copy of it elsewhere";
+      case Outside(var seal) -> "sealed by " + seal.name();
+    };
+  }
+}

@@ -1,0 +1,59 @@
+package coffer.node.cluster;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * The wait at start until a node's rows are as new as those of the other nodes. A node that was
+ * killed may know too few members until then: its rows date from their last flush, and later log
+ * entries are applied only once a leader announces that they are committed.
+ */
+public final class IndexCatchUp {
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private final Supplier<CompletionStage<Void>> barrier;
+  private final Pauses pauses;
+  private final CompletableFuture<Void> done = new CompletableFuture<>();
+
+  /** A scheduler of delayed tasks. */
+  public interface Pauses {
+    void after(Duration pause, Runnable task);
+  }
+
+  /**
+   * @param barrier completes when the rows are as new as at the time of the call, or fails
+   */
+  public IndexCatchUp(Supplier<CompletionStage<Void>> barrier, Pauses pauses) {
+    this.barrier = barrier;
+    this.pauses = pauses;
+  }
+
+  /** Retries until the barrier succeeds. */
+  public void start() {
+    barrier
+        .get()
+        .whenComplete(
+            (nothing, failure) -> {
+              if (failure == null) {
+                done.complete(null);
+              } else {
+                pauses.after(PAUSE, this::start);
+              }
+            });
+  }
+
+  public boolean done() {
+    return done.isDone();
+  }
+
+  /**
+   * Completes when the rows have caught up, or after the given time, since other nodes may be
+   * unreachable for long.
+   */
+  public CompletionStage<Void> within(Duration atMost) {
+    return done.copy().completeOnTimeout(null, atMost.toNanos(), TimeUnit.NANOSECONDS);
+  }
+}
