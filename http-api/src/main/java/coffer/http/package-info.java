@@ -1,3 +1,6 @@
+/**
+ * The HTTP front end. {@link coffer.http.Gateway} hands each request to one of the APIs below it.
+ */
 @NullMarked
 package coffer.http;
 

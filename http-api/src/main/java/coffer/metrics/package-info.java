@@ -1,3 +1,4 @@
+/** The metrics of a node, in the format of Prometheus. */
 @NullMarked
 package coffer.metrics;
 

@@ -1,3 +1,7 @@
+/**
+ * A node of the cluster, and the {@code coffer} command. Its packages are layers; the architecture
+ * page shows their order.
+ */
 @NullMarked
 package coffer.node;
 

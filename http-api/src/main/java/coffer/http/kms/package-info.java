@@ -1,3 +1,4 @@
+/** The KMS API, in the JSON protocol of AWS. */
 @NullMarked
 package coffer.http.kms;
 

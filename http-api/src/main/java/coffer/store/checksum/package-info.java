@@ -1,7 +1,4 @@
-/**
- * The checksums of the S3 API: algorithms, incremental computation and comparison with declared
- * values.
- */
+/** Checksums: their algorithms, and their computation and combination. */
 @NullMarked
 package coffer.store.checksum;
 

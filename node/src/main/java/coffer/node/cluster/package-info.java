@@ -1,6 +1,6 @@
 /**
- * The Pekko cluster of a zone: bootstrap, transport, and sharding of the buckets' actors. Begin
- * with {@link coffer.node.cluster.ZoneCluster} and {@link coffer.node.cluster.ZoneBootstrap}.
+ * What makes nodes one store: each zone's Pekko cluster, and in the packages below it joining,
+ * voters, health, recovery and key rotation. Begin with {@link coffer.node.cluster.ZoneCluster}.
  */
 @NullMarked
 package coffer.node.cluster;

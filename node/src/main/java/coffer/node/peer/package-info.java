@@ -1,7 +1,7 @@
 /**
- * The members of the cluster, and calls between them over mutual TLS. Begin with {@link
- * coffer.node.peer.Member}, {@link coffer.node.peer.PeerCalls} and {@link
- * coffer.node.peer.PeerServer}.
+ * What all layers know of other nodes: the members, and calls to them over mutual TLS. The packages
+ * below it have certificates, the feature level, and the placement of blobs. Begin with {@link
+ * coffer.node.peer.Member} and {@link coffer.node.peer.PeerCalls}.
  */
 @NullMarked
 package coffer.node.peer;

@@ -1,4 +1,4 @@
-/** Accounts, users and their access keys. */
+/** The identities that IAM and STS issue, and the record of when their keys were used. */
 @NullMarked
 package coffer.http.auth.identity;
 

@@ -1,3 +1,4 @@
+/** The audit log: its records, their chain of hashes, and the search in them. */
 @NullMarked
 package coffer.http.observe.audit;
 

@@ -1,4 +1,4 @@
-/** The data model and headers of server-side encryption. */
+/** The headers of server-side encryption. */
 @NullMarked
 package coffer.http.wire.sse;
 
