@@ -1,7 +1,7 @@
 package coffer.http.auth;
 
-import coffer.http.auth.identity.TemporaryTicket;
 import coffer.kms.ring.RowCodec;
+import coffer.store.identity.TemporaryTicket;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

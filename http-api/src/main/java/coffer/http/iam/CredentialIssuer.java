@@ -1,15 +1,15 @@
 package coffer.http.iam;
 
 import coffer.http.auth.TemporaryCredentials;
-import coffer.http.auth.identity.IssuingKey;
-import coffer.http.auth.identity.TemporaryTicket;
-import coffer.http.auth.identity.TemporaryTicket.Kind;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamService;
 import coffer.iam.record.Identity;
 import coffer.policy.Principal;
+import coffer.store.identity.IssuingKey;
+import coffer.store.identity.TemporaryTicket;
+import coffer.store.identity.TemporaryTicket.Kind;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Objects;

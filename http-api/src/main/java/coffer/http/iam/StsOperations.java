@@ -2,8 +2,6 @@ package coffer.http.iam;
 
 import coffer.http.auth.Caller;
 import coffer.http.auth.TemporaryCredentials;
-import coffer.http.auth.identity.IssuingKey;
-import coffer.http.auth.identity.TemporaryTicket.Kind;
 import coffer.http.auth.sigv4.SignedRequest;
 import coffer.http.wire.S3Request;
 import coffer.iam.IamException;
@@ -17,6 +15,8 @@ import coffer.policy.Principal;
 import coffer.policy.Verdict;
 import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.identity.Identities;
+import coffer.store.identity.IssuingKey;
+import coffer.store.identity.TemporaryTicket.Kind;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;

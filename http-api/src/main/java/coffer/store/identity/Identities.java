@@ -1,6 +1,5 @@
 package coffer.store.identity;
 
-import coffer.http.auth.identity.TemporaryTicket;
 import coffer.policy.Principal;
 import java.util.Optional;
 import java.util.function.Predicate;

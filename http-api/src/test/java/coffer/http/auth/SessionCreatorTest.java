@@ -3,8 +3,6 @@ package coffer.http.auth;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.auth.identity.KeyUses;
-import coffer.http.auth.identity.ReplicatedIdentities;
 import coffer.http.fakes.InMemoryKeyRing;
 import coffer.iam.operation.IamCall;
 import coffer.iam.operation.IamParameters;
@@ -16,6 +14,8 @@ import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.identity.ConfiguredIdentities.User;
 import coffer.store.identity.Identities;
+import coffer.store.identity.KeyUses;
+import coffer.store.identity.ReplicatedIdentities;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;

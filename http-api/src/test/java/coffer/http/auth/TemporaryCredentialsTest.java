@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.auth.identity.TemporaryTicket;
 import coffer.http.auth.sigv4.PayloadSigning;
 import coffer.http.auth.sigv4.SignedRequest;
 import coffer.http.error.S3Error;
@@ -12,6 +11,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.fakes.Samples;
 import coffer.policy.Principal;
 import coffer.store.identity.Identities;
+import coffer.store.identity.TemporaryTicket;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.ZoneOffset;

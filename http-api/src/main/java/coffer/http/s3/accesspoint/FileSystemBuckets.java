@@ -1,6 +1,6 @@
-package coffer.store.accesspoint;
+package coffer.http.s3.accesspoint;
 
-import coffer.http.s3.accesspoint.AccessPoints;
+import coffer.store.accesspoint.AccessPoint;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.Buckets;

@@ -1,4 +1,4 @@
-package coffer.http.auth.identity;
+package coffer.store.identity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;

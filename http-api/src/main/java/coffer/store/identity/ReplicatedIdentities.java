@@ -1,4 +1,4 @@
-package coffer.http.auth.identity;
+package coffer.store.identity;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
@@ -7,7 +7,6 @@ import coffer.iam.record.Identity;
 import coffer.iam.record.Identity.Kind;
 import coffer.kms.ring.Stored;
 import coffer.policy.Principal;
-import coffer.store.identity.Identities;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;

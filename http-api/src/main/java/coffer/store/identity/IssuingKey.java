@@ -1,7 +1,6 @@
-package coffer.http.auth.identity;
+package coffer.store.identity;
 
 import coffer.kms.mac.HmacSha256;
-import coffer.store.identity.Identities;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 

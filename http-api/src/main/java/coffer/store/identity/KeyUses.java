@@ -1,4 +1,4 @@
-package coffer.http.auth.identity;
+package coffer.store.identity;
 
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.record.KeyUse;

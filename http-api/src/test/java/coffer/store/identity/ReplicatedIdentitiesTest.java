@@ -1,11 +1,10 @@
-package coffer.http.auth.identity;
+package coffer.store.identity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.auth.identity.TemporaryTicket.Kind;
 import coffer.http.fakes.InMemoryKeyRing;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.Fields;
@@ -15,7 +14,7 @@ import coffer.iam.operation.IamService;
 import coffer.kms.key.KmsCallListener.Origin;
 import coffer.kms.rootkey.RootKey;
 import coffer.policy.Principal;
-import coffer.store.identity.ConfiguredIdentities;
+import coffer.store.identity.TemporaryTicket.Kind;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package coffer.http.auth.identity;
+package coffer.store.identity;
 
 import coffer.iam.directory.IamPrincipals;
 import coffer.iam.record.Identity;
