@@ -28,10 +28,19 @@ public final class NodeKeeper implements AutoCloseable {
    * @param onReturn is called when a node was started, or goes on after a pause
    */
   public NodeKeeper(LocalCluster cluster, Consumer<NodeId> onReturn) {
+    this(cluster, onReturn, true);
+  }
+
+  /**
+   * @param restarts whether to start a node again that has ended by itself
+   */
+  public NodeKeeper(LocalCluster cluster, Consumer<NodeId> onReturn, boolean restarts) {
     this.cluster = cluster;
     this.onReturn = onReturn;
     cluster.nodesByZone().nodes().forEach(node -> nodes.put(node, new Kept(node)));
-    checks.start();
+    if (restarts) {
+      checks.start();
+    }
   }
 
   /** Kills the node and keeps it down until that is undone. */
@@ -96,25 +105,23 @@ public final class NodeKeeper implements AutoCloseable {
     }
 
     synchronized Undo kill() throws IOException {
-      if (down++ == 0) {
-        stop(false);
-      }
+      stop(false);
+      down++;
       return this::release;
     }
 
     private synchronized void release() throws IOException {
-      if (--down == 0) {
+      if (--down == 0 && !cluster.alive(node)) {
         start();
       }
     }
 
     synchronized Undo pause() throws IOException {
-      if (down > 0) {
+      if (!cluster.alive(node)) {
         throw new IOException(node + " is down");
       }
-      if (paused++ == 0) {
-        cluster.pause(node);
-      }
+      cluster.pause(node);
+      paused++;
       return this::resume;
     }
 

@@ -36,11 +36,23 @@ public final class FaultInjector implements AutoCloseable {
    * @param traffic between clients and zones
    */
   public FaultInjector(LocalCluster cluster, Traffic traffic) {
+    this(cluster, traffic, true);
+  }
+
+  private FaultInjector(LocalCluster cluster, Traffic traffic, boolean restarts) {
     this.cluster = cluster;
     this.traffic = traffic;
     this.conditions = new NodeConditions(this::set);
-    this.keeper = new NodeKeeper(cluster, this::restore);
+    this.keeper = new NodeKeeper(cluster, this::restore, restarts);
     this.keys = new KeyStates(new RootClient(cluster.endpoints(), cluster.credentials()));
+  }
+
+  /**
+   * Returns an injector for a cluster without a gateway, whose caller stops and starts nodes too: a
+   * node that has ended stays down.
+   */
+  public static FaultInjector withoutRestarts(LocalCluster cluster) {
+    return new FaultInjector(cluster, new Traffic(0), false);
   }
 
   /**
@@ -140,15 +152,28 @@ public final class FaultInjector implements AutoCloseable {
   }
 
   private Optional<Undo> damage(NodeId node) throws IOException {
-    long seed = System.nanoTime();
-    for (var kind : List.of("sst", "blob", "journal")) {
-      var damage = BitRot.flip(cluster.data(node), kind, DAMAGED_BITS, seed);
+    var damage =
+        damage(node, List.of("sst", "blob", "journal"), DAMAGED_BITS, System.nanoTime())
+            .orElseThrow(() -> new IOException(node + " has stored nothing that could be damaged"));
+    System.out.println("lab: " + node + ": " + damage);
+    return Optional.empty();
+  }
+
+  /**
+   * Flips bits in one of the node's files, of the first kind that it has.
+   *
+   * @param kinds of files, as {@link BitRot#flip} names them
+   * @return a description; empty if the node has no such file
+   */
+  public Optional<String> damage(NodeId node, List<String> kinds, int bits, long seed)
+      throws IOException {
+    for (var kind : kinds) {
+      var damage = BitRot.flip(cluster.data(node), kind, bits, seed);
       if (damage.isPresent()) {
-        System.out.println("lab: " + node + ": " + damage.get());
-        return Optional.empty();
+        return damage;
       }
     }
-    throw new IOException(node + " has stored nothing that could be damaged");
+    return Optional.empty();
   }
 
   private Undo jump(NodeId node, Duration offset) throws IOException {

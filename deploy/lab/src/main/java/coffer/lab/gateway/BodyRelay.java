@@ -88,8 +88,4 @@ final class BodyRelay {
   long passed() {
     return passed;
   }
-
-  boolean ended() {
-    return framing.ended();
-  }
 }

@@ -31,10 +31,6 @@ final class LatencyHistogram {
     return ((slot - (long) shift * STEPS + 1) << shift) - 1;
   }
 
-  long count() {
-    return count;
-  }
-
   double max() {
     return max / MICROS_PER_MS;
   }

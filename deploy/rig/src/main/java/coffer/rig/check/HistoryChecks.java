@@ -23,11 +23,6 @@ public final class HistoryChecks {
   private HistoryChecks() {}
 
   /** Runs all checks on the operations up to the end of the final reads. */
-  public static List<Finding> all(List<Operation> operations, long quiescent, int endpoints) {
-    return all(operations, quiescent, endpoints, List.of());
-  }
-
-  /** As {@link #all(List, long, int)}, for a history in which quorums were recovered. */
   public static List<Finding> all(
       List<Operation> operations, long quiescent, int endpoints, List<Recovery> recoveries) {
     return List.of(

@@ -47,10 +47,10 @@ public final class SeededFaultSchedule implements FaultSchedule {
 
   private record Event(Duration at, Fault fault, boolean begins) {}
 
-  private record Open(Fault fault, FaultInjector.Ending ending) {}
+  private record Open(Fault fault, FaultProcedures.Ending ending) {}
 
   private final LocalCluster cluster;
-  private final FaultInjector injector;
+  private final FaultProcedures procedures;
   private final List<FaultKind> requested;
   private final List<Fault> faults;
   private final FaultTally tally;
@@ -122,23 +122,18 @@ public final class SeededFaultSchedule implements FaultSchedule {
       Function<List<FaultKind>, List<Fault>> plan) {
     var keys = new WorkloadKeyOutage(cluster, WORKLOAD_KEYS);
     this.cluster = cluster;
-    this.injector = new FaultInjector(cluster, keys, this::awaitHealthy, this::say);
+    this.procedures = new FaultProcedures(cluster, keys, this::awaitHealthy, this::say);
     this.requested = requested;
     this.tally = new FaultTally(requested, allKindsRequired);
     var possible = new ArrayList<FaultKind>();
     for (var kind : requested) {
       var clash = possible.stream().filter(other -> !other.goesWith(kind)).findFirst();
-      injector
+      procedures
           .obstacle(kind)
           .or(() -> clash.map(other -> "cannot be in one run with " + other.word()))
           .ifPresentOrElse(why -> tally.leftOut(kind, why), () -> possible.add(kind));
     }
     this.faults = plan.apply(possible);
-  }
-
-  /** Returns the planned faults, some of which may be skipped. */
-  public List<Fault> faults() {
-    return faults;
   }
 
   @Override
@@ -227,7 +222,7 @@ public final class SeededFaultSchedule implements FaultSchedule {
     say("begin " + fault);
     active.incrementAndGet();
     try {
-      var ending = injector.begin(fault);
+      var ending = procedures.begin(fault);
       synchronized (this) {
         open.push(new Open(fault, ending));
         tally.injected(fault.kind());
@@ -296,7 +291,7 @@ public final class SeededFaultSchedule implements FaultSchedule {
 
   @Override
   public List<CutOffZones.Window> cutOffZones() {
-    return injector.cutOffZones();
+    return procedures.cutOffZones();
   }
 
   @Override
@@ -324,7 +319,7 @@ public final class SeededFaultSchedule implements FaultSchedule {
       end(last);
     }
     try {
-      injector.startAll();
+      procedures.startAll();
     } catch (IOException failed) {
       say("cannot start nodes that are down: " + failed.getMessage());
     }
@@ -349,22 +344,22 @@ public final class SeededFaultSchedule implements FaultSchedule {
 
   @Override
   public void afterRecovery(Aftermath aftermath) {
-    injector.quorums().afterRecovery(aftermath);
+    procedures.quorums().afterRecovery(aftermath);
   }
 
   @Override
   public List<Recovery> recoveries() {
-    return injector.quorums().recoveries();
+    return procedures.quorums().recoveries();
   }
 
   @Override
   public List<Finding> findings() {
-    return injector.findings();
+    return procedures.findings();
   }
 
   @Override
   public Disturbance disturbance() {
-    return injector.disturbance(active.get() > 0);
+    return procedures.disturbance(active.get() > 0);
   }
 
   @Override

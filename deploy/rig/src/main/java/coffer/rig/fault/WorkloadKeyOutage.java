@@ -15,7 +15,7 @@ import software.amazon.awssdk.services.kms.KmsClient;
 /**
  * A fault that disables a workload's KMS keys through the KMS API; it finds them by description.
  */
-final class WorkloadKeyOutage implements KmsKeyOutage {
+final class WorkloadKeyOutage {
   private static final int ATTEMPTS = 10;
 
   private final ClusterUnderTest cluster;
@@ -29,8 +29,8 @@ final class WorkloadKeyOutage implements KmsKeyOutage {
     this.description = description;
   }
 
-  @Override
-  public Undo disable() throws IOException {
+  /** Disables the keys until that is undone. */
+  Undo disable() throws IOException {
     var keys = callAny(this::enabled);
     if (keys.isEmpty()) {
       throw new NotInjectedException("there is no enabled key " + description);

@@ -47,18 +47,6 @@ public final class Healing {
     }
   }
 
-  /**
-   * Runs the measurement and prints the results.
-   *
-   * @param folder for the cluster, which is created
-   * @param largeMebibytes total size of objects of 8 MiB each
-   * @param smallMebibytes total size of objects of 256 KiB each
-   */
-  public static void run(Path folder, int largeMebibytes, int smallMebibytes)
-      throws IOException, InterruptedException {
-    run(folder, new Plan(largeMebibytes, smallMebibytes, 0, 0));
-  }
-
   /** Runs the measurement in a new folder, and prints the results. */
   public static void run(Path folder, Plan plan) throws IOException, InterruptedException {
     Files.createDirectories(folder);

@@ -1,11 +1,14 @@
 package coffer.rig.fault;
 
-import coffer.lab.cluster.BitRot;
 import coffer.lab.cluster.LocalCluster;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.NodeNetwork;
 import coffer.lab.cluster.Steps;
 import coffer.lab.cluster.Steps.Step;
+import coffer.lab.fault.Fault.ClockJump;
+import coffer.lab.fault.Fault.NodeKilled;
+import coffer.lab.fault.Fault.NodePaused;
+import coffer.lab.fault.FaultInjector;
 import coffer.rig.check.CutOffZones;
 import coffer.rig.check.Finding;
 import coffer.rig.health.Disturbance;
@@ -17,8 +20,12 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** The injector of faults into a local cluster. For one thread at a time. */
-final class FaultInjector {
+/**
+ * The procedure for each kind of fault in a schedule. The lab's {@link FaultInjector} kills and
+ * pauses nodes, moves their clocks and damages their files. The rig adds faults that need network
+ * namespaces or disk images, and an operator's steps. For one thread at a time.
+ */
+final class FaultProcedures {
   private static final Duration HEALED_MAX = Duration.ofSeconds(90);
 
   /** Time for a node to recover by itself after its disk was full. */
@@ -33,7 +40,8 @@ final class FaultInjector {
   private final List<CutOffZones.Window> cutOff = new CopyOnWriteArrayList<>();
   private final LocalCluster cluster;
   private final NodeNetwork network;
-  private final KmsKeyOutage keys;
+  private final FaultInjector injector;
+  private final WorkloadKeyOutage keys;
   private final HealthWait healthy;
   private final Consumer<String> log;
   private final Partitions partitions;
@@ -52,9 +60,11 @@ final class FaultInjector {
 
   private static final Ending NOTHING = () -> {};
 
-  FaultInjector(LocalCluster cluster, KmsKeyOutage keys, HealthWait healthy, Consumer<String> log) {
+  FaultProcedures(
+      LocalCluster cluster, WorkloadKeyOutage keys, HealthWait healthy, Consumer<String> log) {
     this.cluster = cluster;
     this.network = cluster.network();
+    this.injector = FaultInjector.withoutRestarts(cluster);
     this.keys = keys;
     this.healthy = healthy;
     this.log = log;
@@ -80,8 +90,8 @@ final class FaultInjector {
     return switch (fault.kind()) {
       case KILL, KILL_ZONE, KILL_ALL -> kill(fault.targets());
       case KILL_LEADER -> kill(List.of(leader(fault.parameter("group"))));
-      case PAUSE -> pause(target(fault));
-      case PAUSE_LEADER -> pause(leader(fault.parameter("group")));
+      case PAUSE -> inject(new NodePaused(target(fault)));
+      case PAUSE_LEADER -> inject(new NodePaused(leader(fault.parameter("group"))));
       case ISOLATE_LEADER -> isolate(leader(fault.parameter("group")), false);
       case RESTART -> restart(target(fault));
       case ROLLING_RESTART -> restartAll();
@@ -108,7 +118,8 @@ final class FaultInjector {
       case POWER_LOSS, POWER_LOSS_ALL -> losePower(fault.targets());
       case POWER_LOSS_AFTER_KILL -> losePowerAfterKill(fault);
       case DAMAGE -> damage(fault);
-      case CLOCK_JUMP -> jump(target(fault), Duration.ofMillis(fault.number("ms")));
+      case CLOCK_JUMP ->
+          inject(new ClockJump(target(fault), Duration.ofMillis(fault.number("ms"))));
       case KMS_DISABLE -> apply(List.of(keys::disable));
       case PART_MISSING -> accident(fault, boots::partMissing);
       case PART_EMPTY -> accident(fault, boots::partEmpty);
@@ -156,16 +167,22 @@ final class FaultInjector {
     return found.orElseThrow(() -> new NotInjectedException("no leader of " + group + " known"));
   }
 
-  private Ending kill(List<NodeId> nodes) throws InterruptedException {
-    for (var node : nodes) {
-      cluster.kill(node);
-    }
-    return () -> cluster.restart(nodes);
+  private Ending inject(coffer.lab.fault.Fault fault) throws IOException {
+    return injector.begin(fault).orElseThrow()::undo;
   }
 
-  private Ending pause(NodeId node) throws IOException {
-    cluster.pause(node);
-    return () -> cluster.resume(node);
+  /** Kills the nodes; the ending waits until they serve again. */
+  private Ending kill(List<NodeId> nodes) throws IOException {
+    var endings = new ArrayList<Ending>();
+    for (var node : nodes) {
+      endings.add(inject(new NodeKilled(node)));
+    }
+    return () -> {
+      for (var ending : endings) {
+        ending.end();
+      }
+      cluster.restart(nodes);
+    };
   }
 
   private void stop(NodeId node) throws IOException, InterruptedException {
@@ -302,11 +319,10 @@ final class FaultInjector {
     if (stopped) {
       cluster.kill(node);
     }
-    var damage = flip(fault, node, fault.parameter("file"));
-    // A new node may have no file of this kind yet.
-    for (var kind : ScheduleGenerator.FILES) {
-      damage = damage.isPresent() ? damage : flip(fault, node, kind);
-    }
+    // A new node may have no file of the planned kind yet.
+    var kinds = new ArrayList<>(ScheduleGenerator.FILES);
+    kinds.addFirst(fault.parameter("file"));
+    var damage = injector.damage(node, kinds, (int) fault.number("flips"), fault.number("seed"));
     damage.ifPresent(what -> log.accept(node + ": " + what));
     if (stopped) {
       startDamaged(node);
@@ -315,10 +331,6 @@ final class FaultInjector {
       throw new NotInjectedException("the node has no data yet");
     }
     return NOTHING;
-  }
-
-  private Optional<String> flip(Fault fault, NodeId node, String kind) throws IOException {
-    return BitRot.flip(cluster.data(node), kind, (int) fault.number("flips"), fault.number("seed"));
   }
 
   /**
@@ -334,11 +346,6 @@ final class FaultInjector {
       cluster.kill(node);
       cluster.wipeAndRejoin(node);
     }
-  }
-
-  private Ending jump(NodeId node, Duration offset) throws IOException {
-    cluster.setClock(node, offset);
-    return () -> cluster.setClock(node, Duration.ZERO);
   }
 
   /** Starts all nodes that are down, whatever the cause. */
