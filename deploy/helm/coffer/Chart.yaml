@@ -1,6 +1,6 @@
 apiVersion: v2
 name: coffer
-description: An S3-compatible object store that encrypts everything it stores
+description: An S3-compatible object store that encrypts every object
 type: application
 version: 0.3.0-SNAPSHOT
 appVersion: 0.3.0-SNAPSHOT
