@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
  * machine with connections, and limits the time of an answer.
  */
 @Tag("alone")
+@Tag("slow")
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @interface Alone {}

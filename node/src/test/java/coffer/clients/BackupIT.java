@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** {@code coffer backup} of a serving node, and {@code coffer restore}. */
+@Tag("slow")
 final class BackupIT {
 
   /** Objects of every kind, versions, uploads, keys, configurations. */

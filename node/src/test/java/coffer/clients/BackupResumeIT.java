@@ -32,12 +32,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Backups and restores that were interrupted go on where they stopped. */
+@Tag("slow")
 final class BackupResumeIT {
   private static final Clock CLOCK = Clock.systemUTC();
   private static final Consumer<String> QUIET = sentence -> {};

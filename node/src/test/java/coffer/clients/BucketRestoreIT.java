@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -25,6 +26,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 
 /** {@code coffer restore --bucket} into a store that is in use. */
+@Tag("slow")
 final class BucketRestoreIT {
   private static final byte[] SHORT = Bytes.of(1, 100);
   private static final byte[] PACKED = Bytes.of(2, 100_000);

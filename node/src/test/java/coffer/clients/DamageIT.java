@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -29,6 +30,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  * word, never a server that ends, or is ready and answers nothing. {@code -Dcoffer.damage.rounds=N}
  * makes a longer run of it.
  */
+@Tag("slow")
 final class DamageIT {
   private static final int ROUNDS = Integer.getInteger("coffer.damage.rounds", 4);
   private static final long SEED = Long.getLong("coffer.damage.seed", System.nanoTime());

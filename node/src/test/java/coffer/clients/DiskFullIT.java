@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -19,6 +20,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  * A disk that fills up: writes of every size are refused with 503, reads and deletions go on, a
  * restart works, and writes work again once there is room.
  */
+@Tag("slow")
 final class DiskFullIT {
   private static final int[] SIZES = {1000, 200_000, 9_000_000};
 

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +34,7 @@ import software.amazon.awssdk.services.s3.S3Client;
  * response headers. The table says what is right; this says that the server does it.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class EncryptionMatrixIT {
   private static final byte[] NONE = new byte[0];
   private static final byte[] BODY = "body".getBytes(StandardCharsets.US_ASCII);

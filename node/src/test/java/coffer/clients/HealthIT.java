@@ -11,12 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** What a standalone node says of itself when its data is missing or damaged. */
+@Tag("slow")
 final class HealthIT {
   private static final String BUCKET = "kept";
   private static final int MIB = 1 << 20;

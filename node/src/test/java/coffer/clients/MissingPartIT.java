@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A standalone node starts without one of its disks, or with the wrong one. */
 @Timeout(300)
+@Tag("slow")
 final class MissingPartIT {
   private static final String BUCKET = "kept";
   private static final int SMALL = 300;

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The walk over AWS's models of the APIs, and the settings of buckets that it led to. */
+@Tag("slow")
 final class ModelWalkIT {
   @Test
   void noParameterIsIgnored(@TempDir Path folder) throws Exception {

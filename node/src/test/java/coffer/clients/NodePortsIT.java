@@ -30,6 +30,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 
 /** The three ports between nodes: whom they let in, and with which certificate. */
 @Timeout(200)
+@Tag("slow")
 final class NodePortsIT {
   private final List<StartedServer> started = new ArrayList<>();
 

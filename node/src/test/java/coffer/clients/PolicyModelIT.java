@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The short form of {@code deploy/bin/check-policies}, without the outside simulator. */
+@Tag("slow")
 final class PolicyModelIT {
   private static final String ACCESS_KEY = "other";
   private static final String SECRET = "secret-of-the-other-account";

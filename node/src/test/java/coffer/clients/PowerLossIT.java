@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.exception.SdkException;
 
@@ -14,6 +15,7 @@ import software.amazon.awssdk.core.exception.SdkException;
  * The power fails under load: the disk keeps what was synced and nothing else. What was
  * acknowledged is there byte for byte. {@code -Dcoffer.power.rounds=N} makes a longer run of it.
  */
+@Tag("slow")
 final class PowerLossIT {
   private static final int ROUNDS = Integer.getInteger("coffer.power.rounds", 2);
 

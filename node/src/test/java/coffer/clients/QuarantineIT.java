@@ -17,11 +17,13 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** What keeps a started node from losing data to an accident or a slip of its operator. */
+@Tag("slow")
 final class QuarantineIT {
   private static final int UNNAMED = 30;
   private static final int LENGTH = 20_000;

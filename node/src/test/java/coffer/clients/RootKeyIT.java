@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Where the root key comes from, its rotation, and starts that must fail in one clear line. */
+@Tag("slow")
 final class RootKeyIT {
   private static final String PASSPHRASE = "COFFER_ROOT_PASSPHRASE";
   private static final int ROTATION_STEPS = 7;

@@ -4,13 +4,15 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * An integration test that starts a cluster. Beside it runs another JVM with tests of one server
- * each, but never a second cluster: elections need most of two cores.
+ * each, but never a second cluster: elections need most of two cores. It is a slow test.
  */
 @ExtendWith(ClusterTurn.class)
+@Tag("slow")
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface StartsCluster {}

@@ -34,10 +34,12 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests with real actor systems in one zone, over TLS. */
+@Tag("slow")
 final class ZoneClusterTest {
   private static final Duration ASK = Duration.ofSeconds(5);
 

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests of all network faults, with two echo servers as nodes. */
 @Timeout(60)
+@Tag("slow")
 final class NamespaceNetworkTest {
   private static final NodeId ONE = new NodeId(1, 1);
   private static final NodeId TWO = new NodeId(2, 1);

@@ -12,10 +12,12 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A key in a token of SoftHSM, of the Debian package softhsm2. */
+@Tag("slow")
 final class Pkcs11KeyTest {
   private static final byte[] KEY = new byte[32];
 

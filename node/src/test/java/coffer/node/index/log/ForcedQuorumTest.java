@@ -9,12 +9,14 @@ import coffer.node.index.log.raft.ForcedQuorum;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups that go on without most of their voters. */
 @Timeout(120)
+@Tag("slow")
 final class ForcedQuorumTest {
   private static final long TERM = 1_000;
 

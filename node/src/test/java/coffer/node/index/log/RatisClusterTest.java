@@ -20,12 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests with several voters over mutual TLS. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class RatisClusterTest {
   @TempDir private Path folder;
 

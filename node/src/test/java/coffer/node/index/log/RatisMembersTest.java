@@ -19,12 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of membership changes in a Raft group, over mutual TLS. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class RatisMembersTest {
   @TempDir private Path folder;
 
