@@ -190,12 +190,12 @@ public final class LocalLab implements Lab, AutoCloseable {
           && !LastingDamage.isAllThatIsWrong(cluster.endpoints())) {
         for (var node : cluster.nodesByZone().nodes()) {
           if (!cluster.alive(node)) {
-            throw new IOException(node + " has ended; its log is " + cluster.log(node));
+            throw new IOException(node + " has exited; its log is " + cluster.log(node));
           }
         }
         if (System.nanoTime() > deadline) {
           throw new IOException(
-              "the cluster does not serve within " + HEALED_MAX.toSeconds() + " s");
+              "the cluster did not become ready within " + HEALED_MAX.toSeconds() + " s");
         }
       }
     } catch (InterruptedException interrupted) {

@@ -28,7 +28,7 @@ public final class AgentJar {
       for (var name : CLASSES) {
         try (var in = AgentJar.class.getResourceAsStream(name + ".class")) {
           if (in == null) {
-            throw new IOException("the lab lacks its class " + name);
+            throw new IOException("the lab's installation is missing " + name);
           }
           out.putNextEntry(
               new ZipEntry(

@@ -111,7 +111,7 @@ public final class DelayLine {
         }
       }
     } catch (IOException failed) {
-      System.err.println("delay line: " + failed.getMessage());
+      System.err.println("delay line: " + Reason.of(failed));
       System.exit(1);
     }
   }

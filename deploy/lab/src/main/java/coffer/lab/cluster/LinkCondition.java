@@ -16,10 +16,10 @@ public record LinkCondition(Duration delay, Duration jitter, double loss, long b
 
   public LinkCondition {
     if (delay.isNegative() || jitter.isNegative() || !(loss >= 0 && loss <= 1)) {
-      throw new IllegalArgumentException("a delay, jitter or loss that cannot be");
+      throw new IllegalArgumentException("invalid delay, jitter or loss");
     }
     if (bytesPerSecond < 0) {
-      throw new IllegalArgumentException("a negative rate");
+      throw new IllegalArgumentException("a rate must not be negative");
     }
   }
 

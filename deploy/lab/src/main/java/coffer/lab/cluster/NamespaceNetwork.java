@@ -50,7 +50,7 @@ final class NamespaceNetwork implements NodeNetwork {
   /** Returns the reason why namespaces cannot be used; empty if they can. */
   static String obstacle() {
     if (!SystemCommand.succeeds("ip", "-V")) {
-      return "the command ip is missing";
+      return "the ip command is not installed";
     }
     var probe = "cr" + Long.toString(ProcessHandle.current().pid(), 36) + "-probe";
     if (!SystemCommand.succeeds("ip", "netns", "add", probe)) {
@@ -59,7 +59,7 @@ final class NamespaceNetwork implements NodeNetwork {
     try {
       return SystemCommand.succeeds("ip", "netns", "exec", probe, "iptables", "-w", "-S")
           ? ""
-          : "iptables is missing";
+          : "iptables is not installed";
     } finally {
       SystemCommand.succeeds("ip", "netns", "del", probe);
     }
@@ -237,7 +237,7 @@ final class NamespaceNetwork implements NodeNetwork {
 
   @Override
   public Undo change(NodeId from, NodeId to, LinkCondition condition) {
-    throw new UnsupportedOperationException("only all links of a node can be changed");
+    throw new UnsupportedOperationException("the links of a node can only be changed together");
   }
 
   @Override
@@ -327,7 +327,7 @@ final class NamespaceNetwork implements NodeNetwork {
     } catch (java.util.concurrent.ExecutionException
         | java.util.concurrent.TimeoutException failed) {
       undo.undo();
-      throw new IOException("cannot delay packets: " + failed, failed);
+      throw new IOException("cannot delay packets: " + Reason.of(failed), failed);
     } catch (InterruptedException interrupted) {
       undo.undo();
       Thread.currentThread().interrupt();
@@ -338,9 +338,9 @@ final class NamespaceNetwork implements NodeNetwork {
   private static String firstLine(java.io.BufferedReader lines) {
     try {
       var line = lines.readLine();
-      return line == null ? "it ended" : line;
+      return line == null ? "the delay process exited" : line;
     } catch (IOException failed) {
-      return failed.toString();
+      return Reason.of(failed);
     }
   }
 

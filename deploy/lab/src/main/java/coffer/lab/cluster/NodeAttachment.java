@@ -25,7 +25,7 @@ final class NodeAttachment {
         machine.detach();
       }
     } catch (AgentInitializationException | AgentLoadException | AttachNotSupportedException no) {
-      throw new IOException("the node does not take the agent " + agent + ": " + no, no);
+      throw new IOException("cannot attach the agent " + agent + " to the node: " + Reason.of(no), no);
     }
   }
 }

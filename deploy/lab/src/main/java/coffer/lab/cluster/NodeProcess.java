@@ -52,7 +52,7 @@ final class NodeProcess {
     var exit = awaitReadyOrExit(atMost);
     if (exit.isPresent()) {
       throw new IOException(
-          "the node ended with " + exit.get().code() + ":\n" + exit.get().complaint());
+          "the node exited with code " + exit.get().code() + ":\n" + exit.get().complaint());
     }
   }
 

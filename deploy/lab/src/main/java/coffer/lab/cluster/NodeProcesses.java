@@ -72,7 +72,7 @@ final class NodeProcesses implements AutoCloseable {
         throw failed;
       }
       // On a busy machine the first node may need longer to answer than others wait for it.
-      System.out.println(node + " did not reach the first node, and starts once more");
+      System.out.println(node + " could not reach the first node and is being restarted");
       again.run();
       of(node).awaitReady(atMost);
     }
@@ -121,7 +121,7 @@ final class NodeProcesses implements AutoCloseable {
     try {
       list.removeTraces();
     } catch (IOException left) {
-      System.out.println("cannot remove the traces of killed nodes: " + left.getMessage());
+      System.out.println("cannot clean up after killed nodes: " + Reason.of(left));
     }
   }
 }

@@ -32,7 +32,7 @@ final class ReplicaCheck {
         cluster.awaitHealed(LocalCluster.READY_MAX);
       }
     } catch (IOException failed) {
-      return List.of("cannot compare the replicas: " + failed.getMessage());
+      return List.of("cannot compare the replicas: " + Reason.of(failed));
     }
   }
 

@@ -43,7 +43,7 @@ public final class SystemCommand {
     try {
       var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       boolean late = watched.handle((done, failure) -> failure != null).join();
-      var reason = late ? "ended after " + timeout.toSeconds() + " s without a result\n" : "";
+      var reason = late ? "timed out after " + timeout.toSeconds() + " s\n" : "";
       return new Result(process.waitFor(), (reason + output).strip());
     } catch (InterruptedException interrupted) {
       process.destroyForcibly();

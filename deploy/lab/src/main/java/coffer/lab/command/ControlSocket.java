@@ -1,5 +1,6 @@
 package coffer.lab.command;
 
+import coffer.lab.cluster.Reason;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -35,20 +36,20 @@ record ControlSocket(Path path) {
    */
   String ask(String request) throws IOException {
     if (!Files.exists(path)) {
-      throw new IOException("no lab is running: coffer lab up starts one");
+      throw new IOException("no lab is running: start one with coffer lab up");
     }
     String answer;
     try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
       channel.write(ByteBuffer.wrap((request + "\n").getBytes(StandardCharsets.UTF_8)));
       answer = new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8);
     } catch (java.net.ConnectException gone) {
-      throw new IOException("the lab was killed: coffer lab down clears what it left", gone);
+      throw new IOException("the lab was killed: clean up with coffer lab down", gone);
     }
     if (answer.startsWith(OK)) {
       return answer.substring(OK.length());
     }
     throw new IOException(
-        answer.startsWith(ERROR) ? answer.substring(ERROR.length()).strip() : "the lab has ended");
+        answer.startsWith(ERROR) ? answer.substring(ERROR.length()).strip() : "the lab has stopped");
   }
 
   /** Answers requests until the process ends. */
@@ -64,7 +65,7 @@ record ControlSocket(Path path) {
         var channel = server.accept();
         Thread.ofVirtual().name("lab-request").start(() -> answer(channel, handler));
       } catch (IOException refused) {
-        System.out.println("lab: " + refused);
+        System.out.println("lab: " + Reason.of(refused));
       }
     }
   }
@@ -82,7 +83,7 @@ record ControlSocket(Path path) {
     try {
       return OK + handler.answer(request);
     } catch (IOException | RuntimeException refused) {
-      return ERROR + refused.getMessage();
+      return ERROR + Reason.of(refused);
     }
   }
 
@@ -93,6 +94,6 @@ record ControlSocket(Path path) {
         return new String(buffer.array(), 0, buffer.position(), StandardCharsets.UTF_8).strip();
       }
     }
-    throw new IOException("no whole request");
+    throw new IOException("incomplete request");
   }
 }

@@ -8,13 +8,13 @@ import picocli.CommandLine.Mixin;
 /** The command {@code coffer lab down}. */
 @Command(
     name = "down",
-    description = "Ends the lab and deletes all that it wrote, also if it was killed.")
+    description = "Stops the lab and deletes its data. Also cleans up after a lab that was killed.")
 final class DownCommand implements Callable<Integer> {
   @Mixin private LabFolder folder = new LabFolder();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    System.out.println(folder.clear() ? "lab: ended, nothing is left" : "lab: there was none");
+    System.out.println(folder.clear() ? "lab: stopped, and its data deleted" : "lab: not running");
     return 0;
   }
 }

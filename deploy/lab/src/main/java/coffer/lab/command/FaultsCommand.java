@@ -17,7 +17,7 @@ final class FaultsCommand implements Callable<Integer> {
           form.usage() + " ".repeat(width + 2 - form.usage().length()) + form.summary());
     }
     System.out.println();
-    System.out.println("FILTER is one or several of: of OPERATION, in BUCKET[/PREFIX], at ZONE");
+    System.out.println("FILTER is one or more of: of OPERATION, in BUCKET[/PREFIX], at ZONE");
     return 0;
   }
 }

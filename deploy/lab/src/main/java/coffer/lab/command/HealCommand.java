@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The command {@code coffer lab heal}. */
-@Command(name = "heal", description = "Ends all faults, and waits until all nodes serve.")
+@Command(name = "heal", description = "Ends all faults and waits until all nodes are ready.")
 final class HealCommand implements Callable<Integer> {
   @Mixin private LabFolder folder = new LabFolder();
 

@@ -12,8 +12,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "inject",
     description = {
-      "Injects a fault at once, for example: coffer lab inject zone-down zone1-az1 for 30s",
-      "Without a time it lasts until coffer lab heal. coffer lab faults lists them all."
+      "Injects a fault, for example: coffer lab inject zone-down zone1-az1 for 30s",
+      "Without a duration, it lasts until coffer lab heal. For a list, run coffer lab faults."
     })
 final class InjectCommand implements Callable<Integer> {
   @Parameters(arity = "1..*", paramLabel = "FAULT", description = "the fault and its parameters")

@@ -1,5 +1,6 @@
 package coffer.lab.command;
 
+import coffer.lab.cluster.Reason;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "coffer lab",
     description = {
-      "A cluster on this machine whose nodes, zones, disks and keys fail on purpose.",
+      "Runs a local cluster and injects faults into its nodes, zones, disks and keys.",
       ""
     },
     synopsisSubcommandLabel = "COMMAND",
@@ -22,7 +23,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT,
     versionProvider = Version.class,
-    footer = {"", "Manual: docs/lab.md"},
+    footer = {"", "Manual: docs/guide/lab.md"},
     subcommands = {
       UpCommand.class,
       StatusCommand.class,
@@ -53,7 +54,7 @@ public final class Main implements Callable<Integer> {
         .registerConverter(Path.class, HomePath::of)
         .setExecutionExceptionHandler(
             (failed, line, result) -> {
-              System.err.println("coffer lab: " + explained(failed));
+              System.err.println("coffer lab: " + Reason.of(failed));
               return FAILED;
             })
         .setParameterExceptionHandler(
@@ -62,11 +63,6 @@ public final class Main implements Callable<Integer> {
               return WRONG_USE;
             })
         .execute(arguments);
-  }
-
-  private static String explained(Exception failed) {
-    var message = failed.getMessage();
-    return message == null ? failed.toString() : message;
   }
 
   @Override

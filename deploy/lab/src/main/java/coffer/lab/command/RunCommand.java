@@ -32,21 +32,20 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "run",
     description = {
-      "Runs a command while faults happen to its S3, and checks what is expected of it, for"
-          + " example:",
+      "Runs a command while a scenario injects faults, and checks the scenario's expectations:",
       "  coffer lab run az-power-interruption -- ./my-test",
-      "The command gets the lab's endpoint and credentials by AWS_ENDPOINT_URL and so on.",
-      "A lab that runs is used; otherwise one is started, and ended afterwards.",
+      "The command gets the lab's endpoint and credentials in the AWS_* environment variables.",
+      "If no lab is running, one is started and stopped again afterwards.",
       "",
-      "Ready-made scenarios: az-power-interruption, cross-az-traffic-slowdown,",
+      "Built-in scenarios: az-power-interruption, cross-az-traffic-slowdown,",
       "s3-express-connectivity-disruption, throttled.",
       ""
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the command succeeded and all expectations held",
-      "1:the command failed or an expectation was broken",
-      "2:the scenario or the command was refused, and nothing started"
+      "0:the command succeeded and all expectations passed",
+      "1:the command or an expectation failed",
+      "2:the scenario or the command is invalid, and nothing was started"
     },
     sortOptions = false)
 final class RunCommand implements Callable<Integer> {
@@ -54,23 +53,23 @@ final class RunCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "SCENARIO", description = "a ready-made one, or a file")
+  @Parameters(index = "0", paramLabel = "SCENARIO", description = "name of a built-in scenario, or a scenario file")
   private String scenarioName = "";
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "COMMAND",
-      description = "with its arguments, after --")
+      description = "the command and its arguments, after --")
   private List<String> command = new ArrayList<>();
 
   @Option(
       names = "--report",
       paramLabel = "FILE",
-      description = "the report as a page, and as JSON beside it (default: lab-report.html)")
+      description = "HTML report to write; a JSON report is written next to it (default: lab-report.html)")
   private Path page = Path.of("lab-report.html");
 
-  @Option(names = "--seed", paramLabel = "N", description = "in place of the scenario's seed")
+  @Option(names = "--seed", paramLabel = "N", description = "overrides the scenario's random seed")
   private Optional<Long> seed = Optional.empty();
 
   @Mixin private LabFolder folder = new LabFolder();
@@ -149,7 +148,7 @@ final class RunCommand implements Callable<Integer> {
             .run(command, lab.credentials());
     write(report);
     System.err.print(ConsoleReport.verdicts(report));
-    System.err.println("lab: report in " + page.toAbsolutePath());
+    System.err.println("lab: report written to " + page.toAbsolutePath());
     return report.expectations().stream().allMatch(Report.Verdict::held) ? 0 : BROKEN;
   }
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The command {@code coffer lab status}. */
-@Command(name = "status", description = "Shows endpoints, credentials and faults under way.")
+@Command(name = "status", description = "Shows endpoints, credentials and active faults.")
 final class StatusCommand implements Callable<Integer> {
   @Mixin private LabFolder folder = new LabFolder();
 

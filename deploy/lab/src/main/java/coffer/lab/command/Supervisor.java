@@ -1,5 +1,6 @@
 package coffer.lab.command;
 
+import coffer.lab.cluster.Reason;
 import coffer.lab.LocalLab;
 import coffer.lab.cluster.ProductCommand;
 import coffer.lab.cluster.Topology;
@@ -38,7 +39,7 @@ final class Supervisor {
       Runtime.getRuntime().addShutdownHook(new Thread(lab::close, "lab-stop"));
       new ControlSocket(folder.resolve("control")).serve(new Supervisor(lab)::answer);
     } catch (IOException | InterruptedException | RuntimeException failed) {
-      System.out.println("lab: " + failed.getMessage());
+      System.out.println("lab: " + Reason.of(failed));
       System.exit(1);
     }
   }
@@ -65,7 +66,7 @@ final class Supervisor {
         lab.heal();
         yield ended.stream()
             .map(fault -> "ended: " + fault.injection() + "\n")
-            .collect(Collectors.joining("", "", "all nodes serve\n"));
+            .collect(Collectors.joining("", "", "all nodes are ready\n"));
       }
       default -> throw new IOException("unknown request " + word);
     };

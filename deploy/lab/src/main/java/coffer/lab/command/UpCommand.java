@@ -1,5 +1,6 @@
 package coffer.lab.command;
 
+import coffer.lab.cluster.Reason;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "up",
     description = {
-      "Starts a lab in the background, and prints its endpoints.",
-      "What an earlier lab has left is cleared first. If it does not start, its logs are kept."
+      "Starts a lab in the background and prints its endpoints.",
+      "Data left by an earlier lab is deleted first. If the start fails, the logs are kept."
     },
     sortOptions = false)
 final class UpCommand implements Callable<Integer> {
@@ -44,7 +45,7 @@ final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--port",
       paramLabel = "PORT",
-      description = "port of the endpoint for all zones (default: a free one)")
+      description = "port of the endpoint for all zones (default: any free port)")
   private int port;
 
   @Mixin private LabFolder folder = new LabFolder();
@@ -56,10 +57,10 @@ final class UpCommand implements Callable<Integer> {
     require(zones * nodes <= NODES_MAX, "a lab has at most " + NODES_MAX + " nodes");
     require(port >= 0 && port <= PORT_MAX, "--port needs a number from 0 to " + PORT_MAX);
     if (folder.supervised()) {
-      throw new IOException("a lab is running: coffer lab status shows it, down ends it");
+      throw new IOException("a lab is already running: see coffer lab status, or stop it with coffer lab down");
     }
     if (folder.clear()) {
-      System.out.println("lab: cleared what an earlier lab had left");
+      System.out.println("lab: deleted the data of an earlier lab");
     }
     folder.create();
     long start = System.nanoTime();
@@ -67,7 +68,7 @@ final class UpCommand implements Callable<Integer> {
       await(startSupervisor());
     } catch (IOException failed) {
       folder.clearButLogs();
-      throw new IOException(failed.getMessage() + "\n" + keptLogs(), failed);
+      throw new IOException(Reason.of(failed) + "\n" + keptLogs(), failed);
     }
     System.out.println(
         "lab: ready after " + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s");

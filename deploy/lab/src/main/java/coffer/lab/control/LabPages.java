@@ -1,5 +1,6 @@
 package coffer.lab.control;
 
+import coffer.lab.cluster.Reason;
 import coffer.lab.Lab;
 import coffer.lab.cluster.ClusterUnderTest.Credentials;
 import coffer.lab.cluster.NodeId;
@@ -73,7 +74,7 @@ final class LabPages implements LocalPages {
     } catch (IllegalArgumentException wrong) {
       return Optional.of(new Response(400, TEXT, wrong.getMessage() + "\n"));
     } catch (IOException failed) {
-      return Optional.of(new Response(500, TEXT, failed.getMessage() + "\n"));
+      return Optional.of(new Response(500, TEXT, Reason.of(failed) + "\n"));
     }
   }
 
@@ -97,7 +98,7 @@ final class LabPages implements LocalPages {
       try {
         lab.seed(Long.parseLong(seed));
       } catch (NumberFormatException wrong) {
-        throw new IllegalArgumentException("seed is no number: " + seed, wrong);
+        throw new IllegalArgumentException("seed is not a number: " + seed, wrong);
       }
     }
     recorder.restart(parameters.getOrDefault("title", "Lab"));

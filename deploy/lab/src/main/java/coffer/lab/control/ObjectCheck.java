@@ -1,5 +1,6 @@
 package coffer.lab.control;
 
+import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.RootClient;
 import coffer.lab.gateway.Content;
 import coffer.lab.gateway.CustomerKey;
@@ -66,7 +67,7 @@ final class ObjectCheck {
       Thread.currentThread().interrupt();
       throw new IOException("the check of the objects was stopped", stopped);
     } catch (ExecutionException failed) {
-      throw new IOException("the objects could not be checked: " + failed.getCause(), failed);
+      throw new IOException("the objects could not be checked: " + Reason.of(failed), failed);
     }
   }
 
@@ -104,15 +105,15 @@ final class ObjectCheck {
       try (var body = answer.getInputStream()) {
         var content = Content.of(body);
         if (content.size() < answer.getContentLengthLong()) {
-          return new Finding("cannot be read to its end", true);
+          return new Finding("cannot be read completely", true);
         }
         var etag = Objects.requireNonNullElse(answer.getHeaderField("ETag"), "");
         return new Finding(
-            state.allows(etag, content) ? "" : "is not what was written last", false);
+            state.allows(etag, content) ? "" : "differs from the last write", false);
       }
     } catch (IOException broken) {
       answer.disconnect();
-      return new Finding("cannot be read to its end", true);
+      return new Finding("cannot be read completely", true);
     }
   }
 

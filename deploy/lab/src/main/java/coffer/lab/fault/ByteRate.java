@@ -8,11 +8,11 @@ package coffer.lab.fault;
 public record ByteRate(long bytesPerSecond) {
   private static final long KIB = 1024;
   private static final long MIB = KIB * KIB;
-  private static final String EXAMPLE = " is no rate, such as 512KiB/s or 10MiB/s";
+  private static final String EXAMPLE = " is not a rate such as 512KiB/s or 10MiB/s";
 
   public ByteRate {
     if (bytesPerSecond < 1) {
-      throw new IllegalArgumentException("a rate is at least 1B/s");
+      throw new IllegalArgumentException("a rate must be at least 1B/s");
     }
   }
 

@@ -17,12 +17,12 @@ final class ClientFaultForms {
           new FaultForm(
               "client-latency",
               "ZONE TIME [JITTER]",
-              "requests to the zone arrive that much later",
+              "requests to the zone are delayed by TIME",
               ClientFaultForms::latency),
           new FaultForm(
               "client-bandwidth",
               "ZONE RATE",
-              "all requests to the zone share a line of this rate",
+              "all requests to the zone share a bandwidth of RATE",
               words -> {
                 var zone = words.zone();
                 var rate = words.rate();
@@ -34,7 +34,7 @@ final class ClientFaultForms {
           new FaultForm(
               "client-loss",
               "ZONE SHARE",
-              "packets between clients and the zone are lost, and sent again by TCP",
+              "packets between clients and the zone are lost and retransmitted",
               words -> {
                 var zone = words.zone();
                 var share = words.share();
@@ -46,29 +46,29 @@ final class ClientFaultForms {
           new FaultForm(
               "client-cut-off",
               "ZONE",
-              "the zone does not answer clients, and its nodes reach each other",
+              "clients cannot reach the zone, but other nodes can",
               words -> {
                 var zone = words.zone();
                 return zoned("client-cut-off " + zone, zone, Effect.NoAnswer.LASTING);
               }),
           shared(
               "reset-before-answer",
-              "requests are carried out, but the connection is reset before the answer",
+              "requests are executed, but the connection is reset before the response",
               new Effect.ResetBeforeAnswer()),
           shared(
               "reset-in-body",
-              "the connection is reset in the middle of an object, sent or received",
+              "the connection is reset in the middle of an upload or download",
               new Effect.ResetInBody()),
-          shared("slow-down", "S3 answers 503 SlowDown", new Effect.Answer(ServiceError.SLOW_DOWN)),
+          shared("slow-down", "S3 returns 503 SlowDown", new Effect.Answer(ServiceError.SLOW_DOWN)),
           shared(
               "internal-error",
-              "S3 answers 500 InternalError",
+              "S3 returns 500 InternalError",
               new Effect.Answer(ServiceError.INTERNAL_ERROR)),
-          shared("no-answer", "S3 does not answer, until clients give up", Effect.NoAnswer.LASTING),
+          shared("no-answer", "S3 does not respond, so clients time out", Effect.NoAnswer.LASTING),
           new FaultForm(
               "session-refused",
               "ZONE",
-              "CreateSession answers 503, so that no new session of a directory bucket begins",
+              "CreateSession returns 503, so clients get no new sessions for directory buckets",
               words -> {
                 var zone = words.zone();
                 var filter = RequestFilter.ofOperation(CREATE_SESSION).inZone(filtered(zone));
@@ -80,7 +80,7 @@ final class ClientFaultForms {
           new FaultForm(
               "session-ends",
               "ZONE TIME",
-              "sessions of directory buckets end after this time, with ExpiredToken",
+              "sessions of directory buckets expire after TIME, with ExpiredToken",
               words -> {
                 var zone = words.zone();
                 var after = words.delay();

@@ -11,74 +11,74 @@ public final class FaultForms {
           new FaultForm(
               "node-killed",
               "NODE",
-              "the node is killed, and starts again at the end",
+              "the node is killed, and restarts when the fault ends",
               words -> new Fault.NodeKilled(words.node())),
           new FaultForm(
               "node-paused",
               "NODE",
-              "the node stands still, with its connections open",
+              "the node is frozen, and its connections stay open",
               words -> new Fault.NodePaused(words.node())),
           new FaultForm(
               "node-restarted",
               "NODE",
-              "the node stops in order and starts at once",
+              "the node shuts down gracefully and restarts immediately",
               words -> new Fault.NodeRestarted(words.node())),
           new FaultForm(
               "zone-down",
               "ZONE",
-              "all nodes of the zone are killed, and start again at the end",
+              "all nodes of the zone are killed, and restart when the fault ends",
               words -> new Fault.ZoneDown(words.zone())),
           new FaultForm(
               "zone-cut-off",
               "ZONE",
-              "nothing passes between the zone and the others; its clients reach it",
+              "the zone is partitioned from the other zones, but clients can reach it",
               words -> new Fault.ZoneCutOff(words.zone())),
           new FaultForm(
               "zone-one-way",
               "ZONE",
-              "the zone cannot connect to the others, which can connect to it",
+              "the zone cannot connect to the other zones, but they can connect to it",
               words -> new Fault.ZoneOneWay(words.zone())),
           new FaultForm(
               "zone-latency",
               "ZONE TIME [JITTER]",
-              "data between the zone and the others is that late in each direction",
+              "traffic to and from other zones is delayed by TIME in each direction",
               words ->
                   new Fault.ZoneLatency(
                       words.zone(), words.delay(), words.more() ? words.delay() : Duration.ZERO)),
           new FaultForm(
               "zone-loss",
               "ZONE SHARE",
-              "packets between the zone and the others are lost, and sent again by TCP",
+              "packets to and from other zones are lost and retransmitted",
               words -> new Fault.ZoneLoss(words.zone(), words.share())),
           new FaultForm(
               "zone-bandwidth",
               "ZONE RATE",
-              "a connection between the zone and the others carries no more than this",
+              "each connection to or from another zone is limited to RATE",
               words -> new Fault.ZoneBandwidth(words.zone(), words.rate())),
           new FaultForm(
               "kms-slow",
               "TIME",
-              "each call of the key service takes that much longer",
+              "each call to the key service is delayed by TIME",
               words -> new Fault.KeyServiceSlow(words.delay())),
           new FaultForm(
               "kms-down",
               "",
-              "the key service does not answer",
+              "the key service does not respond",
               words -> new Fault.KeyServiceDown()),
           new FaultForm(
               "key-disabled",
               "KEY",
-              "the KMS key is disabled, and enabled at the end",
+              "the KMS key is disabled until the fault ends",
               words -> new Fault.KeyDisabled(words.word("a key"))),
           new FaultForm(
               "key-pending-deletion",
               "KEY",
-              "the KMS key is scheduled for deletion, which the end cancels",
+              "the KMS key is scheduled for deletion until the fault ends",
               words -> new Fault.KeyPendingDeletion(words.word("a key"))),
           new FaultForm(
               "disk-slow",
               "NODE TIME",
-              "each flush of the node's disk takes that much longer",
+              "each flush of the node's disk is delayed by TIME",
               words -> new Fault.DiskSlow(words.node(), words.delay())),
           new FaultForm(
               "disk-full",
@@ -88,12 +88,12 @@ public final class FaultForms {
           new FaultForm(
               "disk-damaged",
               "NODE",
-              "bits flip in objects that the node has stored; it has to find and repair them",
+              "bits flip in objects on the node, which has to detect and repair the damage",
               words -> new Fault.DiskDamaged(words.node())),
           new FaultForm(
               "clock-jump",
               "NODE TIME",
-              "the node's clock jumps by +TIME or -TIME, and back at the end",
+              "the node's clock jumps by +TIME or -TIME, and back when the fault ends",
               words -> new Fault.ClockJump(words.node(), words.time())));
 
   private FaultForms() {}

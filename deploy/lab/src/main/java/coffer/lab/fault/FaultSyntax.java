@@ -35,12 +35,12 @@ public final class FaultSyntax {
       var parameters = new FaultWords(topology, words.subList(1, end));
       var fault = form.reader().read(parameters);
       if (parameters.more()) {
-        throw new IllegalArgumentException(parameters.word("") + " is too much");
+        throw new IllegalArgumentException("unexpected argument " + parameters.word(""));
       }
       return new Injection(fault, duration);
     } catch (IllegalArgumentException wrong) {
       throw new IllegalArgumentException(
-          wrong.getMessage() + "; write " + form.usage() + " [for TIME]", wrong);
+          wrong.getMessage() + "; usage: " + form.usage() + " [for TIME]", wrong);
     }
   }
 

@@ -70,7 +70,7 @@ public final class FaultWords {
   public Duration delay() {
     var time = time();
     if (!time.isPositive()) {
-      throw new IllegalArgumentException("a delay is longer than 0s");
+      throw new IllegalArgumentException("a delay must be longer than 0s");
     }
     return time;
   }

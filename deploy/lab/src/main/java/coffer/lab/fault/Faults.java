@@ -1,5 +1,6 @@
 package coffer.lab.fault;
 
+import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.NodeNetwork.Undo;
 import java.io.IOException;
 import java.time.Clock;
@@ -107,7 +108,7 @@ public final class Faults implements AutoCloseable {
     try {
       end(number);
     } catch (IOException failed) {
-      System.out.println("lab: a fault did not end: " + failed.getMessage());
+      System.out.println("lab: a fault did not end: " + Reason.of(failed));
     }
   }
 
@@ -141,11 +142,11 @@ public final class Faults implements AutoCloseable {
       try {
         end(fault.number());
       } catch (IOException failed) {
-        failures.add(fault.injection() + ": " + failed.getMessage());
+        failures.add(fault.injection() + ": " + Reason.of(failed));
       }
     }
     if (!failures.isEmpty()) {
-      throw new IOException("not ended: " + String.join("; ", failures));
+      throw new IOException("some faults could not be ended: " + String.join("; ", failures));
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 public record Injection(Fault fault, Optional<Duration> duration) {
   public Injection {
     if (duration.filter(length -> !length.isPositive()).isPresent()) {
-      throw new IllegalArgumentException("a fault lasts longer than 0s");
+      throw new IllegalArgumentException("a fault must last longer than 0s");
     }
   }
 

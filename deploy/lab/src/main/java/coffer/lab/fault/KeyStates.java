@@ -35,7 +35,7 @@ record KeyStates(RootClient client) {
     var metadata = call("DescribeKey", of(key)).path("KeyMetadata");
     var state = metadata.path("KeyState").asText();
     if (!state.equals("Enabled")) {
-      throw new IOException("the key " + key + " is not enabled but " + state);
+      throw new IOException("the key " + key + " is not enabled: its state is " + state);
     }
     return metadata.path("KeyId").asText();
   }

@@ -10,7 +10,7 @@ public record Share(double percent) {
 
   public Share {
     if (!(percent >= 0 && percent <= WHOLE)) {
-      throw new IllegalArgumentException("a share lies between 0% and 100%");
+      throw new IllegalArgumentException("a share must be between 0% and 100%");
     }
   }
 
@@ -21,12 +21,12 @@ public record Share(double percent) {
    */
   public static Share parse(String text) {
     if (!text.endsWith("%")) {
-      throw new IllegalArgumentException(text + " is no share, such as 5%");
+      throw new IllegalArgumentException(text + " is not a percentage such as 5%");
     }
     try {
       return new Share(Double.parseDouble(text.substring(0, text.length() - 1)));
     } catch (NumberFormatException wrong) {
-      throw new IllegalArgumentException(text + " is no share, such as 5%", wrong);
+      throw new IllegalArgumentException(text + " is not a percentage such as 5%", wrong);
     }
   }
 

@@ -16,7 +16,7 @@ public final class Suggestion {
     var longer = known.stream().filter(word -> word.startsWith(unknown)).toList();
     return (longer.size() == 1 ? Optional.of(longer.getFirst()) : similar(unknown, known))
         .map(word -> ": did you mean " + word + "?")
-        .orElse(": known are " + String.join(", ", known));
+        .orElse(": expected one of " + String.join(", ", known));
   }
 
   private static Optional<String> similar(String unknown, Collection<String> known) {

@@ -35,7 +35,7 @@ public final class TimeText {
         }
       }
     }
-    throw new IllegalArgumentException(text + " is no time, such as 250ms, 30s, 5m or 1h");
+    throw new IllegalArgumentException(text + " is not a duration such as 250ms, 30s, 5m or 1h");
   }
 
   /** Returns the text of a time, in the largest unit of which it is a whole number. */

@@ -16,7 +16,7 @@ public sealed interface Effect {
   record Bandwidth(long bytesPerSecond) implements Effect {
     public Bandwidth {
       if (bytesPerSecond < 1) {
-        throw new IllegalArgumentException("a bandwidth is at least one byte a second");
+        throw new IllegalArgumentException("a bandwidth must be at least one byte per second");
       }
     }
   }

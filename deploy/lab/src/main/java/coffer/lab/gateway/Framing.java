@@ -51,7 +51,7 @@ sealed interface Framing {
     try {
       return new Length(Long.parseUnsignedLong(length.get()));
     } catch (NumberFormatException wrong) {
-      throw new ProtocolException("Content-Length is no number: " + length.get());
+      throw new ProtocolException("Content-Length is not a number: " + length.get());
     }
   }
 
@@ -145,7 +145,7 @@ sealed interface Framing {
           } else if (next == ';' || next == '\r' || next == ' ') {
             at = At.EXTENSION;
           } else {
-            throw new ProtocolException("no size of a chunk");
+            throw new ProtocolException("invalid chunk size");
           }
         }
         case EXTENSION -> {

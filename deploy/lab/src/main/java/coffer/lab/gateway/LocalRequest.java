@@ -13,7 +13,7 @@ final class LocalRequest {
   private static final String IN_CONSOLE = "/-/console/lab";
   private static final LocalPages.Response REFUSED =
       new LocalPages.Response(
-          403, "text/plain", "The lab answers only to programs of this machine.\n");
+          403, "text/plain", "The lab only accepts requests from this machine.\n");
 
   private LocalRequest() {}
 
@@ -50,7 +50,7 @@ final class LocalRequest {
         .answer(request)
         .orElseGet(
             () ->
-                new LocalPages.Response(404, "text/plain", "No page of the lab has this name.\n"));
+                new LocalPages.Response(404, "text/plain", "The lab has no such page.\n"));
   }
 
   /**
@@ -67,7 +67,7 @@ final class LocalRequest {
   private static String body(Wire client, MessageHead head) throws IOException {
     var framing = Framing.ofRequest(head);
     if (framing.length() > BODY_MAX || framing instanceof Framing.Chunked) {
-      throw new ProtocolException("the lab takes bodies of at most 64 KiB, with their length");
+      throw new ProtocolException("a request body needs a Content-Length of at most 64 KiB");
     }
     if (head.waitsForContinue()) {
       client.write(ascii("HTTP/1.1 100 Continue\r\n\r\n"));

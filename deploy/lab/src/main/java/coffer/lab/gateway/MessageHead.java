@@ -31,11 +31,11 @@ record MessageHead(ByteBuffer bytes, List<String> firstLine, Map<String, String>
       }
       seen = Math.max(0, arrived.remaining() - 3);
       if (wire.isFull()) {
-        throw new ProtocolException("the head of the message is too long");
+        throw new ProtocolException("the HTTP headers are too long");
       }
       if (!wire.fill()) {
         if (wire.arrived().hasRemaining()) {
-          throw new ProtocolException("the connection ended within the head of a message");
+          throw new ProtocolException("the connection ended within the HTTP headers");
         }
         return Optional.empty();
       }
@@ -90,7 +90,7 @@ record MessageHead(ByteBuffer bytes, List<String> firstLine, Map<String, String>
     try {
       return Integer.parseInt(word(1));
     } catch (NumberFormatException wrong) {
-      throw new ProtocolException("no HTTP response: " + String.join(" ", firstLine));
+      throw new ProtocolException("not an HTTP response: " + String.join(" ", firstLine));
     }
   }
 

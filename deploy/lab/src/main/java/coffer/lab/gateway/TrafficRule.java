@@ -8,7 +8,7 @@ package coffer.lab.gateway;
 public record TrafficRule(RequestFilter filter, double share, Effect effect) {
   public TrafficRule {
     if (!(share > 0 && share <= 1)) {
-      throw new IllegalArgumentException("a share is more than 0 % and at most 100 %");
+      throw new IllegalArgumentException("a share must be more than 0% and at most 100%");
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.lab.junit;
 
+import coffer.lab.cluster.Reason;
 import coffer.lab.Lab;
 import coffer.lab.LocalLab;
 import coffer.lab.cluster.FolderTree;
@@ -27,10 +28,10 @@ record SharedLab(LocalLab running, LabRecord record, Path folder) implements Aut
       } catch (IOException failed) {
         record.close();
         var logs = settings.folder().resolve("logs");
-        throw new IOException(failed.getMessage() + "; the logs are kept in " + logs, failed);
+        throw new IOException(Reason.of(failed) + "; the logs are kept in " + logs, failed);
       }
     } catch (IOException failed) {
-      throw new IllegalStateException("the lab did not start: " + failed.getMessage(), failed);
+      throw new IllegalStateException("the lab did not start: " + Reason.of(failed), failed);
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(stopped);

@@ -57,12 +57,12 @@ final class FaultContacts {
         return "";
       }
       if (matched > 0) {
-        return "it matched %d requests but touched none; raise its share or let it last longer"
+        return "it affected none of the matching requests (%d); increase its share or its duration"
             .formatted(matched);
       }
       return requests == 0
-          ? "it matched no request, as none came while it lasted"
-          : "its filter matched no request of the %d that came, such as %s"
+          ? "it matched no request, because none arrived while it was active"
+          : "its filter matched no request; %d arrived, such as %s"
               .formatted(requests, String.join(", ", passed));
     }
   }

@@ -35,7 +35,7 @@ public final class LabFiles {
   static String text(String path) {
     try (var file = LabFiles.class.getResourceAsStream("/coffer/lab/" + path)) {
       if (file == null) {
-        throw new IllegalStateException("the lab lacks " + path);
+        throw new IllegalStateException("the lab's installation is missing " + path);
       }
       return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {

@@ -15,16 +15,20 @@ public final class ConsoleReport {
     var waited =
         report.latency().isEmpty()
             ? ""
-            : ", 99 %% within %.0f ms".formatted(report.latency().getFirst().p99());
-    return "lab: %.0f s: %d requests, %d retries, %d failed%s"
-        .formatted(report.seconds(), totals.requests(), totals.retries(), totals.failed(), waited);
+            : ", p99 %.0f ms".formatted(report.latency().getFirst().p99());
+    return "lab: %.0f s: %s, %s, %d failed%s"
+        .formatted(report.seconds(), counted(totals.requests(), "request", "requests"), counted(totals.retries(), "retry", "retries"), totals.failed(), waited);
+  }
+
+  private static String counted(long count, String one, String several) {
+    return count + " " + (count == 1 ? one : several);
   }
 
   /** Returns the verdicts, a line each. */
   public static String verdicts(Report report) {
     var text = new StringBuilder(progress(report)).append('\n');
     for (var verdict : report.expectations()) {
-      text.append(verdict.held() ? "  held    " : "  BROKEN  ")
+      text.append(verdict.held() ? "  passed  " : "  FAILED  ")
           .append(verdict.expectation())
           .append(": ")
           .append(printable(verdict.found()))

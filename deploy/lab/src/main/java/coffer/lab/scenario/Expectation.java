@@ -124,7 +124,7 @@ public sealed interface Expectation {
     @Override
     public Verdict check(Report report, List<String> lost) {
       var found =
-          lost.isEmpty() ? "all are there" : lost.size() + " lost, first " + lost.getFirst();
+          lost.isEmpty() ? "all objects are intact" : lost.size() + " lost, including " + lost.getFirst();
       return new Verdict(text(), lost.isEmpty(), found);
     }
   }

@@ -38,7 +38,7 @@ record RandomWord(List<String> choices) {
     var first = TimeText.parse(range.substring(0, to));
     var last = TimeText.parse(range.substring(to + TO.length()));
     if (last.compareTo(first) < 0) {
-      throw new IllegalArgumentException(range + " ends before it begins");
+      throw new IllegalArgumentException(range + " is a range that ends before it begins");
     }
     long millis = first.toMillis() + Math.round(share * last.minus(first).toMillis());
     return TimeText.of(Duration.ofMillis(millis));

@@ -96,7 +96,7 @@ public final class ScenarioFile {
     var value = colon < 0 ? "" : line.substring(colon + 1).strip();
     if (value.isEmpty()) {
       throw new IllegalArgumentException(
-          "a line is one of " + String.join(", ", STATEMENTS) + ", a colon and a text");
+          "a line must consist of one of " + String.join(", ", STATEMENTS) + ", then a colon and a value");
     }
     switch (statement) {
       case "title" -> title = value;
@@ -116,14 +116,14 @@ public final class ScenarioFile {
     try {
       return Long.parseLong(value);
     } catch (NumberFormatException wrong) {
-      throw new IllegalArgumentException(value + " is no whole number", wrong);
+      throw new IllegalArgumentException(value + " is not an integer", wrong);
     }
   }
 
   private Scenario.Event event(String time, String fault, Random random) {
     var at = TimeText.parse(RandomWord.of(time).choose(random));
     if (at.isNegative()) {
-      throw new IllegalArgumentException(time + " lies before the begin");
+      throw new IllegalArgumentException(time + " is before the start of the run");
     }
     var words = Stream.of(fault.split("\\s+")).map(RandomWord::of).toList();
     // Each choice must be valid, not only the one that this seed takes.

@@ -45,7 +45,7 @@ public final class ScenarioLibrary {
           "there is no scenario or file " + name + Suggestion.of(name, NAMES));
     }
     if (Files.size(file) > BYTES_MAX) {
-      throw new IllegalArgumentException(name + " is longer than a scenario may be, 1 MiB");
+      throw new IllegalArgumentException(name + " is larger than 1 MiB, the limit for a scenario");
     }
     return ScenarioFile.parse(name, text(file), faults, seed);
   }
@@ -54,7 +54,7 @@ public final class ScenarioLibrary {
     try {
       return Files.readString(file);
     } catch (CharacterCodingException wrong) {
-      throw new IllegalArgumentException(file + " is no text in UTF-8", wrong);
+      throw new IllegalArgumentException(file + " is not UTF-8 text", wrong);
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.lab.scenario;
 
+import coffer.lab.cluster.Reason;
 import coffer.lab.Lab;
 import coffer.lab.control.CheckedObjects;
 import coffer.lab.control.LabClient;
@@ -121,7 +122,7 @@ public final class ScenarioRun {
       lab.inject(event.injection());
       console.printf("lab: %.1f s: %s%n", now.toMillis() / 1000.0, event.injection());
     } catch (IOException failed) {
-      notInjected.add(event.injection() + ": " + failed.getMessage());
+      notInjected.add(event.injection() + ": " + Reason.of(failed));
       console.println("lab: not injected: " + notInjected.getLast());
     }
   }
@@ -154,7 +155,7 @@ public final class ScenarioRun {
         !notInjected.isEmpty()
             ? notInjected.getFirst()
             : reached < all
-                ? "the command ended before " + scenario.events().get(reached)
+                ? "the command exited before " + scenario.events().get(reached)
                 : all + " of " + all;
     return new Verdict("all faults are injected", notInjected.isEmpty() && reached == all, found);
   }

@@ -34,14 +34,14 @@ record Verdicts(Report report, CheckedObjects objects) {
     }
     var found = expectation instanceof Expectation.NoObjectLost ? objectsRead() : verdict.found();
     return untested(expectation)
-        .map(reason -> new Verdict(expectation.text(), false, "not shown: " + reason))
+        .map(reason -> new Verdict(expectation.text(), false, "not tested: " + reason))
         .orElseGet(() -> new Verdict(expectation.text(), true, found));
   }
 
   private Optional<String> untested(Expectation expectation) {
     return switch (expectation) {
       case Expectation.NoFailure _ ->
-          reason(report.inProgress() > 0, report.inProgress() + " requests had no answer yet")
+          reason(report.inProgress() > 0, "requests still in progress: " + report.inProgress())
               .or(() -> reason(report.latency().isEmpty(), "no request succeeded"))
               .or(() -> noneInFaults("request", Report.Contact::requests));
       case Expectation.LatencyBelow _ -> noneInFaults("request", Report.Contact::requests);
@@ -59,7 +59,7 @@ record Verdicts(Report report, CheckedObjects objects) {
   private Optional<String> noneInFaults(String what, ToLongFunction<Report.Contact> count) {
     return reason(
         report.faults().stream().allMatch(fault -> count.applyAsLong(fault.contact()) == 0),
-        "no " + what + " came while a fault lasted");
+        "no " + what + " arrived while a fault was active");
   }
 
   private static Optional<String> reason(boolean applies, String text) {
@@ -70,6 +70,6 @@ record Verdicts(Report report, CheckedObjects objects) {
     int others = objects.checked() - objects.compared();
     return "%d read, %d compared by content".formatted(objects.checked(), objects.compared())
         + (others > 0 ? ", " + others + " by ETag" : "")
-        + (objects.skipped() > 0 ? "; " + objects.skipped() + " more were not remembered" : "");
+        + (objects.skipped() > 0 ? "; " + objects.skipped() + " more were not tracked" : "");
   }
 }

@@ -48,6 +48,13 @@ final class MainTest {
   }
 
   @Test
+  void aFailureOfTheFileSystemIsExplained() throws IOException {
+    var link = Files.createSymbolicLink(temporary.resolve("link"), temporary.resolve("gone"));
+    var complaint = printed(1, "up", "--folder", link.resolve("lab").toString());
+    assertEquals("coffer lab: " + link + " already exists", complaint.strip());
+  }
+
+  @Test
   void aTildeIsTheHomeFolder() {
     assertTrue(HomePath.of("~/lab").isAbsolute());
     assertEquals(HomePath.of("~").resolve("lab"), HomePath.of("~/lab"));

@@ -25,7 +25,7 @@ final class RunCommandTest {
     "throttled, /no/such/program, there is no program /no/such/program",
     "throttle, true, did you mean throttled?",
     "az-power, true, did you mean az-power-interruption?",
-    "binary, true, is no text in UTF-8"
+    "binary, true, is not UTF-8 text"
   })
   void refusesMistakesBeforeAnythingStarts(String scenario, String command, String complaint)
       throws IOException {
@@ -51,7 +51,7 @@ final class RunCommandTest {
     Files.writeString(folder.resolve("letter"), "mine");
     var lines = complaints(1, "run", "--folder", folder.toString(), "throttled", "--", "true");
     assertEquals(2, lines.size(), lines::toString);
-    assertTrue(lines.getFirst().contains("is not empty and has no lab"), lines::toString);
+    assertTrue(lines.getFirst().contains("is not empty and does not contain a lab"), lines::toString);
   }
 
   private static List<String> complaints(int exitCode, String... words) {

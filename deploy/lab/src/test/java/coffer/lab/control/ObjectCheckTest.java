@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Requests pass the gateway to a store that then loses or changes their objects. */
 @Timeout(120)
 final class ObjectCheckTest {
-  private static final String CHANGED = " is not what was written last";
+  private static final String CHANGED = " differs from the last write";
 
   @TempDir private Path folder;
   private final HttpClient client =
@@ -76,7 +76,7 @@ final class ObjectCheckTest {
             "b/changed" + CHANGED,
             "b/gone answers 404 NoSuchKey",
             "b/damaged answers 500 InternalError",
-            "b/cut cannot be read to its end",
+            "b/cut cannot be read completely",
             "b/refused answers 400 InvalidRequest");
     assertEquals(new CheckedObjects(6, 6, 0, missing), check());
   }

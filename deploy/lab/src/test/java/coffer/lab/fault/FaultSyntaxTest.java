@@ -67,19 +67,19 @@ final class FaultSyntaxTest {
       textBlock =
           """
           zone-dwon zone1-az1           | did you mean zone-down?
-          explode                       | known are node-killed
+          explode                       | expected one of node-killed
           zone-down zone1-az2           | there is no zone zone1-az2: did you mean zone1-az1?
-          zone-down                     | a zone is missing; write zone-down ZONE [for TIME]
+          zone-down                     | a zone is missing; usage: zone-down ZONE [for TIME]
           node-killed z4n1              | there is no node z4n1
-          node-killed z1n1 now          | now is too much
-          zone-down zone1-az1 for ever  | ever is no time, such as 250ms, 30s, 5m or 1h
-          zone-down zone1-az1 for 0s    | a fault lasts longer than 0s
-          zone-latency zone1-az1 -5ms   | a delay is longer than 0s
-          zone-latency zone1-az1 5      | 5 is no time
-          zone-loss zone1-az1 101%      | a share lies between 0% and 100%
-          zone-loss zone1-az1 0.5       | 0.5 is no share, such as 5%
-          zone-bandwidth zone1-az1 10   | 10 is no rate
-          zone-bandwidth zone1-az1 0B/s | a rate is at least 1B/s
+          node-killed z1n1 now          | unexpected argument now
+          zone-down zone1-az1 for ever  | ever is not a duration such as 250ms, 30s, 5m or 1h
+          zone-down zone1-az1 for 0s    | a fault must last longer than 0s
+          zone-latency zone1-az1 -5ms   | a delay must be longer than 0s
+          zone-latency zone1-az1 5      | 5 is not a duration
+          zone-loss zone1-az1 101%      | a share must be between 0% and 100%
+          zone-loss zone1-az1 0.5       | 0.5 is not a percentage such as 5%
+          zone-bandwidth zone1-az1 10   | 10 is not a rate
+          zone-bandwidth zone1-az1 0B/s | a rate must be at least 1B/s
           """)
   void wrongWordIsNamed(String text, String expected) {
     var message = assertThrows(IllegalArgumentException.class, () -> syntax.parse(text)).toString();

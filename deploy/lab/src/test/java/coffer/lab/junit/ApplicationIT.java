@@ -89,7 +89,7 @@ final class ApplicationIT {
     assertEquals(2, report.failed().getFirst().attempts().size());
     assertEquals(List.of(), lab.faults());
     var late = run(lab, "at 1h: zone-down zone1-az1", "true");
-    assertTrue(late.expectations().getLast().found().startsWith("the command ended before"));
+    assertTrue(late.expectations().getLast().found().startsWith("the command exited before"));
   }
 
   /** What the lab takes for the content of an object is what a node then hands out. */
@@ -125,7 +125,7 @@ final class ApplicationIT {
     var root =
         new Credentials(lab.credentials().accessKeyId(), lab.credentials().secretAccessKey());
     new RootClient(List.of(lab.endpoint()), root).s3("PUT", "/" + BUCKET + "/parts", "other");
-    assertEquals(List.of(BUCKET + "/parts is not what was written last"), client.missingObjects());
+    assertEquals(List.of(BUCKET + "/parts differs from the last write"), client.missingObjects());
   }
 
   @Test

@@ -48,7 +48,7 @@ final class ConsoleIT {
           .join();
       named(page, AriaRole.LINK, "Lab").click();
       page.getByText("slow-down 100%").first().waitFor();
-      page.getByText("1 request failed for good").waitFor();
+      page.getByText("1 request failed after retries").waitFor();
       page.locator("select").first().selectOption("zone-latency");
       page.locator("select[name=parameter]").selectOption("zone2-az1");
       var time = page.locator("input[name=parameter]").first();

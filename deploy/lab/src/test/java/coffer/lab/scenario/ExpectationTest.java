@@ -43,7 +43,7 @@ final class ExpectationTest {
     "p50 of PutObject below 60ms, false, no such request succeeded",
     "writes go on within 2s, true, longest pause 2.0 s",
     "writes go on within 1.9s, false, longest pause 2.0 s",
-    "no object lost, false, '1 lost, first b/k'"
+    "no object lost, false, '1 lost, including b/k'"
   })
   void verdictsSayWhatWasFound(String expectation, boolean held, String found) {
     var verdict = Expectation.parse(expectation).check(REPORT, List.of("b/k"));

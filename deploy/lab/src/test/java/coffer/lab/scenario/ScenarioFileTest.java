@@ -51,14 +51,14 @@ final class ScenarioFileTest {
       value = {
         "at 1s: zone-dwon zone1-az1 | zone-down",
         "at 1s: zone-down zone9-az1 | zone",
-        "at 1s: node-killed z1n1 for 5 sec | too much",
-        "at soon: node-killed z1n1 | soon is no time",
-        "at 9s..1s: node-killed z1n1 | ends before it begins",
+        "at 1s: node-killed z1n1 for 5 sec | unexpected argument",
+        "at soon: node-killed z1n1 | soon is not a duration",
+        "at 9s..1s: node-killed z1n1 | is a range that ends before it begins",
         "when 1s: node-killed z1n1 | at TIME",
         "expect: no object los | no object lost",
         "expect: p99 of GetObjct below 1s | GetObject",
         "expect: p98 below 1s | p99 below 800 ms",
-        "seed: x | no whole number",
+        "seed: x | not an integer",
         "node-killed z1n1 | a colon"
       })
   void mistakesAreRefusedWithLineAndSuggestion(String line, String hint) {

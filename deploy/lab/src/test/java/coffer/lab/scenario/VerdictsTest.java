@@ -67,7 +67,7 @@ final class VerdictsTest {
         .filter(form -> !form.contains("GetObject"))
         .forEach(form -> assertTrue(on(form).held(), form));
     assertEquals(
-        "3 read, 2 compared by content, 1 by ETag; 1 more were not remembered",
+        "3 read, 2 compared by content, 1 by ETag; 1 more were not tracked",
         on(NO_LOSS).found());
   }
 
@@ -87,7 +87,7 @@ final class VerdictsTest {
     assertBroken(NO_FAILURE, "67 of 67 requests failed");
     assertBroken(WRITES, "no write succeeded");
     assertBroken(FAST, "no such request succeeded");
-    assertBroken(NO_LOSS, "not shown: the application left no object that it wrote or read");
+    assertBroken(NO_LOSS, "not tested: the application left no object that it wrote or read");
     var timeline = report().timeline();
     assertEquals(0, Arrays.stream(timeline.succeeded()).sum());
     assertEquals(Set.of("NoSuchBucket"), timeline.errors().keySet());
@@ -114,7 +114,7 @@ final class VerdictsTest {
     inject(ZONE_DOWN);
     request(0, operation, status, error);
     assertBroken(
-        NO_FAILURE, failure ? "1 of 1 requests failed" : "not shown: no request succeeded");
+        NO_FAILURE, failure ? "1 of 1 requests failed" : "not tested: no request succeeded");
     assertFalse(on(WRITES).held());
     assertFalse(on(FAST).held());
     assertEquals(0, Arrays.stream(report().timeline().succeeded()).sum());
@@ -153,11 +153,11 @@ final class VerdictsTest {
     inject(ZONE_DOWN);
     request(5, "PutObject", 200, "");
     request(25, "PutObject", 200, "");
-    assertBroken(NO_FAILURE, "not shown: no request came while a fault lasted");
-    assertBroken(FAST, "not shown: no request came while a fault lasted");
+    assertBroken(NO_FAILURE, "not tested: no request arrived while a fault was active");
+    assertBroken(FAST, "not tested: no request arrived while a fault was active");
     request(15, "GetObject", 200, "");
     assertTrue(on(NO_FAILURE).held());
-    assertBroken(WRITES, "not shown: no write came while a fault lasted");
+    assertBroken(WRITES, "not tested: no write arrived while a fault was active");
   }
 
   @Test
@@ -180,20 +180,20 @@ final class VerdictsTest {
     inject(ZONE_DOWN);
     request(15, "GetObject", 200, "");
     recorder.begun();
-    assertBroken(NO_FAILURE, "not shown: 1 requests had no answer yet");
+    assertBroken(NO_FAILURE, "not tested: requests still in progress: 1");
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "slow-down 100% in fotos | 15 | its filter matched no request of the 1 that came, such as"
+        "slow-down 100% in fotos | 15 | its filter matched no request; 1 arrived, such as"
             + " PutObject in photos/k1 at zone1-az1",
         "slow-down 100% of GetObject | 15 | its filter matched no request",
         "slow-down 100% in photos/other | 15 | its filter matched no request",
         "client-cut-off zone2-az1 | 15 | its filter matched no request",
-        "slow-down 100% | 25 | it matched no request, as none came while it lasted",
-        "slow-down 1% | 15 | it matched 1 requests but touched none"
+        "slow-down 100% | 25 | it matched no request, because none arrived while it was active",
+        "slow-down 1% | 15 | it affected none of the matching requests (1)"
       })
   void aFaultThatTouchesNoRequestBreaksTheRun(String fault, int second, String reason) {
     inject(fault);
@@ -210,7 +210,7 @@ final class VerdictsTest {
     var text = ConsoleReport.verdicts(report().with(List.of(on(NO_LOSS))));
     var line = text.lines().toList().getLast();
     assertEquals(
-        "  BROKEN  no object lost: 1 lost, first b/two\\u000alines\\u001b[2J answers 500", line);
+        "  FAILED  no object lost: 1 lost, including b/two\\u000alines\\u001b[2J answers 500", line);
   }
 
   /** The fault lasts from second 10 to second 20. */

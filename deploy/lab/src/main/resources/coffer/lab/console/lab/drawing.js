@@ -72,7 +72,7 @@ export function draw(place, report) {
     ...expectations(report.expectations),
     node('h2', {}, 'Faults and requests'),
     ...chart(report, width),
-    node('h2', {}, 'Latency ', node('small', {}, 'in ms, as the application waits, retries included; below, single attempts by zone')),
+    node('h2', {}, 'Latency ', node('small', {}, 'in ms, including retries; indented rows show single attempts by zone')),
     latency(report),
     node('h2', {}, failures(report)),
     ways(report.failed),
@@ -88,10 +88,10 @@ function tiles({totals, latency: [all], writePause}) {
     'div',
     {class: 'tiles'},
     tile(count(totals.requests), 'requests'),
-    tile(count(totals.failed), 'failed for good', totals.failed > 0),
+    tile(count(totals.failed), 'failed after retries', totals.failed > 0),
     tile(count(totals.recovered), 'succeeded after retries'),
-    tile(all ? span(all.p99) : '–', '99 % waited at most'),
-    tile(seconds(writePause), 'longest pause of writes'),
+    tile(all ? span(all.p99) : '–', 'p99 latency'),
+    tile(seconds(writePause), 'longest write pause'),
   );
 }
 
@@ -101,7 +101,7 @@ function expectations(list) {
     node(
       'li',
       {class: held ? 'verdict' : 'verdict bad'},
-      node('b', {}, held ? 'held' : 'broken'),
+      node('b', {}, held ? 'passed' : 'failed'),
       node('span', {}, expectation, ' ', node('small', {}, found)),
     ),
   );
@@ -113,7 +113,7 @@ function bars(/** @type {Report['faults']} */ faults, /** @type {(at: number) =>
   /** @type {number[][][]} */
   const lanes = [];
   const placed = faults.map(({text: fault, begin, end, contact}) => {
-    const text = contact.unmet ? `${fault} (touched no request)` : fault;
+    const text = contact.unmet ? `${fault} (affected no request)` : fault;
     const from = x(begin);
     const to = Math.max(x(end), from + 3);
     const length = text.length * 7 + 8;
@@ -141,11 +141,11 @@ function chart({faults, timeline}, width) {
   const errors = Object.entries(timeline.errors);
   const series = [
     {name: 'succeeded', color: 'var(--fine)', values: rates(timeline.succeeded)},
-    {name: 'succeeded as a retry', color: 'var(--again)', values: rates(timeline.retried)},
+    {name: 'succeeded on retry', color: 'var(--again)', values: rates(timeline.retried)},
     ...errors
       .filter(([name]) => timeline.answers.includes(name))
       .map(([name, values], i) => ({
-        name: `answered ${name}`,
+        name: `returned ${name}`,
         color: `color-mix(in oklab, var(--soft) ${Math.max(30, 100 - i * 25)}%, transparent)`,
         values: rates(values),
       })),
@@ -221,7 +221,7 @@ function latency({latency: requests, attempts}) {
       .map((one) => node('tr', {class: 'zone'}, node('td', {}, one.zone || 'no zone'), ...cells(one)));
   const succeeded = new Set(requests.map(({operation}) => operation));
   const others = new Set(attempts.map(({operation}) => operation).filter((operation) => !succeeded.has(operation)));
-  const heads = ['', 'requests', '50 %', '90 %', '99 %', 'slowest'].map((name) => node('th', {}, name));
+  const heads = ['', 'requests', 'p50', 'p90', 'p99', 'max'].map((name) => node('th', {}, name));
   const rows = [
     ...requests.flatMap((one) => [node('tr', {}, node('td', {}, one.operation || 'All'), ...cells(one)), ...zones(one.operation)]),
     ...[...others].flatMap((operation) => [
@@ -236,12 +236,12 @@ function latency({latency: requests, attempts}) {
 function failures({totals, failed}) {
   const newest = failed.length < totals.failed ? ` (newest ${failed.length})` : '';
   const requests = totals.failed === 1 ? 'request' : 'requests';
-  return totals.failed > 0 ? `${count(totals.failed)} ${requests} failed for good${newest}` : 'No request failed for good';
+  return totals.failed > 0 ? `${count(totals.failed)} ${requests} failed after retries${newest}` : 'No request failed after retries';
 }
 
 /** @param {Way[]} list @param {boolean} open */
 function recovered(list, open) {
-  const title = `Requests that succeeded in spite of faults (newest ${list.length})`;
+  const title = `Requests that succeeded despite faults (newest ${list.length})`;
   return list.length > 0 ? [node('details', open ? {open: ''} : {}, node('summary', {}, title), ways(list))] : [];
 }
 
@@ -258,7 +258,7 @@ function way({operation, bucket, key, client, attempts}) {
       failed ? {class: 'bad'} : {},
       node('span', {}, at.toFixed(2) + ' s'),
       node('span', {}, zone),
-      node('span', {}, node('b', {}, outcome), ' after ' + span(waited), faults.length > 0 ? ', touched by ' + faults.join(' and ') : ''),
+      node('span', {}, node('b', {}, outcome), ' after ' + span(waited), faults.length > 0 ? ', affected by ' + faults.join(' and ') : ''),
     ),
   );
   const name = key ? `${bucket}/${key}` : bucket;

@@ -41,7 +41,7 @@ const EXAMPLES = {
 async function ask(method, page, body) {
   const answer = await fetch('/-/lab/' + page, {method, body, cache: 'no-store'}).catch(() => undefined);
   if (!answer?.ok) {
-    throw new Error((await answer?.text())?.trim() || 'The lab has ended.');
+    throw new Error((await answer?.text())?.trim() || 'The lab has stopped.');
   }
   return answer;
 }
@@ -128,7 +128,7 @@ class LabView extends View {
     this.healing = true;
     try {
       await ask('DELETE', 'faults');
-      notify('All faults have ended, and all nodes serve.');
+      notify('All faults have ended, and all nodes are ready.');
       await this.refresh();
     } catch (error) {
       this.refused = error;
@@ -162,9 +162,9 @@ class LabView extends View {
   }
 
   underWay() {
-    return html`<section class="panel" aria-label="Faults in force">
+    return html`<section class="panel" aria-label="Active faults">
       <header>
-        <h2>Faults in force</h2>
+        <h2>Active faults</h2>
         <button ?disabled=${this.healing} @click=${this.heal}>${this.healing ? 'Healing…' : 'Heal'}</button>
       </header>
       <div>
@@ -174,7 +174,7 @@ class LabView extends View {
             ({fault, began}) =>
               html`<li>
                 <span class="verbatim">${fault}</span>
-                <span class="faint">since ${duration(Math.max(0, Date.now() - Date.parse(began)) / 1000)}</span>
+                <span class="faint">for ${duration(Math.max(0, Date.now() - Date.parse(began)) / 1000)}</span>
               </li>`,
           )}
         </ul>
@@ -203,8 +203,8 @@ class LabView extends View {
           <div class="columns">
             ${keyed(this.chosen, form?.parameters.split(' ').filter(Boolean).map((word) => parameter(word, lab)))}
             <label class="field">
-              <span>For</span>
-              <input name="time" value="30s" placeholder="until you heal" autocomplete="off" />
+              <span>Duration</span>
+              <input name="time" value="30s" placeholder="until healed" autocomplete="off" />
             </label>
           </div>
           ${errorBox(this.refused)}
