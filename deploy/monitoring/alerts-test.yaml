@@ -23,8 +23,10 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, job: coffer, instance: c }
             exp_annotations:
-              summary: Node c does not answer
-              description: The others serve its buckets and heal it when it is back. Repair or replace it before another one fails.
+              summary: Node c does not respond
+              description: >-
+                The other nodes serve its buckets, and it catches up when it is back. Repair or replace it before another node
+                fails.
 
   - name: A group lost its majority, and a standalone node is down.
     interval: 1m
@@ -39,8 +41,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, job: coffer-backup }
             exp_annotations:
-              summary: No node of coffer-backup answers
-              description: Clients get no answer. Look at the service and its log on each machine.
+              summary: No node of coffer-backup responds
+              description: Clients get no response. Check the service and its log on each machine.
       - eval_time: 5m
         alertname: CofferNoLeader
         exp_alerts:
@@ -48,7 +50,7 @@ tests:
             exp_annotations:
               summary: Group region of coffer has no leader
               description: >-
-                Its buckets cannot be written. Most voters of the group are down or cannot reach each other; "coffer status" names
+                Its buckets cannot be written. Most voters of the group are down or cannot reach each other; "coffer status" lists
                 them.
 
   - name: A tenth of the requests fails. Blobs are missing; node b heals them.
@@ -92,8 +94,8 @@ tests:
             exp_annotations:
               summary: The disk of node a has 5GiB left
               description: >-
-                Writes get 503 before the last GiB is used. Delete objects, let lifecycle rules expire them, or add nodes or a larger
-                disk.
+                Writes get 503 before the last GiB is used. Delete objects, let lifecycle rules expire them, or add nodes or a
+                larger disk.
       - eval_time: 30m
         alertname: CofferReplicaBehind
         exp_alerts:
@@ -101,8 +103,7 @@ tests:
             exp_annotations:
               summary: Node b is 7000 entries behind in group region
               description: >-
-                It cannot take over from a node that fails. Look into its log, at its disk, and at the network between it and the
-                others.
+                It cannot take over from a node that fails. Check its log, its disk and its network connection to the other nodes.
       - eval_time: 60m
         alertname: CofferCertificateExpires
         exp_alerts:
@@ -110,8 +111,8 @@ tests:
             exp_annotations:
               summary: The endpoint certificate of node c expires in 13d 0h 0m 0s
               description: >-
-                If "endpoint" is your own certificate, renew its files. Otherwise it renews itself, like "node": look into the log. For "authority"
-                see the security page.
+                If "endpoint" is your own certificate, renew its files. Otherwise it should have been renewed automatically, like
+                "node": check the log. For "authority", see docs/operate/tls.md.
 
   - name: Conditions that last fire once for the cluster; those that pass, and notes, do not.
     interval: 1m
@@ -144,7 +145,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, job: coffer }
             exp_annotations:
-              summary: coffer has lost 5 blobs
+              summary: coffer has lost blobs (5)
               description: Their objects cannot be read. "coffer check --data DIR" lists them; restore them from a backup.
 
   - name: A renewed certificate cannot be used.
@@ -161,7 +162,8 @@ tests:
             exp_annotations:
               summary: coffer cannot use a renewed certificate
               description: >-
-                The earlier one stays in use, but a start would fail. "coffer status" names the nodes, and their logs have the cause.
+                The previous one stays in use, but a restart would fail. "coffer status" names the nodes, and their logs have the
+                cause.
 
   - name: The scrub of one cluster stays behind; that of another catches up.
     interval: 1m
@@ -176,5 +178,6 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, job: coffer }
             exp_annotations:
-              summary: The scrub of coffer does not keep its period
-              description: Damage may stay unnoticed. "coffer status" names the nodes, and "coffer pace" shows and changes their limits.
+              summary: The scrub of coffer is behind schedule
+              description: >-
+                Damage may go unnoticed. "coffer status" names the nodes, and "coffer pace" shows and changes their limits.

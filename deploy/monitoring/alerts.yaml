@@ -8,16 +8,17 @@ groups:
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: No node of {{ $labels.job }} answers
-          description: Clients get no answer. Look at the service and its log on each machine.
+          summary: No node of {{ $labels.job }} responds
+          description: Clients get no response. Check the service and its log on each machine.
 
       - alert: CofferNodeDown
         expr: up{job=~".*coffer.*"} == 0
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: Node {{ $labels.instance }} does not answer
-          description: The others serve its buckets and heal it when it is back. Repair or replace it before another one fails.
+          summary: Node {{ $labels.instance }} does not respond
+          description: >-
+            The other nodes serve its buckets, and it catches up when it is back. Repair or replace it before another node fails.
 
       - alert: CofferNoLeader
         expr: max by (job, group) (coffer_index_leader) == 0
@@ -26,15 +27,14 @@ groups:
         annotations:
           summary: Group {{ $labels.group }} of {{ $labels.job }} has no leader
           description: >-
-            Its buckets cannot be written. Most voters of the group are down or cannot reach each other; "coffer status" names
-            them.
+            Its buckets cannot be written. Most voters of the group are down or cannot reach each other; "coffer status" lists them.
 
       - alert: CofferBlobsLost
         expr: max by (job) (coffer_health_condition{condition="BLOBS_LOST"}) > 0
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: '{{ $labels.job }} has lost {{ $value }} blobs'
+          summary: '{{ $labels.job }} has lost blobs ({{ $value }})'
           description: Their objects cannot be read. "coffer check --data DIR" lists them; restore them from a backup.
 
       # Conditions that have an alert of their own are left out of the next two.
@@ -61,34 +61,34 @@ groups:
         for: 2h
         labels: { severity: ticket }
         annotations:
-          summary: '{{ $labels.job }} does not know whether all its blobs are there'
-          description: Other alerts about blobs may stay silent meanwhile. "coffer status" says what is not counted.
+          summary: '{{ $labels.job }} cannot tell whether any blobs are missing'
+          description: Other alerts about blobs may stay silent meanwhile. "coffer status" shows what has not been counted.
 
       - alert: CofferSweepPaused
         expr: max by (job) (coffer_health_condition{condition="SWEEP_PAUSED"}) > 0
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: '{{ $labels.job }} has {{ $value }} blobs that its index does not name'
+          summary: '{{ $labels.job }} has {{ $value }} blobs that its index does not reference'
           description: >-
-            That is too many for interrupted writes, so none is deleted. Make sure that the index is the right one; "coffer status"
-            names the node, and "coffer quarantine list" the blobs.
+            That is more than interrupted writes can explain, so none of them is deleted. Make sure that the index is the right
+            one; "coffer status" names the node, and "coffer quarantine list" the blobs.
 
       - alert: CofferScrubBehind
         expr: max by (job) (coffer_health_condition{condition="SCRUB_BEHIND"}) > 0
         for: 1h
         labels: { severity: ticket }
         annotations:
-          summary: The scrub of {{ $labels.job }} does not keep its period
-          description: Damage may stay unnoticed. "coffer status" names the nodes, and "coffer pace" shows and changes their limits.
+          summary: The scrub of {{ $labels.job }} is behind schedule
+          description: Damage may go unnoticed. "coffer status" names the nodes, and "coffer pace" shows and changes their limits.
 
       - alert: CofferNotReady
         expr: coffer_ready == 0
         for: 10m
         labels: { severity: ticket }
         annotations:
-          summary: Node {{ $labels.instance }} runs, but can serve no bucket
-          description: Load balancers leave it out. "coffer status" with its URL says why.
+          summary: Node {{ $labels.instance }} is running but not ready
+          description: It cannot serve any bucket, so load balancers skip it. "coffer status --url" with its URL shows why.
 
       - alert: CofferErrors
         expr: >-
@@ -97,17 +97,17 @@ groups:
         for: 10m
         labels: { severity: page }
         annotations:
-          summary: '{{ $labels.job }} answers more than 5 % of the requests with 5xx'
+          summary: '{{ $labels.job }} returns 5xx for more than 5% of requests'
           description: >-
-            Status 503 means overload or a full disk, which the sizing page tells apart. For others look into the logs of the
-            nodes.
+            Status 503 usually means overload or a full disk; "coffer status" reports a full disk. For other errors, check the
+            nodes' logs.
 
       - alert: CofferNodesSeparated
         expr: coffer_peers_reachable < on (job) group_left count by (job) (coffer_peers_reachable) - 1
         for: 10m
         labels: { severity: ticket }
         annotations:
-          summary: Node {{ $labels.instance }} reaches only {{ $value }} other nodes
+          summary: Node {{ $labels.instance }} can reach only {{ $value }} of the other nodes
           description: Prometheus reaches more. Check the network and firewalls between the nodes.
 
       - alert: CofferBlobsMissing
@@ -115,8 +115,8 @@ groups:
         for: 1h
         labels: { severity: ticket }
         annotations:
-          summary: Node {{ $labels.instance }} lacks {{ $value }} blobs, and the number does not fall
-          description: They have fewer copies than they should. Bring back nodes that are down, and look into the node's log.
+          summary: Node {{ $labels.instance }} is missing blobs ({{ $value }}), and repair is making no progress
+          description: They have fewer copies than they should. Bring back nodes that are down, and check the node's log.
 
       - alert: CofferDiskFull
         expr: coffer_disk_free_bytes < 0.1 * coffer_disk_bytes
@@ -135,18 +135,17 @@ groups:
         annotations:
           summary: Node {{ $labels.instance }} is {{ $value }} entries behind in group {{ $labels.group }}
           description: >-
-            It cannot take over from a node that fails. Look into its log, at its disk, and at the network between it and the
-            others.
+            It cannot take over from a node that fails. Check its log, its disk and its network connection to the other nodes.
 
       - alert: CofferSealLost
         expr: coffer_root_key_seal_reachable == 0
         for: 15m
         labels: { severity: ticket }
         annotations:
-          summary: Node {{ $labels.instance }} could not start again
+          summary: Node {{ $labels.instance }} would fail to restart
           description: >-
-            The key outside that seals its root key is out of reach; its log has the cause. The node runs on as long as nobody
-            stops it.
+            The external key that seals its root key is unreachable; the node's log has the cause. The node keeps working, so do
+            not stop it.
 
       - alert: CofferCertificateRefused
         expr: max by (job) (coffer_health_condition{condition="CERTIFICATE_REFUSED"}) > 0
@@ -155,7 +154,7 @@ groups:
         annotations:
           summary: '{{ $labels.job }} cannot use a renewed certificate'
           description: >-
-            The earlier one stays in use, but a start would fail. "coffer status" names the nodes, and their logs have the cause.
+            The previous one stays in use, but a restart would fail. "coffer status" names the nodes, and their logs have the cause.
 
       - alert: CofferCertificateExpires
         expr: coffer_certificate_expiry_timestamp_seconds - time() < 14 * 86400
@@ -163,8 +162,8 @@ groups:
         annotations:
           summary: The {{ $labels.certificate }} certificate of node {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: >-
-            If "endpoint" is your own certificate, renew its files. Otherwise it renews itself, like "node": look into the log. For "authority"
-            see the security page.
+            If "endpoint" is your own certificate, renew its files. Otherwise it should have been renewed automatically, like
+            "node": check the log. For "authority", see docs/operate/tls.md.
 
       - alert: CofferDamagedData
         expr: >-
@@ -183,8 +182,8 @@ groups:
         annotations:
           summary: Index rows of node {{ $labels.instance }} were changed outside Coffer
           description: >-
-            Somebody wrote to the data folder. "IndexRowRefused" in audit.log names the rows; the security page says what this
-            means.
+            Something other than Coffer wrote to the data folder. "IndexRowRefused" in audit.log names the rows; see
+            docs/design/security.md.
 
       - alert: CofferBucketLogsUndelivered
         expr: max_over_time(coffer_bucket_log_undelivered[5m]) > 0
@@ -192,21 +191,21 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: Node {{ $labels.instance }} cannot deliver the access logs of a bucket
-          description: The node's log names the bucket and the cause. The lines wait in memory, so repair it before a restart.
+          description: >-
+            The node's log names the bucket and the cause. The log lines are queued in memory, so fix this before a restart.
 
       - alert: CofferAuditLost
         expr: increase(coffer_audit_lost_total[6h]) > 0
         labels: { severity: ticket }
         annotations:
           summary: Node {{ $labels.instance }} lost audit records
-          description: The disk refused them. Look for free space and errors of the disk in the log.
+          description: They could not be written. Check the free disk space, and look for disk errors in the log.
 
       - alert: CofferExpiryPaused
         expr: coffer_expiry_paused == 1
         for: 1h
         labels: { severity: ticket }
         annotations:
-          summary: Nothing expires on node {{ $labels.instance }}
+          summary: Expiry is paused on node {{ $labels.instance }}
           description: >-
-            Its clock differs from the time that it has witnessed. Check the clock, then run "coffer clock confirm" if it is
-            right.
+            Its system clock differs from its trusted clock. Check the clock, then run "coffer clock confirm" if it is correct.
