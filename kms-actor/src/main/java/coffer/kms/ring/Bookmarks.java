@@ -1,5 +1,6 @@
 package coffer.kms.ring;
 
+import coffer.kms.stage.Reason;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,7 @@ public final class Bookmarks<T> {
     try {
       ring.ifPresent(rows -> rows.write(write).toCompletableFuture().join());
     } catch (RuntimeException failed) {
-      LOG.info("cannot store {}{}: {}", prefix, name, failed.toString());
+      LOG.info("cannot store {}{}: {}", prefix, name, Reason.of(failed));
     }
   }
 }

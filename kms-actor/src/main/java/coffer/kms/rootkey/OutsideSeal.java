@@ -88,7 +88,7 @@ public final class OutsideSeal {
     try {
       sealed = new WrappedRootKey(content);
     } catch (TamperedException damaged) {
-      throw new RootKeyException(file + " is damaged: put back a copy of it", damaged);
+      throw new RootKeyException(file + " is damaged: restore it from a copy", damaged);
     }
     if (sealed.kind() != key.kind()) {
       throw wrongKey(sealed, file);
@@ -164,10 +164,10 @@ public final class OutsideSeal {
     var problem = problem(known.get());
     if (reachable && problem.isPresent()) {
       LOG.warn(
-          "this node goes on with the root key in its memory, but could not start again now: {}",
+          "this node keeps running with the root key in memory, but a restart would fail: {}",
           problem.get());
     } else if (!reachable && problem.isEmpty()) {
-      LOG.info("{} opens the root key again", name());
+      LOG.info("{} can unseal the root key again", name());
     }
     reachable = problem.isEmpty();
   }

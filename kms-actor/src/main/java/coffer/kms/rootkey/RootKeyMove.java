@@ -5,6 +5,7 @@ import coffer.kms.rootkey.RootKeySource.GeneratedFile;
 import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public final class RootKeyMove {
       RootKeys.open(to, dataDir).close();
       deleteOthers(to, dataDir);
     } catch (IOException failed) {
-      throw new RootKeyException("cannot write the root key: " + failed, failed);
+      throw new RootKeyException("cannot write the root key: " + Reason.of(failed), failed);
     } finally {
       Arrays.fill(key, (byte) 0);
     }
@@ -85,7 +86,7 @@ public final class RootKeyMove {
         || !KeyFileFormat.decode(PrivateFile.read(file, KeyFileFormat.FILE_BYTES_MAX))
             .filter(there -> MessageDigest.isEqual(there, key))
             .isPresent()) {
-      throw new RootKeyException(file + " exists and is not this root key: name another one");
+      throw new RootKeyException(file + " exists and is not this root key: choose another file");
     }
   }
 

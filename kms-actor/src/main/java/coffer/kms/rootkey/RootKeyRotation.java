@@ -6,6 +6,7 @@ import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.Rotation.Stage;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ public final class RootKeyRotation {
     } catch (TamperedException wrong) {
       throw new RootKeyException("the new passphrase does not open " + file, wrong);
     } catch (IOException failed) {
-      throw new RootKeyException("cannot read " + file + ": " + failed, failed);
+      throw new RootKeyException("cannot read " + file + ": " + Reason.of(failed), failed);
     }
   }
 
@@ -86,7 +87,7 @@ public final class RootKeyRotation {
         RootKeyMove.write(bytes, to, dataDir);
       }
     } catch (IOException failed) {
-      throw new RootKeyException("cannot write the root key: " + failed, failed);
+      throw new RootKeyException("cannot write the root key: " + Reason.of(failed), failed);
     } finally {
       Arrays.fill(bytes, (byte) 0);
     }

@@ -7,6 +7,7 @@ import coffer.kms.rootkey.RootKeySource.GeneratedFile;
 import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ public final class RootKeys {
       throw new RootKeyException(
           "the user " + user + " may not use " + file + ": chown " + user + " " + file, denied);
     } catch (IOException e) {
-      throw new RootKeyException("cannot read or write the root key: " + e, e);
+      throw new RootKeyException("cannot read or write the root key: " + Reason.of(e), e);
     }
   }
 

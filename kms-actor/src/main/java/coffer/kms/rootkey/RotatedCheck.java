@@ -76,7 +76,7 @@ final class RotatedCheck {
       plain =
           key.alone().unwrap(PURPOSE, Arrays.copyOfRange(content, WRAPPED_OFFSET, content.length));
     } catch (TamperedException damaged) {
-      throw new RootKeyException(file + " is damaged: put back a copy of it", damaged);
+      throw new RootKeyException(file + " is damaged: restore it from a copy", damaged);
     }
     var earlier = new ArrayList<RootKey>();
     var bytes = new byte[RootKey.BYTES];

@@ -25,7 +25,8 @@ final class NodeAttachment {
         machine.detach();
       }
     } catch (AgentInitializationException | AgentLoadException | AttachNotSupportedException no) {
-      throw new IOException("cannot attach the agent " + agent + " to the node: " + Reason.of(no), no);
+      throw new IOException(
+          "cannot attach the agent " + agent + " to the node: " + Reason.of(no), no);
     }
   }
 }

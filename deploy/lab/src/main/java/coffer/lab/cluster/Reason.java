@@ -7,8 +7,8 @@ import java.nio.file.NoSuchFileException;
 import java.util.Locale;
 
 /**
- * The cause of a failure in words, without the name of a class. The lab depends on no module of
- * the node, so it cannot use the one there.
+ * The cause of a failure in words, without the name of a class. The lab depends on no module of the
+ * node, so it cannot use the one there.
  */
 public final class Reason {
   private Reason() {}

@@ -49,7 +49,9 @@ record ControlSocket(Path path) {
       return answer.substring(OK.length());
     }
     throw new IOException(
-        answer.startsWith(ERROR) ? answer.substring(ERROR.length()).strip() : "the lab has stopped");
+        answer.startsWith(ERROR)
+            ? answer.substring(ERROR.length()).strip()
+            : "the lab has stopped");
   }
 
   /** Answers requests until the process ends. */

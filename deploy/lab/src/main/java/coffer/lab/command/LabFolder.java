@@ -20,7 +20,9 @@ final class LabFolder {
   @Option(
       names = "--folder",
       paramLabel = "DIR",
-      description = "the lab's folder; use different ones to run several labs (default: coffer-lab-USER in /tmp)")
+      description =
+          "the lab's folder; use different ones to run several labs (default: coffer-lab-USER in"
+              + " /tmp)")
   private Path folder =
       Path.of(
           System.getProperty("java.io.tmpdir"), "coffer-lab-" + System.getProperty("user.name"));
@@ -131,7 +133,8 @@ final class LabFolder {
     }
     try (var files = Files.list(path())) {
       if (files.findAny().isPresent() && !new ProcessList(path()).exists()) {
-        throw new IOException(path() + " is not empty and does not contain a lab: choose another --folder");
+        throw new IOException(
+            path() + " is not empty and does not contain a lab: choose another --folder");
       }
     }
   }

@@ -53,7 +53,10 @@ final class RunCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "SCENARIO", description = "name of a built-in scenario, or a scenario file")
+  @Parameters(
+      index = "0",
+      paramLabel = "SCENARIO",
+      description = "name of a built-in scenario, or a scenario file")
   private String scenarioName = "";
 
   @Parameters(
@@ -66,7 +69,8 @@ final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--report",
       paramLabel = "FILE",
-      description = "HTML report to write; a JSON report is written next to it (default: lab-report.html)")
+      description =
+          "HTML report to write; a JSON report is written next to it (default: lab-report.html)")
   private Path page = Path.of("lab-report.html");
 
   @Option(names = "--seed", paramLabel = "N", description = "overrides the scenario's random seed")

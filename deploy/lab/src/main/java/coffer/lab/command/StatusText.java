@@ -24,7 +24,11 @@ final class StatusText {
     text.append(faults.isEmpty() ? "no faults\n" : "faults:\n");
     for (var fault : faults) {
       long seconds = Duration.between(fault.began(), Instant.now()).toSeconds();
-      text.append("  ").append(fault.injection()).append(", active for ").append(seconds).append(" s\n");
+      text.append("  ")
+          .append(fault.injection())
+          .append(", active for ")
+          .append(seconds)
+          .append(" s\n");
     }
     var credentials = lab.credentials();
     return text.append(

@@ -1,8 +1,8 @@
 package coffer.lab.command;
 
-import coffer.lab.cluster.Reason;
 import coffer.lab.LocalLab;
 import coffer.lab.cluster.ProductCommand;
+import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.Topology;
 import coffer.lab.control.LabRecord;
 import coffer.lab.fault.FaultSyntax;

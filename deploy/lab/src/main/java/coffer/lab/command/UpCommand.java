@@ -57,7 +57,8 @@ final class UpCommand implements Callable<Integer> {
     require(zones * nodes <= NODES_MAX, "a lab has at most " + NODES_MAX + " nodes");
     require(port >= 0 && port <= PORT_MAX, "--port needs a number from 0 to " + PORT_MAX);
     if (folder.supervised()) {
-      throw new IOException("a lab is already running: see coffer lab status, or stop it with coffer lab down");
+      throw new IOException(
+          "a lab is already running: see coffer lab status, or stop it with coffer lab down");
     }
     if (folder.clear()) {
       System.out.println("lab: deleted the data of an earlier lab");

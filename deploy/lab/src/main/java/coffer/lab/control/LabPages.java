@@ -1,9 +1,9 @@
 package coffer.lab.control;
 
-import coffer.lab.cluster.Reason;
 import coffer.lab.Lab;
 import coffer.lab.cluster.ClusterUnderTest.Credentials;
 import coffer.lab.cluster.NodeId;
+import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.RootClient;
 import coffer.lab.fault.FaultForm;
 import coffer.lab.fault.FaultForms;

@@ -108,8 +108,7 @@ final class ObjectCheck {
           return new Finding("cannot be read completely", true);
         }
         var etag = Objects.requireNonNullElse(answer.getHeaderField("ETag"), "");
-        return new Finding(
-            state.allows(etag, content) ? "" : "differs from the last write", false);
+        return new Finding(state.allows(etag, content) ? "" : "differs from the last write", false);
       }
     } catch (IOException broken) {
       answer.disconnect();

@@ -1,7 +1,7 @@
 package coffer.lab.fault;
 
-import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.NodeNetwork.Undo;
+import coffer.lab.cluster.Reason;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;

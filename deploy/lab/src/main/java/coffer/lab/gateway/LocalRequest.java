@@ -48,9 +48,7 @@ final class LocalRequest {
   private static LocalPages.Response answer(LocalPages.Request request, LocalPages pages) {
     return pages
         .answer(request)
-        .orElseGet(
-            () ->
-                new LocalPages.Response(404, "text/plain", "The lab has no such page.\n"));
+        .orElseGet(() -> new LocalPages.Response(404, "text/plain", "The lab has no such page.\n"));
   }
 
   /**

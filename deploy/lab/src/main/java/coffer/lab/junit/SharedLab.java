@@ -1,10 +1,10 @@
 package coffer.lab.junit;
 
-import coffer.lab.cluster.Reason;
 import coffer.lab.Lab;
 import coffer.lab.LocalLab;
 import coffer.lab.cluster.FolderTree;
 import coffer.lab.cluster.ProductCommand;
+import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.Topology;
 import coffer.lab.control.LabRecord;
 import java.io.IOException;

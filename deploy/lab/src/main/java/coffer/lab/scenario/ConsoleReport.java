@@ -17,7 +17,12 @@ public final class ConsoleReport {
             ? ""
             : ", p99 %.0f ms".formatted(report.latency().getFirst().p99());
     return "lab: %.0f s: %s, %s, %d failed%s"
-        .formatted(report.seconds(), counted(totals.requests(), "request", "requests"), counted(totals.retries(), "retry", "retries"), totals.failed(), waited);
+        .formatted(
+            report.seconds(),
+            counted(totals.requests(), "request", "requests"),
+            counted(totals.retries(), "retry", "retries"),
+            totals.failed(),
+            waited);
   }
 
   private static String counted(long count, String one, String several) {

@@ -124,7 +124,9 @@ public sealed interface Expectation {
     @Override
     public Verdict check(Report report, List<String> lost) {
       var found =
-          lost.isEmpty() ? "all objects are intact" : lost.size() + " lost, including " + lost.getFirst();
+          lost.isEmpty()
+              ? "all objects are intact"
+              : lost.size() + " lost, including " + lost.getFirst();
       return new Verdict(text(), lost.isEmpty(), found);
     }
   }

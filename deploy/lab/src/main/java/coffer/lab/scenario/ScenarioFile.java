@@ -96,7 +96,9 @@ public final class ScenarioFile {
     var value = colon < 0 ? "" : line.substring(colon + 1).strip();
     if (value.isEmpty()) {
       throw new IllegalArgumentException(
-          "a line must consist of one of " + String.join(", ", STATEMENTS) + ", then a colon and a value");
+          "a line must consist of one of "
+              + String.join(", ", STATEMENTS)
+              + ", then a colon and a value");
     }
     switch (statement) {
       case "title" -> title = value;

@@ -1,7 +1,7 @@
 package coffer.lab.scenario;
 
-import coffer.lab.cluster.Reason;
 import coffer.lab.Lab;
+import coffer.lab.cluster.Reason;
 import coffer.lab.control.CheckedObjects;
 import coffer.lab.control.LabClient;
 import coffer.lab.report.Report;

@@ -51,7 +51,8 @@ final class RunCommandTest {
     Files.writeString(folder.resolve("letter"), "mine");
     var lines = complaints(1, "run", "--folder", folder.toString(), "throttled", "--", "true");
     assertEquals(2, lines.size(), lines::toString);
-    assertTrue(lines.getFirst().contains("is not empty and does not contain a lab"), lines::toString);
+    assertTrue(
+        lines.getFirst().contains("is not empty and does not contain a lab"), lines::toString);
   }
 
   private static List<String> complaints(int exitCode, String... words) {

@@ -67,8 +67,7 @@ final class VerdictsTest {
         .filter(form -> !form.contains("GetObject"))
         .forEach(form -> assertTrue(on(form).held(), form));
     assertEquals(
-        "3 read, 2 compared by content, 1 by ETag; 1 more were not tracked",
-        on(NO_LOSS).found());
+        "3 read, 2 compared by content, 1 by ETag; 1 more were not tracked", on(NO_LOSS).found());
   }
 
   @Test
@@ -210,7 +209,8 @@ final class VerdictsTest {
     var text = ConsoleReport.verdicts(report().with(List.of(on(NO_LOSS))));
     var line = text.lines().toList().getLast();
     assertEquals(
-        "  FAILED  no object lost: 1 lost, including b/two\\u000alines\\u001b[2J answers 500", line);
+        "  FAILED  no object lost: 1 lost, including b/two\\u000alines\\u001b[2J answers 500",
+        line);
   }
 
   /** The fault lasts from second 10 to second 20. */
