@@ -21,40 +21,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The configuration file, given by {@code --config}, in HOCON or JSON:
- *
- * <pre>
- * data = /var/lib/coffer, host = 127.0.0.1, port = 9000, zone = zone1-az1, region = us-east-1
- * tls = false, domains = [s3.example.org], account = "000000000000"
- * tls-certificate-file = /etc/coffer/fullchain.pem, tls-key-file = /etc/coffer/privkey.pem
- * trusted-proxies = ["10.0.0.0/8"], kms-requires-sigv4 = true
- * cluster-id = "0f3c5a1e9b7d4c2a8e6f1b3d5c7a9e01"
- * root-key-file = /etc/coffer/root-key
- * root-key-seal { transit { url = "https://vault:8200", key = coffer, token-file = /etc/coffer/token } }
- * s3 = true
- * index-cache = 512 MiB, kept-log-size = 16 GiB
- * repair { floor = 8 MiB, cap = 1 GiB }, scrub { floor = 8 MiB, cap = 512 MiB, period = 30d }
- * strict-sessions = false, new-buckets-unblocked = false
- * new-bucket-ownership = BucketOwnerEnforced
- * audit { file-size = 256 MiB, file-age = 0, kept-files = 0 }
- * access-log { enabled = false, folder = "", file-size = 256 MiB, file-age = 0, kept-files = 10 }
- * metrics { buckets = 0 }
- * file-systems = [{ name = reports, folder = /srv/reports }]
- * lifecycle { interval = 1h, day = 24h, garbage-interval = 1m, garbage-grace = 10m, quarantine = 1d }
- * accounts = [{
- *   id = "000000000000"
- *   keys = [{ access-key-id = AK, secret-access-key = S }]
- *   users = [{ name = alice, keys = [...], policies = [{ Statement = [...] }] }]
- * }]
- * </pre>
- *
- * All settings are optional, and unknown ones are rejected.
+ * The configuration file, given by {@code --config}, in HOCON or JSON. All settings are optional,
+ * and unknown ones are rejected. docs/reference/configuration.md lists them.
  */
 final class SettingsFile {
   private static final String OWNERSHIP = "new-bucket-ownership";
   private static final String SEAL = "root-key-seal";
 
-  private static final Set<String> KNOWN =
+  static final Set<String> KNOWN =
       Set.of(
           "data",
           "cluster-id",
@@ -113,7 +87,17 @@ final class SettingsFile {
 
   private static final ConfigObject METRICS = ConfigFactory.parseString("buckets = 0").root();
 
-  private static final Set<String> FILE_SYSTEM = Set.of("name", "folder");
+  /** The settings in each group of plain values. */
+  static final Map<String, Set<String>> GROUPS =
+      Map.ofEntries(
+          Map.entry("lifecycle", LIFECYCLE.keySet()),
+          Map.entry("audit", AUDIT.keySet()),
+          Map.entry("access-log", ACCESS_LOG.keySet()),
+          Map.entry("metrics", METRICS.keySet()),
+          Map.entry(UpkeepSettings.REPAIR, UpkeepSettings.REPAIR_NAMES),
+          Map.entry(UpkeepSettings.SCRUB, UpkeepSettings.SCRUB_NAMES));
+
+  static final Set<String> FILE_SYSTEM = Set.of("name", "folder");
 
   private static final int METRICS_BUCKETS_MAX = 10_000;
 
@@ -141,12 +125,8 @@ final class SettingsFile {
   /** Whether a word is the name of a setting at any level. */
   static boolean isName(String word) {
     return KNOWN.contains(word)
-        || LIFECYCLE.containsKey(word)
-        || AUDIT.containsKey(word)
-        || ACCESS_LOG.containsKey(word)
-        || METRICS.containsKey(word)
+        || GROUPS.values().stream().anyMatch(names -> names.contains(word))
         || FILE_SYSTEM.contains(word)
-        || UpkeepSettings.NAMES.contains(word)
         || SealSettings.NAMES.contains(word)
         || AccountSettings.NAMES.contains(word);
   }

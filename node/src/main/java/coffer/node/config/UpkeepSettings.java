@@ -17,15 +17,15 @@ public record UpkeepSettings(PaceLimits pace, long keptLogBytes) {
   static final String SCRUB = "scrub";
   static final String KEPT_LOG = "kept-log-size";
 
-  /** The settings in the group {@code scrub}; {@code repair} has no period. */
-  static final Set<String> NAMES = Set.of("floor", "cap", "period");
+  static final Set<String> REPAIR_NAMES = Set.of("floor", "cap");
+  static final Set<String> SCRUB_NAMES = Set.of("floor", "cap", "period");
 
   /**
    * @throws StartException for an invalid value
    */
   static UpkeepSettings of(SettingsFile file) {
-    var repair = file.find(REPAIR).map(group -> Section.in(group, Set.of("floor", "cap")));
-    var scrub = file.find(SCRUB).map(group -> Section.in(group, NAMES));
+    var repair = file.find(REPAIR).map(group -> Section.in(group, REPAIR_NAMES));
+    var scrub = file.find(SCRUB).map(group -> Section.in(group, SCRUB_NAMES));
     var none = Optional.<Long>empty();
     // One group after the other, so that an error can name its line.
     var ofRepair =
