@@ -3,7 +3,7 @@ package coffer.node.cluster.status;
 import coffer.node.cluster.status.Condition.Severity;
 import java.util.stream.Stream;
 
-/** The conditions, in the order in which they are shown. docs/operate/monitoring.md lists them. */
+/** The conditions, in the order in which they are shown. docs/reference/health.md lists them. */
 public enum ConditionKind {
   BLOBS_LOST(
       Severity.ERROR,

@@ -217,7 +217,7 @@ final class ConditionsTest {
 
   @Test
   void manualListsEveryCondition() throws IOException {
-    var page = Path.of(System.getProperty("coffer.checkout", ".."), "docs/operate/monitoring.md");
+    var page = Path.of(System.getProperty("coffer.checkout", ".."), "docs/reference/health.md");
     var lines = Files.readAllLines(page);
     for (var kind : ConditionKind.values()) {
       assertTrue(
