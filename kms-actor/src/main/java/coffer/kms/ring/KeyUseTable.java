@@ -10,7 +10,9 @@ import java.util.Optional;
  * key-use-start} with the time since which they have been recorded.
  */
 public final class KeyUseTable {
-  private static final String START = "key-use-start";
+  /** The id of the row that every store gets soon after its first start, even one without keys. */
+  public static final String START = "key-use-start";
+
   private static final RowCodec<KeyUse> USES = new RowCodec<>(KeyUse.class);
   private static final RowCodec<Start> STARTS = new RowCodec<>(Start.class);
 

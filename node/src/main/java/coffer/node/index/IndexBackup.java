@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.kms.ring.KeyUseTable;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
@@ -25,6 +26,9 @@ import java.util.concurrent.CompletionStage;
 
 /** The part of the index that saves a group's rows, and writes saved rows. */
 public final class IndexBackup {
+  /** The one row of the key ring that a node writes without any client. */
+  private static final byte[] WRITTEN_WHEN_IDLE = RowKeys.keyRing(KeyUseTable.START);
+
   private final Map<String, IndexRows> rows;
   private final IndexCalls calls;
   private final BoundRows bound;
@@ -64,6 +68,9 @@ public final class IndexBackup {
                 var keys = RowKeys.kind(RowKeys.KEY_RING);
                 boolean none = !cursor.on(buckets);
                 cursor.seek(keys);
+                if (cursor.on(keys) && Arrays.equals(cursor.key(), WRITTEN_WHEN_IDLE)) {
+                  cursor.next();
+                }
                 return none && !cursor.on(keys);
               }
             });
