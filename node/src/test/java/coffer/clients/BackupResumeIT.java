@@ -180,6 +180,7 @@ final class BackupResumeIT {
         Optional.of(server.data().resolve("root-key")),
         place,
         backup,
+        false,
         CLOCK,
         progress);
   }

@@ -58,13 +58,6 @@ final class StartedCluster implements AutoCloseable {
     }
   }
 
-  /** The same data with more zones or nodes. */
-  StartedCluster grown(int moreZones, int moreNodes) throws Exception {
-    var larger = new StartedCluster(folder, moreZones, moreNodes, port);
-    larger.up();
-    return larger;
-  }
-
   /** Starts what does not run. */
   void up() throws Exception {
     run(

@@ -1,6 +1,6 @@
 package coffer.node.backup;
 
-import coffer.node.storage.repair.RateLimit;
+import coffer.node.runtime.pace.RateLimit;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;

@@ -19,7 +19,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
@@ -30,7 +29,6 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
-import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.io.Tcp;
 import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
@@ -95,15 +93,6 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
 
   public ActorSystem<SpawnProtocol.Command> system() {
     return system;
-  }
-
-  /** The port that Artery listens on. */
-  public int port() {
-    return address().getPort().get();
-  }
-
-  private Address address() {
-    return Cluster.get(system).selfMember().address();
   }
 
   /**

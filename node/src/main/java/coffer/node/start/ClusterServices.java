@@ -132,7 +132,6 @@ final class ClusterServices implements AutoCloseable {
     chunks = ChunkHandler.over(disk, healing);
     var status =
         new ClusterStatusSource(
-            peering.tls().name().cluster(),
             members,
             peering.calls(),
             index::replicas,

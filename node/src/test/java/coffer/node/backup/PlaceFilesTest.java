@@ -60,7 +60,9 @@ final class PlaceFilesTest {
             List.of(new Group("region", files)),
             0,
             0,
-            List.of());
+            List.of(),
+            null,
+            null);
     for (var table : tables) {
       place.write("tables/" + table, new byte[1]);
     }

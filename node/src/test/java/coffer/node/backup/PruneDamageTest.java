@@ -75,7 +75,21 @@ final class PruneDamageTest {
     var list = stored("tables/list-" + id, "", bytes.array());
     var groups = List.of(new Group("region", List.of(table.with(list))));
     var now = CLOCK.instant().toString();
-    new Manifest(Manifest.VERSION, id, now, "c", "z", false, "", Map.of(), groups, 0, 0, List.of())
+    new Manifest(
+            Manifest.VERSION,
+            id,
+            now,
+            "c",
+            "z",
+            false,
+            "",
+            Map.of(),
+            groups,
+            0,
+            0,
+            List.of(),
+            null,
+            null)
         .write(place, digest -> "seal");
   }
 

@@ -49,7 +49,20 @@ class DecommissioningTest {
 
   private static ClusterStatus.Node node(String id, boolean alive, long missing) {
     return new ClusterStatus.Node(
-        id, "zone", "", alive, "", missing, 0, 0, 0, 0, false, false, new DiskRoom(1, 1));
+        id,
+        "zone",
+        "",
+        alive,
+        "",
+        missing,
+        0,
+        0,
+        0,
+        0,
+        false,
+        false,
+        new DiskRoom(1, 1),
+        List.of());
   }
 
   private static Member member(String id, String zone) {

@@ -1,5 +1,8 @@
 package coffer.node.storage;
 
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.partition.MemoryCatalogue;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.disk.LocalBlobs;
 import java.security.SecureRandom;
@@ -14,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 
 /** An in-memory implementation of {@link coffer.node.storage.disk.LocalBlobs}. */
 public final class MemoryLocalBlobs implements LocalBlobs {
@@ -149,11 +151,11 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // The default catalogue is made of it.
-  public CompletionStage<Map<String, Integer>> blobs() {
-    return CompletableFuture.completedFuture(
+  public Catalogue catalogue() {
+    return new MemoryCatalogue(
         blobs.entrySet().stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().size())));
+            .map(blob -> new HeldBlob(blob.getKey(), blob.getValue().size(), 0))
+            .toList());
   }
 
   @Override

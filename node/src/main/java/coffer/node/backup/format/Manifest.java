@@ -71,25 +71,6 @@ public record Manifest(
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
 
-  /** A manifest that names no data folder. */
-  public Manifest(
-      int version,
-      String id,
-      String created,
-      String cluster,
-      String zone,
-      boolean unbound,
-      String rootKey,
-      Map<String, byte[]> sealed,
-      List<Group> groups,
-      long blobs,
-      long bytes,
-      List<String> missing) {
-    this(
-        version, id, created, cluster, zone, unbound, rootKey, sealed, groups, blobs, bytes,
-        missing, null, null);
-  }
-
   /** The saved files of an index group. */
   public record Group(String name, List<StoredFile> files) {}
 

@@ -65,12 +65,7 @@ public final class Restore {
    *     lost
    */
   public record Result(
-      long buckets, long objects, long blobs, long refused, long missing, long leftOut) {
-    /** A result that does not count what was left out. */
-    public Result(long buckets, long objects, long blobs, long refused, long missing) {
-      this(buckets, objects, blobs, refused, missing, 0);
-    }
-  }
+      long buckets, long objects, long blobs, long refused, long missing, long leftOut) {}
 
   /** A saved group, and the group that gets its rows. */
   private record Source(String from, String to, SavedIndex index, BlobIds blobs) {}
@@ -115,19 +110,9 @@ public final class Restore {
    *
    * @param data the folder of a running node, which also gets temporary files
    * @param id of the backup
-   * @throws IOException with a sentence; nothing was written if the backup does not fit
-   */
-  public static Result run(
-      Path data, BackupPlace place, String id, Clock clock, Consumer<String> progress)
-      throws IOException {
-    return run(data, place, id, false, clock, progress);
-  }
-
-  /**
-   * As {@link #run(Path, BackupPlace, String, Clock, Consumer)}.
-   *
    * @param skipDamaged whether to go on without what the backup has lost; {@code progress} receives
    *     the names
+   * @throws IOException with a sentence; nothing was written if the backup does not fit
    */
   public static Result run(
       Path data,

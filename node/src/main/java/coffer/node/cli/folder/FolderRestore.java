@@ -64,25 +64,9 @@ public final class FolderRestore {
    *
    * @param settings of the node that will serve the folder; asked again once the folder has a zone
    * @param keyFile the operator's copy of the root key's file, if data folders have one
+   * @param skipDamaged whether to go on without what the backup has lost
    * @throws IOException with a sentence; the folder is as empty as before, unless it has data that
    *     the next attempt goes on with
-   */
-  public static Restore.Result run(
-      Supplier<NodeSettings> settings,
-      Optional<String> zone,
-      Optional<Path> keyFile,
-      BackupPlace place,
-      String id,
-      Clock clock,
-      Consumer<String> progress)
-      throws IOException {
-    return run(settings, zone, keyFile, place, id, false, clock, progress);
-  }
-
-  /**
-   * Restores a backup. Blocks.
-   *
-   * @param skipDamaged whether to go on without what the backup has lost
    */
   public static Restore.Result run(
       Supplier<NodeSettings> settings,

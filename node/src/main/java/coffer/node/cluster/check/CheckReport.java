@@ -2,6 +2,7 @@ package coffer.node.cluster.check;
 
 import coffer.node.cluster.check.CheckEvent.Unreadable;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.runtime.pace.Heartbeat;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,19 +20,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckReport implements CheckEvent.Sink {
   private static final int GAPS_MAX = 100;
-  private static final long PROGRESS_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
   private final Question.Check question;
   private final boolean json;
   private final PrintStream out;
   private final PrintStream notes;
-  private final LongSupplier nanoTime;
+  private final Heartbeat heartbeat;
   private final List<String> gaps = new ArrayList<>();
   private long buckets;
   private long objects;
   private long bytes;
   private long unreadable;
-  private long shownAt;
 
   /**
    * @param notes for progress and the verdict
@@ -47,8 +47,7 @@ public final class CheckReport implements CheckEvent.Sink {
     this.json = json;
     this.out = out;
     this.notes = notes;
-    this.nanoTime = nanoTime;
-    shownAt = nanoTime.getAsLong();
+    heartbeat = new Heartbeat(notes::println, PROGRESS_INTERVAL, nanoTime);
   }
 
   @Override
@@ -68,10 +67,7 @@ public final class CheckReport implements CheckEvent.Sink {
         buckets += more.buckets();
         objects += more.objects();
         bytes += more.bytes();
-        if (nanoTime.getAsLong() - shownAt >= PROGRESS_NANOS) {
-          shownAt = nanoTime.getAsLong();
-          notes.println("coffer: " + checked() + " so far, " + unreadable + " unreadable");
-        }
+        heartbeat.offer(() -> "coffer: " + checked() + " so far, " + unreadable + " unreadable");
       }
       case CheckEvent.End end -> {}
     }

@@ -60,38 +60,6 @@ public record ClusterStatus(
     public Node {
       activities = activities == null ? List.of() : List.copyOf(activities);
     }
-
-    /** A node as earlier versions have it. */
-    public Node(
-        String id,
-        String zone,
-        String url,
-        boolean alive,
-        String state,
-        long missingRuns,
-        long healedRuns,
-        long unmovedRuns,
-        long scrubbedAt,
-        long clockAheadSeconds,
-        boolean expiryPaused,
-        boolean sealLost,
-        DiskRoom disk) {
-      this(
-          id,
-          zone,
-          url,
-          alive,
-          state,
-          missingRuns,
-          healedRuns,
-          unmovedRuns,
-          scrubbedAt,
-          clockAheadSeconds,
-          expiryPaused,
-          sealLost,
-          disk,
-          List.of());
-    }
   }
 
   public ClusterStatus {
@@ -99,12 +67,6 @@ public record ClusterStatus(
     groups = List.copyOf(groups);
     conditions = conditions == null ? List.of() : List.copyOf(conditions);
     blobs = blobs == null ? BlobCounts.UNKNOWN : blobs;
-  }
-
-  /** A status as earlier versions have it. */
-  public ClusterStatus(
-      String cluster, boolean healthy, long underReplicated, List<Node> nodes, List<Group> groups) {
-    this(cluster, healthy, underReplicated, nodes, groups, List.of(), BlobCounts.UNKNOWN, null);
   }
 
   /**

@@ -31,7 +31,6 @@ public final class ClusterStatusSource implements PeerHandler {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private final String cluster;
   private final Members members;
   private final PeerCalls calls;
   private final Supplier<List<Replica>> replicas;
@@ -54,7 +53,6 @@ public final class ClusterStatusSource implements PeerHandler {
       long missing, long healed, long unmoved, boolean compared, long scrubbedAt) {}
 
   public ClusterStatusSource(
-      String cluster,
       Members members,
       PeerCalls calls,
       Supplier<List<Replica>> replicas,
@@ -63,7 +61,6 @@ public final class ClusterStatusSource implements PeerHandler {
       IntSupplier zoneMembers,
       BooleanSupplier sealLost,
       Supplier<DiskRoom> disk) {
-    this.cluster = cluster;
     this.members = members;
     this.calls = calls;
     this.replicas = replicas;
@@ -121,12 +118,6 @@ public final class ClusterStatusSource implements PeerHandler {
   public CompletionStage<Answer> handle(Call call) {
     return CompletableFuture.completedFuture(
         new Answer.Whole(StatusPage.json(own()).getBytes(StandardCharsets.UTF_8)));
-  }
-
-  /** The cluster's status as JSON. */
-  public CompletionStage<String> json() {
-    return reports()
-        .thenApply(reports -> StatusPage.json(ClusterStatus.of(cluster, members.all(), reports)));
   }
 
   /** Asks all nodes; completes with the reports by node id, of those that answered. */

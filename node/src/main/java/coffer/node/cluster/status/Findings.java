@@ -38,32 +38,4 @@ public record Findings(
     censuses = List.copyOf(censuses);
     certificate = certificate == null ? CertificateState.SOUND : certificate;
   }
-
-  /** The findings of a node without a certificate of the operator's own. */
-  public Findings(
-      long damagedCopies,
-      boolean diskFull,
-      boolean diskLow,
-      boolean logStopped,
-      boolean indexDamaged,
-      boolean indexRepairing,
-      List<String> emptyGroups,
-      long quarantined,
-      boolean sweepPaused,
-      long lifecycleDayMillis,
-      List<Census> censuses) {
-    this(
-        damagedCopies,
-        diskFull,
-        diskLow,
-        logStopped,
-        indexDamaged,
-        indexRepairing,
-        emptyGroups,
-        quarantined,
-        sweepPaused,
-        lifecycleDayMillis,
-        censuses,
-        CertificateState.SOUND);
-  }
 }

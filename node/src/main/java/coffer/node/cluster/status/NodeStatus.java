@@ -60,34 +60,4 @@ public record NodeStatus(
     disk = disk == null ? DiskRoom.NONE : disk;
     background = background == null ? Background.NONE : background;
   }
-
-  /** A report as earlier versions have it. */
-  public NodeStatus(
-      String id,
-      long missingRuns,
-      long healedRuns,
-      long unmovedRuns,
-      boolean compared,
-      long scrubbedAt,
-      List<Group> groups,
-      ClockReading clock,
-      @Nullable Integer zoneMembers,
-      boolean sealLost,
-      DiskRoom disk) {
-    this(
-        id,
-        missingRuns,
-        healedRuns,
-        unmovedRuns,
-        compared,
-        scrubbedAt,
-        groups,
-        clock,
-        zoneMembers,
-        sealLost,
-        disk,
-        null,
-        Background.NONE,
-        null);
-  }
 }

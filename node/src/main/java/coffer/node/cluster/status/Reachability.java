@@ -33,13 +33,6 @@ public final class Reachability {
   /**
    * @param path a path that every node answers
    * @param answers receives the id and the answer of each node
-   */
-  public Reachability(
-      Members members, PeerCalls calls, String path, BiConsumer<String, byte[]> answers) {
-    this(members, calls, path, answers, nodeId -> {});
-  }
-
-  /**
    * @param silences receives the id of a node each time that it does not answer
    */
   public Reachability(

@@ -37,10 +37,6 @@ public final class TopologyKeeper implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("coffer-topology").daemon().factory());
 
-  public TopologyKeeper(Members members, ReplicatedLog region, ReplicatedLog zone) {
-    this(members, member -> false, region, zone);
-  }
-
   /**
    * @param fenced members that a recovery has shut out, and not removed yet
    */

@@ -33,14 +33,6 @@ public final class EndpointTls {
    * Requests the endpoint's identity from the authority.
    *
    * @param hosts see {@link ClusterAuthority#endpoint}
-   */
-  public EndpointTls(ClusterAuthority authority, Collection<String> hosts) {
-    this(authority, hosts, Optional.empty());
-  }
-
-  /**
-   * As the other constructor.
-   *
    * @param operator the certificate for clients in place of the authority's; it is open
    */
   public EndpointTls(

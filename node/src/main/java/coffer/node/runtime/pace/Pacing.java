@@ -1,6 +1,7 @@
 package coffer.node.runtime.pace;
 
 import coffer.metrics.LatencyListener;
+import coffer.node.runtime.pace.RateLimit.Sleeper;
 import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -70,11 +71,6 @@ public final class Pacing {
   /** The clocks, and a way to wait. */
   record Time(LongSupplier nanos, InstantSource wall, Sleeper sleeper) {}
 
-  @FunctionalInterface
-  interface Sleeper {
-    void sleep(long nanos) throws InterruptedException;
-  }
-
   /**
    * The rates of a kind of work, in bytes per second.
    *
@@ -94,7 +90,7 @@ public final class Pacing {
   }
 
   public Pacing(PaceLimits limits) {
-    this(limits, new Time(System::nanoTime, InstantSource.system(), TimeUnit.NANOSECONDS::sleep));
+    this(limits, new Time(System::nanoTime, InstantSource.system(), Sleeper.THREAD));
   }
 
   Pacing(PaceLimits limits, Time time) {

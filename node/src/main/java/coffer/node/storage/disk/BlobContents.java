@@ -7,8 +7,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.util.HexFormat;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -18,18 +16,6 @@ import java.util.function.BiConsumer;
  * @param digest SHA-256 of all chunks, in hex
  */
 public record BlobContents(int chunks, String digest) {
-
-  /**
-   * Reads everything in a store that no process has open, by blob id.
-   *
-   * @deprecated needs memory for each blob; use {@link #visit}
-   */
-  @Deprecated
-  public static SortedMap<String, BlobContents> of(Path folder) {
-    var found = new TreeMap<String, BlobContents>();
-    visit(folder, found::put);
-    return found;
-  }
 
   /**
    * Reads everything in a store that no process has open, in the same order on each node.

@@ -4,7 +4,6 @@ import coffer.node.peer.partition.Catalogue;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ReadTarget;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -83,12 +82,6 @@ public final class DeferredDisk implements LocalBlobs, AutoCloseable {
   @Override
   public CompletionStage<Void> delete(List<String> blobIds) {
     return disk().delete(blobIds);
-  }
-
-  @Override
-  @Deprecated
-  public CompletionStage<Map<String, Integer>> blobs() {
-    return disk().blobs();
   }
 
   @Override

@@ -14,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -220,18 +218,6 @@ public final class Disk implements LocalBlobs, AutoCloseable {
         () -> {
           store.delete(blobs);
           return null;
-        });
-  }
-
-  @Override
-  @Deprecated
-  public CompletionStage<Map<String, Integer>> blobs() {
-    return actors.ask(
-        actors.reader(),
-        () -> {
-          var found = new HashMap<String, Integer>();
-          store.catalogue().visit(blob -> found.put(blob.blobId(), blob.chunks()));
-          return Map.copyOf(found);
         });
   }
 

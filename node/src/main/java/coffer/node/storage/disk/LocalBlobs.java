@@ -1,13 +1,10 @@
 package coffer.node.storage.disk;
 
 import coffer.node.peer.partition.Catalogue;
-import coffer.node.peer.partition.HeldBlob;
-import coffer.node.peer.partition.MemoryCatalogue;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ReadTarget;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
@@ -69,21 +66,8 @@ public interface LocalBlobs {
   /** Deletes blobs; ignores unknown ones. */
   CompletionStage<Void> delete(List<String> blobIds);
 
-  /**
-   * All blobs with a chunk here, with the result of {@link #held}.
-   *
-   * @deprecated needs memory for each blob; use {@link #catalogue}
-   */
-  @Deprecated
-  CompletionStage<Map<String, Integer>> blobs();
-
-  /** The blobs here. The default, for stores that keep no catalogue, lists them all and blocks. */
-  default Catalogue catalogue() {
-    return new MemoryCatalogue(
-        blobs().toCompletableFuture().join().entrySet().stream()
-            .map(blob -> new HeldBlob(blob.getKey(), blob.getValue(), 0))
-            .toList());
-  }
+  /** The blobs here. */
+  Catalogue catalogue();
 
   /** Whether the blob is being written here. */
   boolean isOpen(String blobId);

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -84,17 +83,12 @@ public final class BlobFiles {
     }
   }
 
-  /** Starts the file of a blob, which is not visible before {@link #finish}. */
+  /** Starts the file of a blob, which is not visible before {@link #name}. */
   public NewBlobFile create(BlobId blob, WriteMode mode) throws IOException {
     return new NewBlobFile(blob, prepared.take(), mode, buffers);
   }
 
-  /** Makes the blob durable and visible; it replaces an older replica. */
-  public void finish(NewBlobFile file) throws IOException {
-    name(file.complete(), file.blob());
-  }
-
-  /** The second half of {@link #finish}, for a file that is {@link NewBlobFile#complete}. */
+  /** Makes a file that is {@link NewBlobFile#complete} visible; it replaces an older replica. */
   public void name(Path file, BlobId blob) throws IOException {
     var path = path(blob);
     try {
@@ -272,18 +266,6 @@ public final class BlobFiles {
     } catch (IllegalArgumentException foreign) {
       LOG.debug("{} is not the file of a blob", file);
       return Optional.empty();
-    }
-  }
-
-  /**
-   * Adds every blob with the number of its chunks by the length of its file.
-   *
-   * @deprecated needs memory for each blob; use {@link #list}
-   */
-  @Deprecated
-  public void addAll(Map<BlobId, Integer> found) throws IOException {
-    for (int number = 0; number < FOLDER_COUNT; number++) {
-      list(number, blob -> found.put(blob, BlobFooter.chunksIn(path(blob).toFile().length())));
     }
   }
 }

@@ -102,10 +102,6 @@ public final class NewBlobFile implements AutoCloseable {
     return path;
   }
 
-  BlobId blob() {
-    return blob;
-  }
-
   /** Deletes the file, unless it was finished. */
   @Override
   public void close() throws IOException {

@@ -40,11 +40,7 @@ public final class Journal implements AutoCloseable {
    * @param bodyBytesMax longest body
    * @param fileRecords number of records at which the next file is started
    */
-  public record Limits(int fileBytes, int bodyBytesMax, int fileRecords) {
-    public Limits(int fileBytes, int bodyBytesMax) {
-      this(fileBytes, bodyBytesMax, Integer.MAX_VALUE);
-    }
-  }
+  public record Limits(int fileBytes, int bodyBytesMax, int fileRecords) {}
 
   private final Path folder;
   private final Limits limits;

@@ -90,10 +90,6 @@ final class JournalFile implements AutoCloseable {
     return number;
   }
 
-  Path path() {
-    return path;
-  }
-
   /** The end of the last record. */
   int end() {
     return end;

@@ -3,7 +3,6 @@ package coffer.node.storage.repair;
 import coffer.node.peer.Members;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.ListedBlob;
-import coffer.node.peer.partition.MemoryBlobList;
 import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.dispatch.RepeatedTask;
@@ -12,12 +11,10 @@ import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.repair.Comparison.Blob;
-import coffer.node.storage.repair.RateLimit.Sleeper;
 import coffer.node.storage.replica.ChunkCalls;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -61,7 +58,6 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final AppliedBlobs applied = new AppliedBlobs();
   private final Shortfall shortfall = new Shortfall();
   private final AtomicLong suspected = new AtomicLong();
-  private Optional<Scrub> ownScrub = Optional.empty();
   private volatile Supplier<Optional<Instant>> scrubbed = Optional::empty;
   private Consumer<String> leftOpen = blobId -> {};
   private volatile BooleanSupplier garbageIsNeeded = () -> false;
@@ -119,39 +115,6 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   /**
-   * A repair with a scrub, for an index without a {@link BlobList}: each comparison holds all blobs
-   * in memory. Its quarantine and list of damaged blobs begin anew with the process.
-   *
-   * @param barrier completes when the local rows are at least as new as at the time of the call
-   */
-  public Healing(
-      LocalBlobs local,
-      ChunkCalls calls,
-      Members members,
-      BlobReferences index,
-      Supplier<CompletionStage<Void>> barrier,
-      HealingSettings settings,
-      Clock clock) {
-    this(
-        new Parts(
-            local,
-            calls,
-            members,
-            listOf(index, barrier),
-            new Quarantine(local, listOf(index, barrier), clock),
-            new LocalCopies(local, Optional.empty()),
-            new RateLimit(settings.bytesPerSecond(), System::nanoTime, Sleeper.THREAD)),
-        settings,
-        clock,
-        settings.interval(),
-        workers());
-    var scrub =
-        new Scrub(local, local::catalogue, settings.scrubBytesPerSecond(), parts.copies(), clock);
-    ownScrub = Optional.of(scrub);
-    scrubbed = scrub::last;
-  }
-
-  /**
    * @param routine the pause between two comparisons
    */
   Healing(Parts parts, HealingSettings settings, Clock clock, Duration routine, Executor workers) {
@@ -184,17 +147,6 @@ public final class Healing implements DamageReports, AutoCloseable {
         Thread.ofPlatform().name("coffer-repair-", 0).daemon().factory());
   }
 
-  private static BlobList listOf(BlobReferences index, Supplier<CompletionStage<Void>> barrier) {
-    return new MemoryBlobList(
-        () -> {
-          barrier.get().toCompletableFuture().join();
-          var blobs = new ArrayList<ListedBlob>();
-          index.forEachBlob(
-              (scope, id) -> blobs.add(new ListedBlob(scope, id, 0, index.isGarbage(scope, id))));
-          return blobs;
-        });
-  }
-
   /**
    * @param listener receives blobs that rows refer to and that are still being written here; set
    *     before {@link #start}
@@ -220,7 +172,6 @@ public final class Healing implements DamageReports, AutoCloseable {
     repeat("healing", this::compare);
     repeat("the sweep", () -> sweep.run(garbageIsNeeded));
     parts.copies().start();
-    ownScrub.ifPresent(scrub -> scrub.start(settings.scrubPause()));
   }
 
   private void repeat(String name, Runnable work) {
@@ -298,11 +249,6 @@ public final class Healing implements DamageReports, AutoCloseable {
     return departure.unmoved().thenApply(blobs -> Math.clamp(blobs, 0, Integer.MAX_VALUE));
   }
 
-  /** Whether other nodes have everything that this node has, so that it can be removed. */
-  public CompletionStage<Boolean> moved() {
-    return unmoved().thenApply(left -> left == 0);
-  }
-
   /** Runs the work that is due, on the caller's thread. */
   void tick() {
     followUp();
@@ -373,7 +319,6 @@ public final class Healing implements DamageReports, AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
-    ownScrub.ifPresent(Scrub::close);
     parts.copies().close();
     if (workers instanceof ExecutorService service) {
       service.shutdownNow();

@@ -2,6 +2,7 @@ package coffer.node.storage.repair;
 
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.node.runtime.pace.RateLimit;
 import coffer.node.storage.disk.LocalBlobs;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,7 @@
 package coffer.node.storage.repair;
 
 import coffer.node.peer.partition.Catalogue;
-import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
-import coffer.node.runtime.pace.Rates;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.runtime.scrub.ScrubProgress;
 import coffer.node.runtime.scrub.Scrubbed;
@@ -39,30 +37,10 @@ public final class Scrub implements AutoCloseable {
       Pacing pacing,
       Optional<Path> data,
       InstantSource clock) {
-    this(new ScrubbedBlobs(local, catalogue, copies::record), pacing, data, clock);
-  }
-
-  /** A scrub at a fixed rate that begins anew at each start. */
-  Scrub(
-      LocalBlobs local,
-      Supplier<Catalogue> catalogue,
-      long bytesPerSecond,
-      LocalCopies copies,
-      InstantSource clock) {
-    this(local, catalogue, copies, fixed(bytesPerSecond), Optional.empty(), clock);
-  }
-
-  private Scrub(Scrubbed blobs, Pacing pacing, Optional<Path> data, InstantSource clock) {
-    this.blobs = blobs;
+    blobs = new ScrubbedBlobs(local, catalogue, copies::record);
     this.pacing = pacing;
     this.data = data;
     this.clock = clock;
-  }
-
-  private static Pacing fixed(long bytesPerSecond) {
-    var usual = PaceLimits.USUAL;
-    long rate = PaceLimits.RATES.nearest(bytesPerSecond);
-    return new Pacing(new PaceLimits(usual.repair(), new Rates(rate, rate), usual.scrubPeriod()));
   }
 
   /**

@@ -37,7 +37,20 @@ final class ClusterStatusTest {
       reports.put(
           id,
           new NodeStatus(
-              id, 0, 0, 0, true, 0, List.of(), ClockReading.NONE, up[node], false, DiskRoom.NONE));
+              id,
+              0,
+              0,
+              0,
+              true,
+              0,
+              List.of(),
+              ClockReading.NONE,
+              up[node],
+              false,
+              DiskRoom.NONE,
+              null,
+              Background.NONE,
+              null));
     }
     return ClusterStatus.of("c1", members, reports);
   }

@@ -149,7 +149,7 @@ final class TransitKeyTest {
   void certificateMustBeOfTheNamedAuthority() throws IOException {
     try (var rootKey = RootKey.copyOf(KEY)) {
       var authority = ClusterAuthority.open(folder.resolve("tls"), rootKey, Clock.systemUTC());
-      var tls = new EndpointTls(authority, List.of("localhost"));
+      var tls = new EndpointTls(authority, List.of("localhost"), Optional.empty());
       try (var transit = FakeTransit.start(Optional.of(tls.context()))) {
         assertReason(
             "its certificate is not trusted",

@@ -65,14 +65,16 @@ final class TlsHandshakeTest {
         "bucket.s3.example.org"
       })
   void clientsAcceptCertifiedHosts(String host) throws Exception {
-    SSLContext server = new EndpointTls(authority, List.of("s3.example.org")).context();
+    SSLContext server =
+        new EndpointTls(authority, List.of("s3.example.org"), Optional.empty()).context();
     assertEquals(ECHO, exchange(server, false, client(), host));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.2", "example.org", "a.b.localhost"})
   void clientsRejectOtherHosts(String host) {
-    SSLContext server = new EndpointTls(authority, List.of("s3.example.org")).context();
+    SSLContext server =
+        new EndpointTls(authority, List.of("s3.example.org"), Optional.empty()).context();
     assertThrows(SSLException.class, () -> exchange(server, false, client(), host));
   }
 
@@ -82,7 +84,7 @@ final class TlsHandshakeTest {
     var clock = new MovableClock(issued);
     authority =
         ClusterAuthority.open(folder.resolve("old"), ClusterAuthorityTest.rootKey(1), clock);
-    var server = new EndpointTls(authority, List.of());
+    var server = new EndpointTls(authority, List.of(), Optional.empty());
     assertFalse(server.renewIfDue());
     assertThrows(
         SSLException.class, () -> exchange(server.context(), false, client(), "127.0.0.1"));
@@ -116,7 +118,7 @@ final class TlsHandshakeTest {
 
   @Test
   void clientRejectsOtherAuthority() {
-    SSLContext server = new EndpointTls(authority, List.of()).context();
+    SSLContext server = new EndpointTls(authority, List.of(), Optional.empty()).context();
     SSLContext stranger = context(null, open("theirs").certificate());
     assertThrows(SSLException.class, () -> exchange(server, false, stranger, "127.0.0.1"));
   }

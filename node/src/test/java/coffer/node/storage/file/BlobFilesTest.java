@@ -21,6 +21,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -221,10 +222,16 @@ final class BlobFilesTest {
     return direct;
   }
 
-  @SuppressWarnings("deprecation")
+  /** The blobs, with their numbers of chunks by the lengths of their files. */
   private Map<BlobId, Integer> listed() throws IOException {
+    var blobs = new ArrayList<BlobId>();
+    for (int number = 0; number < BlobFiles.FOLDER_COUNT; number++) {
+      files.list(number, blobs::add);
+    }
     var found = new HashMap<BlobId, Integer>();
-    files.addAll(found);
+    for (var blob : blobs) {
+      found.put(blob, BlobFooter.chunksIn(Files.size(file(blob))));
+    }
     return found;
   }
 
@@ -250,7 +257,7 @@ final class BlobFilesTest {
         var part = part(bytes, chunk);
         file.append(Arrays.copyOf(part, CHUNK), part.length);
       }
-      files.finish(file);
+      files.name(file.complete(), blob);
     }
     return blob;
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class JournalTest {
-  private static final Journal.Limits LIMITS = new Journal.Limits(10_000, 4_000);
+  private static final Journal.Limits LIMITS = new Journal.Limits(10_000, 4_000, Integer.MAX_VALUE);
 
   @TempDir Path folder;
 

@@ -4,7 +4,7 @@ import static coffer.node.storage.repair.RepairedCluster.GRACE;
 import static coffer.node.storage.repair.RepairedCluster.LENGTH;
 import static coffer.node.storage.repair.RepairedCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.Member;
@@ -179,7 +179,7 @@ final class ComparisonTest {
     }
     assertEquals(Set.of(orphan, missed), node.disk.blobs.keySet());
     assertEquals(Optional.empty(), healing().progress().lastFullComparison());
-    assertFalse(healing().moved().toCompletableFuture().join());
+    assertNotEquals(0, healing().unmoved().toCompletableFuture().join());
 
     cluster.list.complete = true;
     healing().tick();

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.Member;
+import coffer.node.runtime.pace.PaceLimits;
+import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.replica.MemoryCluster.Node;
@@ -103,7 +106,7 @@ final class HealingTest {
     leaving.state(Member.State.LEAVING);
     tick();
     assertFalse(leaving.disk.blobs.isEmpty());
-    assertTrue(get(healing(leaving).moved()));
+    assertEquals(0, get(healing(leaving).unmoved()));
   }
 
   @Test
@@ -239,9 +242,9 @@ final class HealingTest {
     }
     var leaving = cluster.nodes.get(2);
     leaving.state(Member.State.LEAVING);
-    assertFalse(get(healing(leaving).moved()));
+    assertNotEquals(0, get(healing(leaving).unmoved()));
     tick();
-    assertTrue(get(healing(leaving).moved()));
+    assertEquals(0, get(healing(leaving).unmoved()));
     assertFalse(leaving.disk.blobs.isEmpty(), "it goes on serving");
   }
 
@@ -251,7 +254,14 @@ final class HealingTest {
     var node = holder(blob, 0);
     node.disk.damaged.add(blob);
     var copies = new LocalCopies(node.disk, Optional.empty());
-    var scrub = new Scrub(node.disk, node.disk::catalogue, 1 << 20, copies, InstantSource.system());
+    var scrub =
+        new Scrub(
+            node.disk,
+            node.disk::catalogue,
+            copies,
+            new Pacing(PaceLimits.USUAL),
+            Optional.empty(),
+            InstantSource.system());
     scrub.pass();
     assertEquals(Set.of(blob), copies.damaged());
     assertEquals(new BlobCopier.Copied(100), copy(node, blob, holder(blob, 1)));
@@ -292,16 +302,6 @@ final class HealingTest {
     other.down = true;
     assertInstanceOf(BlobCopier.Later.class, copy(node, blob, other));
     assertTrue(node.disk.blobs.containsKey(blob));
-  }
-
-  @Test
-  void repairRateIsLimited() throws InterruptedException {
-    long[] time = {0};
-    var limit = new RateLimit(1000, () -> time[0], nanos -> time[0] += nanos);
-    for (int taken = 0; taken < 11; taken++) {
-      limit.take(100);
-    }
-    assertEquals(1_000_000_000L, time[0]);
   }
 
   private static BlobCopier.Outcome copy(Node node, String blob, Node source)

@@ -1,7 +1,8 @@
-package coffer.node.backup.progress;
+package coffer.node.runtime.pace;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,9 @@ final class HeartbeatTest {
   void oneSentencePassesEveryTenSeconds() {
     var said = new ArrayList<String>();
     var second = new AtomicLong();
-    var heartbeat = new Heartbeat(said::add, () -> TimeUnit.SECONDS.toNanos(second.get()));
+    var heartbeat =
+        new Heartbeat(
+            said::add, Duration.ofSeconds(10), () -> TimeUnit.SECONDS.toNanos(second.get()));
 
     while (second.incrementAndGet() < 30) {
       heartbeat.offer(second::toString);

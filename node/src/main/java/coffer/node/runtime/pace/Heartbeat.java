@@ -1,23 +1,25 @@
-package coffer.node.backup.progress;
+package coffer.node.runtime.pace;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** A sentence about the progress every ten seconds, so that short work prints none. */
+/** A sentence about the progress at intervals, so that short work prints none. */
 public final class Heartbeat {
-  private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+  private static final Duration USUAL_INTERVAL = Duration.ofSeconds(10);
 
   private final Consumer<String> progress;
+  private final long intervalNanos;
   private final LongSupplier nanoTime;
   private long lastAt;
 
   public Heartbeat(Consumer<String> progress) {
-    this(progress, System::nanoTime);
+    this(progress, USUAL_INTERVAL, System::nanoTime);
   }
 
-  Heartbeat(Consumer<String> progress, LongSupplier nanoTime) {
+  public Heartbeat(Consumer<String> progress, Duration interval, LongSupplier nanoTime) {
+    intervalNanos = interval.toNanos();
     this.progress = progress;
     this.nanoTime = nanoTime;
     lastAt = nanoTime.getAsLong();
@@ -26,7 +28,7 @@ public final class Heartbeat {
   /** Passes the sentence on if one is due. */
   public void offer(Supplier<String> sentence) {
     long now = nanoTime.getAsLong();
-    if (now - lastAt >= INTERVAL_NS) {
+    if (now - lastAt >= intervalNanos) {
       lastAt = now;
       progress.accept(sentence.get());
     }

@@ -1,6 +1,5 @@
-package coffer.node.storage.repair;
+package coffer.node.runtime.pace;
 
-import coffer.node.runtime.pace.Throttle;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

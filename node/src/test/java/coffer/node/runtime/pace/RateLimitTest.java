@@ -1,0 +1,17 @@
+package coffer.node.runtime.pace;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.api.Test;
+
+final class RateLimitTest {
+  @Test
+  void eachStepWaitsUntilTheEarlierOnesFitTheRate() throws InterruptedException {
+    long[] time = {0};
+    var limit = new RateLimit(1000, () -> time[0], nanos -> time[0] += nanos);
+    for (int taken = 0; taken < 11; taken++) {
+      limit.take(100);
+    }
+    assertEquals(1_000_000_000L, time[0]);
+  }
+}
