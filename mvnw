@@ -29,6 +29,10 @@
 #   MVNW_VERBOSE - true: enable verbose log; debug: trace the mvnw script; others: silence the output
 # ----------------------------------------------------------------------------
 
+# Coffer's only change to this script: Maven runs on the JDK 25, whatever the default JDK is.
+JAVA_HOME=$(bash -c '. "$1/deploy/bin/build.sh" && find_build_jdk' mvnw "$(dirname "$0")") || exit
+export JAVA_HOME
+
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 

@@ -26,7 +26,7 @@ final class BuildScriptTest {
     Files.copy(
         SourcesTest.CHECKOUT.resolve("deploy/bin/build.sh"), folder.resolve("deploy/bin/build.sh"));
     Files.createDirectory(folder.resolve("path"));
-    for (var tool : List.of("basename", "dirname", "grep", "readlink", "rm")) {
+    for (var tool : List.of("basename", "dirname", "grep", "readlink")) {
       script("path/" + tool, "exec /usr/bin/" + tool + " \"$@\"");
     }
     script("mvnw", "echo \"wrapper $JAVA_HOME\" $*");
@@ -51,8 +51,8 @@ final class BuildScriptTest {
 
   @Test
   void theInstalledMavenBuilds() throws Exception {
-    script("path/mvn", "echo installed $*");
-    assertEquals("installed " + BUILD, built());
+    script("path/mvn", "echo \"installed $JAVA_HOME\" $*");
+    assertEquals("installed " + System.getProperty("java.home") + " " + BUILD, built());
   }
 
   @Test
