@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
 
   <name>Coffer</name>
-  <description>An S3-compatible object store in which nothing is ever stored in the clear</description>
+  <description>An S3-compatible object store that encrypts every object</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -88,6 +88,14 @@
     <uplot.version>1.6.30</uplot.version>
     <!-- How many JVMs test side by side; the profile java-25 raises it. -->
     <forks>1</forks>
+    <!-- The tests that run, as tag expressions of JUnit. The profile slow runs the complement, so no test is left out of both. -->
+    <unit.tags>!slow</unit.tags>
+    <it.tags>!slow</it.tags>
+    <!-- For the modules whose integration tests are all slow. -->
+    <slow.skip>true</slow.skip>
+    <!-- The tests whose tools .ci/tools provides. -->
+    <tools.tests>default</tools.tests>
+    <tools.phase>validate</tools.phase>
     <!-- Whether packaging a node makes its ahead-of-time cache; deploy/bin/prepare says what "brief" does. -->
     <train>true</train>
     <!-- So that -Dtest and -Dit.test may name a test of one module. -->
@@ -366,6 +374,15 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
+          <configuration>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+              <!-- .ci/tools installs the AWS CLI, boto3 and pytest here. -->
+              <PATH>${maven.multiModuleProjectDirectory}/target/clients/bin:${env.PATH}:/usr/sbin</PATH>
+            </environmentVariables>
+            <!-- The clients of the tests must not take the user's account or endpoint. -->
+            <excludedEnvironmentVariables>AWS_CA_BUNDLE,AWS_DEFAULT_PROFILE,AWS_ENDPOINT_URL_S3,AWS_PROFILE,AWS_REGION,AWS_SESSION_TOKEN</excludedEnvironmentVariables>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -373,7 +390,12 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${jvm.flags} ${test.flags} -Xmx1g</argLine>
+            <environmentVariables>
+              <!-- The JVM encodes file names by the locale, and that of a container is often ASCII. -->
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <forkCount>${forks}</forkCount>
+            <groups>${unit.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -381,6 +403,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-resources-plugin</artifactId>
+          <version>3.3.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -451,6 +478,65 @@
           </compilerArgs>
         </configuration>
       </plugin>
+      <!-- Launchers and packages take every jar that they find, so none of another version may stay. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <version>3.5.0</version>
+        <executions>
+          <execution>
+            <id>stale-jars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>*.jar</include>
+                    <include>lib/*</include>
+                  </includes>
+                  <excludes>
+                    <exclude>${project.build.finalName}.jar</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- A missing tool stops the build at its start, and not when a test first calls it. Unlike the exec plugin, Ant can
+           make the script's message the build's last words. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>tools</id>
+            <phase>${tools.phase}</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="${project.basedir}/.ci/tools" errorproperty="message" resultproperty="status">
+                  <arg value="${tools.tests}"/>
+                </exec>
+                <fail message="${message}">
+                  <condition>
+                    <isfailure code="${status}"/>
+                  </condition>
+                </fail>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -500,6 +586,7 @@
       <properties>
         <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
         <maven.test.skip>true</maven.test.skip>
+        <tools.phase>none</tools.phase>
       </properties>
     </profile>
     <!-- No integration tests, no ahead-of-time cache, and of Error Prone's checks only that of nullness. -->
@@ -508,8 +595,83 @@
       <properties>
         <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
         <skipITs>true</skipITs>
+        <tools.phase>none</tools.phase>
         <train>false</train>
       </properties>
+    </profile>
+    <!-- The tests that the default build leaves out, and only those. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <unit.tags>slow</unit.tags>
+        <it.tags>slow</it.tags>
+        <slow.skip>false</slow.skip>
+        <tools.tests>slow</tools.tests>
+      </properties>
+    </profile>
+    <!-- A test that is named by -Dtest or -Dit.test runs, slow or not. -->
+    <profile>
+      <id>named-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <unit.tags>any() | none()</unit.tags>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <it.tags>any() | none()</it.tags>
+        <slow.skip>false</slow.skip>
+      </properties>
+    </profile>
+    <!-- Tests what the last build made, without compiling, linting or training again: for the second run of .ci/run. -->
+    <profile>
+      <id>prebuilt</id>
+      <properties>
+        <exec.skip>true</exec.skip>
+        <maven.clean.skip>true</maven.clean.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <mdep.skip>true</mdep.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <!-- The property that skips the compilation of tests would skip the tests too. -->
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-resources-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <!-- A checkout that was never built has no tests, and must not pass for that. -->
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <failIfNoTests>true</failIfNoTests>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -16,6 +16,13 @@
       <artifactId>kms-actor</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>kms-actor</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.dynatrace.hash4j</groupId>
       <artifactId>hash4j</artifactId>
     </dependency>

@@ -24,6 +24,13 @@
       <artifactId>kms-actor</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>kms-actor</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
@@ -143,12 +150,6 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <!-- Drives the console in a browser. -->
-    <dependency>
-      <groupId>com.microsoft.playwright</groupId>
-      <artifactId>playwright</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -288,6 +289,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
+              <groups>${it.tags}</groups>
               <excludedGroups>alone</excludedGroups>
               <forkCount>${forks}</forkCount>
               <runOrder>reversealphabetical</runOrder>
@@ -301,11 +303,30 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <groups>alone</groups>
+              <groups>alone &amp; (${it.tags})</groups>
             </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Playwright drives the console in a browser. A build without tests does not download its 200 MB. -->
+    <profile>
+      <id>browser</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>playwright</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -27,12 +27,6 @@
       <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Drives the console in a browser. -->
-    <dependency>
-      <groupId>com.microsoft.playwright</groupId>
-      <artifactId>playwright</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
@@ -100,6 +94,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <skip>${slow.skip}</skip>
           <argLine>${jvm.flags} -Xmx1g</argLine>
           <environmentVariables>
             <COFFER_JAVA_OPTS>${node.flags}</COFFER_JAVA_OPTS>
@@ -120,4 +115,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Playwright drives the console in a browser. A build without tests does not download its 200 MB. -->
+    <profile>
+      <id>browser</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.microsoft.playwright</groupId>
+          <artifactId>playwright</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -87,6 +87,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <skip>${slow.skip}</skip>
           <argLine>${jvm.flags} -Xmx1g</argLine>
           <environmentVariables>
             <COFFER_JAVA_OPTS>${node.flags}</COFFER_JAVA_OPTS>

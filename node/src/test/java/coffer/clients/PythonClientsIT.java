@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The AWS CLI and boto3 against a started server, path style (an address) and virtual-host style (a
- * name); {@code .ci/run} installs them where they are missing.
+ * name); {@code .ci/tools} installs them.
  */
 final class PythonClientsIT {
   @TempDir Path folder;
