@@ -2,6 +2,7 @@ package coffer.http;
 
 import coffer.http.auth.Authentication;
 import coffer.http.console.Console;
+import coffer.http.error.S3Errors;
 import coffer.http.iam.QueryEndpoint;
 import coffer.http.iam.StsAnswer;
 import coffer.http.iam.StsException;
@@ -100,7 +101,7 @@ final class AccountServices {
     return switch (failure) {
       case StsException refused -> answer.refusal(refused);
       case IamException refused -> answer.refusal(refused);
-      default -> answer.refusal(CountedResponses.s3Exception(failure));
+      default -> answer.refusal(S3Errors.forClient(failure));
     };
   }
 }

@@ -1,11 +1,11 @@
 package coffer.http;
 
 import coffer.http.auth.S3Call;
+import coffer.http.error.S3Errors;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.s3.routing.Route;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
-import coffer.kms.stage.StageFailure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
 import java.util.Optional;
@@ -36,7 +36,7 @@ record AuditedOperations(Buckets buckets, AuditRecords audit) {
                         }))
         .exceptionallyCompose(
             failure -> {
-              var refused = CountedResponses.s3Exception(StageFailure.cause(failure));
+              var refused = S3Errors.forClient(S3Errors.cause(failure));
               var message = refused.getMessage() == null ? "" : refused.getMessage();
               var refusal = new AuditRecords.ErrorDetails(refused.error().code(), message);
               return findForAudit(call, found)

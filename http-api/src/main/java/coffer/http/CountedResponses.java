@@ -1,16 +1,12 @@
 package coffer.http;
 
-import coffer.http.error.KmsErrors;
-import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.server.ErrorResponse;
 import coffer.http.server.ErrorSubjects;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.iam.IamException;
-import coffer.kms.key.KmsException;
 import coffer.kms.stage.RequestScope;
-import coffer.kms.stage.StageFailure;
 import coffer.metrics.Metrics;
 import coffer.store.bucket.BucketNames;
 import java.time.Clock;
@@ -18,16 +14,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The responses of all handlers: failures become error responses, and each response is counted
  * under its operation.
  */
 record CountedResponses(Metrics metrics, Clock clock) {
-  private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
-
   /** Converts a failure to a response. */
   interface ErrorMapper {
     S3Response of(Throwable failure);
@@ -36,7 +28,7 @@ record CountedResponses(Metrics metrics, Clock clock) {
   CompletionStage<S3Response> respond(
       String operation, S3Request request, Supplier<CompletionStage<S3Response>> handler) {
     return respond(
-        operation, request, handler, failure -> s3Refusal(request, s3Exception(failure)));
+        operation, request, handler, failure -> s3Refusal(request, S3Errors.forClient(failure)));
   }
 
   CompletionStage<S3Response> respond(
@@ -53,8 +45,8 @@ record CountedResponses(Metrics metrics, Clock clock) {
       answer = CompletableFuture.failedFuture(failure);
     }
     return answer
-        .exceptionally(failure -> refusals.of(StageFailure.cause(failure)))
-        .exceptionally(fault -> s3Refusal(request, s3Exception(StageFailure.cause(fault))))
+        .exceptionally(failure -> refusals.of(S3Errors.cause(failure)))
+        .exceptionally(fault -> s3Refusal(request, S3Errors.forClient(fault)))
         .thenApply(
             response -> {
               var duration = Duration.between(start, clock.instant());
@@ -67,20 +59,6 @@ record CountedResponses(Metrics metrics, Clock clock) {
                           metrics.countBucketRequest(BucketNames.kindOf(name), response.status()));
               return response;
             });
-  }
-
-  /** Converts a failure; logs it if it is an internal one. */
-  static S3Exception s3Exception(Throwable failure) {
-    return switch (failure) {
-      case S3Exception refused -> refused;
-      case KmsException refused -> KmsErrors.toS3(refused);
-      case IamException notYet when notYet.code() == IamException.Code.ServiceUnavailable ->
-          new S3Exception(S3Error.ServiceUnavailable, String.valueOf(notYet.getMessage()));
-      default -> {
-        LOG.error("a request failed", failure);
-        yield new S3Exception(S3Error.InternalError);
-      }
-    };
   }
 
   static S3Response s3Refusal(S3Request request, S3Exception refused) {

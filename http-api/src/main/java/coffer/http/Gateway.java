@@ -6,6 +6,7 @@ import coffer.http.auth.S3Call;
 import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.control.ControlEndpoint;
 import coffer.http.control.ControlOperations;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.observe.audit.Audit;
 import coffer.http.observe.audit.AuditRecords;
@@ -233,7 +234,7 @@ public final class Gateway {
   private CompletionStage<S3Response> control(S3Request request) {
     CountedResponses.ErrorMapper refusals =
         failure -> {
-          var refused = CountedResponses.s3Exception(failure);
+          var refused = S3Errors.forClient(failure);
           request.facts().error(refused.error().code());
           return ControlEndpoint.refusal(refused, request);
         };
@@ -256,7 +257,7 @@ public final class Gateway {
             "Website",
             request,
             page::open,
-            failure -> websiteRefusal(request, CountedResponses.s3Exception(failure))));
+            failure -> websiteRefusal(request, S3Errors.forClient(failure))));
   }
 
   private static S3Response websiteRefusal(S3Request request, S3Exception refused) {

@@ -4,15 +4,16 @@ import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.observe.audit.AuditRecords.ErrorDetails;
 import coffer.http.observe.audit.AuditRecords.ServiceCall;
 import coffer.http.s3.routing.S3Parameters;
-import coffer.http.wire.PercentCoding;
+import coffer.http.wire.RawTarget;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.StageFailure;
+import coffer.store.StoreException;
 import coffer.store.bucket.BucketNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -75,7 +76,7 @@ public final class ControlEndpoint {
   public Found find(S3Request request) {
     var segments = new ArrayList<String>();
     for (var segment : request.rawPath().substring(PATH.length()).split("/", -1)) {
-      segments.add(PercentCoding.decode(segment, false));
+      segments.add(RawTarget.decode(segment, false));
     }
     boolean known = false;
     for (var operation : operations) {
@@ -113,7 +114,7 @@ public final class ControlEndpoint {
       }
       var narrowed = S3Parameters.narrow(operation.name(), call);
       answer = operation.handler().handle(new ControlCall(narrowed, found.subject()));
-    } catch (S3Exception refused) {
+    } catch (S3Exception | StoreException refused) {
       answer = CompletableFuture.failedFuture(refused);
     }
     return answer.whenComplete(
@@ -138,7 +139,7 @@ public final class ControlEndpoint {
     }
     var error =
         failure
-            .map(StageFailure::cause)
+            .map(S3Errors::cause)
             .map(
                 cause ->
                     cause instanceof S3Exception refused

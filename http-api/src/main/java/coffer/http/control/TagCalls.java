@@ -2,6 +2,7 @@ package coffer.http.control;
 
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.access.BucketCreation;
@@ -12,7 +13,6 @@ import coffer.http.s3.operation.bucketconfig.BucketUpdate;
 import coffer.http.wire.ControlBodies;
 import coffer.http.wire.Query;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.StageFailure;
 import coffer.store.accesspoint.AccessPoint;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
@@ -152,7 +152,7 @@ final class TagCalls {
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(
-                    StageFailure.cause(failure) instanceof S3Exception refused
+                    S3Errors.cause(failure) instanceof S3Exception refused
                             && refused.error() == S3Error.NoSuchBucket
                         ? missing()
                         : failure))

@@ -6,10 +6,10 @@ import coffer.kms.key.KmsException;
  * The mapping of KMS errors to S3 errors: {@code KMS.} codes with status 400, but AccessDenied with
  * 403 if the caller may not use the key. The message is that of KMS.
  */
-public final class KmsErrors {
+final class KmsErrors {
   private KmsErrors() {}
 
-  public static S3Exception toS3(KmsException refusal) {
+  static S3Exception toS3(KmsException refusal) {
     var message = refusal.getMessage() == null ? "" : refusal.getMessage();
     return switch (refusal.code()) {
       case AccessDeniedException -> new S3Exception(S3Error.AccessDenied, message);

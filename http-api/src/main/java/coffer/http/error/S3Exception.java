@@ -3,7 +3,7 @@ package coffer.http.error;
 import java.util.Map;
 
 /**
- * An error response of the S3 API, which any layer can throw to reject a request. The message is
+ * An error response of the S3 API, which the front end throws to reject a request. The message is
  * returned to the client and never contains secrets. It has no stack trace, because it does not
  * indicate a fault of the server.
  */

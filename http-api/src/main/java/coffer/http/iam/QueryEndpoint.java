@@ -2,6 +2,7 @@ package coffer.http.iam;
 
 import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.observe.audit.AuditRecords.ErrorDetails;
@@ -15,7 +16,6 @@ import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamCall;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.KmsCallListener.Origin;
-import coffer.kms.stage.StageFailure;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -158,7 +158,7 @@ public final class QueryEndpoint {
                 recorded, call.signIn(), parameters, elements, Optional.empty());
             return answer.result(form.action(), result);
           }
-          var cause = StageFailure.cause(failure);
+          var cause = S3Errors.cause(failure);
           if (cause instanceof IamException refused) {
             var error =
                 new ErrorDetails(refused.code().name(), String.valueOf(refused.getMessage()));

@@ -1,6 +1,7 @@
 package coffer.http.kms;
 
 import coffer.http.auth.Authentication;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -11,7 +12,6 @@ import coffer.kms.key.KmsException.Code;
 import coffer.kms.operation.KmsOperation;
 import coffer.kms.operation.KmsRequest;
 import coffer.kms.service.KmsService;
-import coffer.kms.stage.StageFailure;
 import coffer.policy.Principal;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -136,7 +136,7 @@ public final class KmsEndpoint {
   }
 
   private static S3Response refused(Throwable failure) {
-    if (StageFailure.cause(failure) instanceof KmsException refusal) {
+    if (S3Errors.cause(failure) instanceof KmsException refusal) {
       return error(refusal);
     }
     LOG.error("a KMS request failed", failure);

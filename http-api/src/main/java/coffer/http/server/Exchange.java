@@ -1,14 +1,12 @@
 package coffer.http.server;
 
-import coffer.http.error.KmsErrors;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.RequestFacts;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.kms.key.KmsException;
 import coffer.kms.stage.RequestScope;
-import coffer.kms.stage.StageFailure;
 import coffer.kms.stage.Timeouts;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -26,8 +24,6 @@ import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The handler of HTTP exchanges: converts the request, calls the operation, applies the time limit
@@ -35,7 +31,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Exchange {
   private static final HexFormat UPPER_HEX = HexFormat.of().withUpperCase();
-  private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
 
   /** A safety net: operations have timeouts of their own. */
   private static final Duration RESPONSE_TIME_MAX = Duration.ofMinutes(5);
@@ -179,16 +174,7 @@ final class Exchange {
   }
 
   private static S3Response refusal(S3Request request, Throwable failure) {
-    var cause = StageFailure.cause(failure);
-    var refused =
-        switch (cause) {
-          case S3Exception definite -> definite;
-          case KmsException ofKey -> KmsErrors.toS3(ofKey);
-          default -> {
-            LOG.error("a request failed", cause);
-            yield new S3Exception(S3Error.InternalError);
-          }
-        };
+    var refused = S3Errors.forClient(failure);
     request.facts().error(refused.error().code());
     return ErrorResponse.of(
         refused, request.method().equals("HEAD"), request.rawPath(), request.requestId());

@@ -37,7 +37,7 @@ public record Addressing(Optional<String> bucket, Optional<String> key) {
       return new Addressing(Optional.empty(), Optional.empty());
     }
     int slash = path.indexOf('/');
-    var bucket = PercentCoding.decode(slash < 0 ? path : path.substring(0, slash), false);
+    var bucket = RawTarget.decode(slash < 0 ? path : path.substring(0, slash), false);
     if (bucket.isEmpty()) {
       throw new S3Exception(S3Error.InvalidBucketName);
     }
@@ -91,7 +91,7 @@ public record Addressing(Optional<String> bucket, Optional<String> key) {
   }
 
   private static Optional<String> key(String rawKey) {
-    var key = PercentCoding.decode(rawKey, false);
+    var key = RawTarget.decode(rawKey, false);
     if (key.getBytes(StandardCharsets.UTF_8).length > KEY_BYTES_MAX) {
       throw new S3Exception(S3Error.KeyTooLongError);
     }

@@ -1,9 +1,9 @@
 package coffer.http.wire;
 
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.BodyBufferBudget.Sender;
-import coffer.kms.stage.StageFailure;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.OptionalLong;
@@ -119,7 +119,7 @@ public sealed interface Entity {
               (content, failure) ->
                   failure == null
                       ? collected.complete(content)
-                      : collected.completeExceptionally(refusal(StageFailure.cause(failure))));
+                      : collected.completeExceptionally(refusal(S3Errors.cause(failure))));
     }
 
     private static Throwable refusal(Throwable failure) {

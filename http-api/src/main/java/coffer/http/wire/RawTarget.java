@@ -2,6 +2,7 @@ package coffer.http.wire;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.store.text.PercentCoding;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,9 +52,18 @@ public record RawTarget(String rawPath, String rawQuery, Query query) {
   private static Query.Parameter parseParameter(String pair) {
     int equals = pair.indexOf('=');
     return equals < 0
-        ? new Query.Parameter(PercentCoding.decode(pair, true), "")
+        ? new Query.Parameter(decode(pair, true), "")
         : new Query.Parameter(
-            PercentCoding.decode(pair.substring(0, equals), true),
-            PercentCoding.decode(pair.substring(equals + 1), true));
+            decode(pair.substring(0, equals), true), decode(pair.substring(equals + 1), true));
+  }
+
+  /**
+   * Decodes a part of a target once; fails with InvalidURI for invalid escapes or invalid UTF-8.
+   *
+   * @param plusIsSpace whether {@code +} means a space, as in query strings but not in paths
+   */
+  public static String decode(String raw, boolean plusIsSpace) {
+    return PercentCoding.decode(raw, plusIsSpace)
+        .orElseThrow(() -> new S3Exception(S3Error.InvalidURI));
   }
 }

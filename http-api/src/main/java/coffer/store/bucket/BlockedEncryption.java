@@ -1,7 +1,7 @@
 package coffer.store.bucket;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.Optional;
 
 /**
@@ -32,8 +32,8 @@ public final class BlockedEncryption {
    */
   public static void requireAllowed(Bucket bucket, boolean customerKey) {
     if (customerKey && blocksCustomerKeys(bucket)) {
-      throw new S3Exception(
-          S3Error.AccessDenied,
+      throw new StoreException(
+          Failure.FORBIDDEN,
           "This bucket has blocked upload requests that specify Server Side Encryption with"
               + " Customer provided keys (SSE-C). Use another type of encryption, or change the"
               + " bucket's BlockedEncryptionTypes.");

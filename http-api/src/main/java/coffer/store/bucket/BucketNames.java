@@ -1,7 +1,7 @@
 package coffer.store.bucket;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.text.Ascii;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +55,9 @@ public final class BucketNames {
   /** Fails with InvalidBucketName if the name is invalid. */
   public static void require(String name) {
     if (!valid(name)) {
-      throw new S3Exception(
-          S3Error.InvalidBucketName,
-          S3Error.InvalidBucketName.message(),
+      throw new StoreException(
+          Failure.INVALID_BUCKET_NAME,
+          Failure.INVALID_BUCKET_NAME.message(),
           Map.of("BucketName", name));
     }
   }

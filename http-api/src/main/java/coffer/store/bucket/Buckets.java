@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The store of buckets and their configurations used by the operations. Stages fail with {@link
- * coffer.http.error.S3Exception}.
+ * coffer.store.StoreException}.
  */
 public interface Buckets {
 

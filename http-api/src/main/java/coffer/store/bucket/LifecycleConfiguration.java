@@ -1,7 +1,7 @@
 package coffer.store.bucket;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlWriter;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +97,7 @@ public record LifecycleConfiguration(List<Rule> rules) {
 
   /**
    * Parses a stored configuration, which may be older than the current validation by {@code
-   * LifecycleRequest}. Fails with an S3Exception of status 4xx or 501.
+   * LifecycleRequest}. Fails with a StoreException of status 4xx or 501.
    */
   public static LifecycleConfiguration parse(String xml) {
     var root = XmlElement.parse(xml.getBytes(StandardCharsets.UTF_8), ROOT);
@@ -257,15 +257,15 @@ public record LifecycleConfiguration(List<Rule> rules) {
     return date;
   }
 
-  private static S3Exception malformed() {
-    return new S3Exception(S3Error.MalformedXML);
+  private static StoreException malformed() {
+    return new StoreException(Failure.MALFORMED_DOCUMENT);
   }
 
-  private static S3Exception invalid(String message) {
-    return new S3Exception(S3Error.InvalidArgument, message);
+  private static StoreException invalid(String message) {
+    return new StoreException(Failure.INVALID_ARGUMENT, message);
   }
 
-  private static S3Exception notImplemented(String feature) {
-    return new S3Exception(S3Error.NotImplemented, "This bucket does not support " + feature);
+  private static StoreException notImplemented(String feature) {
+    return new StoreException(Failure.NOT_SUPPORTED, "This bucket does not support " + feature);
   }
 }

@@ -1,7 +1,7 @@
 package coffer.store.bucket;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.Optional;
 
 /**
@@ -41,8 +41,8 @@ public enum TransitionMinimum {
         return value;
       }
     }
-    throw new S3Exception(
-        S3Error.InvalidRequest,
+    throw new StoreException(
+        Failure.INVALID_REQUEST,
         "Invalid TransitionDefaultMinimumObjectSize found: " + header.get());
   }
 

@@ -1,5 +1,7 @@
 package coffer.store.encryption;
 
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -62,5 +64,18 @@ public record ObjectEncryption(
   /** Returns a copy without a bucket key, as needed for copies from and to directory buckets. */
   public ObjectEncryption withoutBucketKey() {
     return new ObjectEncryption(algorithm, kmsKeyArn, false, userContext, customerKeySeal);
+  }
+
+  /** Fails unless an object with this encryption can move to another key without being copied. */
+  public void requireUpdatable() {
+    switch (algorithm) {
+      case AES256, AWS_KMS -> {}
+      case AWS_KMS_DSSE, CUSTOMER ->
+          throw new StoreException(
+              Failure.INVALID_REQUEST,
+              "The UpdateObjectEncryption operation doesn't support source objects with the"
+                  + " encryption type DSSE-KMS or SSE-C. Only source objects encrypted with SSE-S3"
+                  + " or SSE-KMS are supported.");
+    }
   }
 }

@@ -1,12 +1,12 @@
 package coffer.store.identity;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.iam.operation.IamService;
 import coffer.iam.record.Identity;
 import coffer.iam.record.Identity.Kind;
 import coffer.kms.ring.Stored;
 import coffer.policy.Principal;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -58,7 +58,7 @@ public final class ReplicatedIdentities implements Identities {
     if (key.isEmpty()) {
       keys.remove(accessKeyId);
       if (!iam.directory().complete()) {
-        throw new S3Exception(S3Error.ServiceUnavailable);
+        throw new StoreException(Failure.UNAVAILABLE);
       }
       return Optional.empty();
     }

@@ -1,9 +1,8 @@
 package coffer.store.lock;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
-import coffer.http.wire.XmlBodies;
 import coffer.policy.ParsedDocuments;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlSchema;
@@ -43,11 +42,11 @@ public record ObjectLockConfiguration(Optional<DefaultRetention> defaultRetentio
   }
 
   /**
-   * Parses a request body. Fails with MalformedXML, InvalidRetentionPeriod, and with NotImplemented
-   * for event holds.
+   * Reads a validated request body. Fails with MalformedXML, InvalidRetentionPeriod, and with
+   * NotImplemented for event holds.
    */
-  public static ObjectLockConfiguration parse(byte[] body) {
-    var parsed = read(XmlBodies.OBJECT_LOCK.read(body));
+  public static ObjectLockConfiguration parse(XmlElement body) {
+    var parsed = read(body);
     parsed.defaultRetention().ifPresent(ObjectLockConfiguration::requirePeriod);
     return parsed;
   }
@@ -61,8 +60,8 @@ public record ObjectLockConfiguration(Optional<DefaultRetention> defaultRetentio
 
   private static DefaultRetention retention(XmlElement element) {
     if (element.child("DefaultEventHold").isPresent()) {
-      throw new S3Exception(
-          S3Error.NotImplemented, "This bucket does not support event holds of Object Lock");
+      throw new StoreException(
+          Failure.NOT_SUPPORTED, "This bucket does not support event holds of Object Lock");
     }
     var days = element.childText("Days");
     var years = element.childText("Years");
@@ -78,8 +77,8 @@ public record ObjectLockConfiguration(Optional<DefaultRetention> defaultRetentio
   private static void requirePeriod(DefaultRetention retention) {
     int period = retention.period();
     if (period < 1 || period > (retention.years() ? YEARS_MAX : DAYS_MAX)) {
-      throw new S3Exception(
-          S3Error.InvalidRetentionPeriod,
+      throw new StoreException(
+          Failure.INVALID_RETENTION_PERIOD,
           period < 1
               ? "Default retention period must be a positive integer value."
               : "Default retention period too large.",

@@ -24,8 +24,8 @@ public interface Body {
 
   /**
    * The data, as a stream that can be materialized once. Fails with {@link
-   * coffer.http.error.S3Exception} for an invalid signature, checksum or length, at the latest at
-   * its end. Pulling it makes the server send {@code 100 Continue}.
+   * coffer.store.StoreException} for an invalid signature, checksum or length, at the latest at its
+   * end. Pulling it makes the server send {@code 100 Continue}.
    */
   Source<ByteString, NotUsed> bytes();
 

@@ -1,7 +1,7 @@
 package coffer.store.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /**
  * The object store used by the operations. The node implements it and encrypts, stores and indexes
- * objects. Stages fail with {@link coffer.http.error.S3Exception}, or with {@link
+ * objects. Stages fail with {@link coffer.store.StoreException}, or with {@link
  * coffer.kms.key.KmsException} if a key is unusable. A completed write is durable and visible to
  * all subsequent reads.
  */
@@ -146,8 +146,8 @@ public interface Objects {
       Optional<String> versionId,
       ObjectEncryption changed,
       Requester requester) {
-    throw new S3Exception(
-        S3Error.NotImplemented, "This bucket does not support UpdateObjectEncryption");
+    throw new StoreException(
+        Failure.NOT_SUPPORTED, "This bucket does not support UpdateObjectEncryption");
   }
 
   /**

@@ -1,10 +1,8 @@
 package coffer.store.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
-import coffer.http.wire.PercentCoding;
-import coffer.http.wire.S3Request;
-import coffer.http.wire.XmlBodies;
+import coffer.store.Failure;
+import coffer.store.StoreException;
+import coffer.store.text.PercentCoding;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlWriter;
 import java.util.Collections;
@@ -50,12 +48,6 @@ public record TagSet(Map<String, String> tags) {
     return ofHeader(object.headers().getOrDefault(HEADER, ""));
   }
 
-  /** Returns the tags in the header of a request; fails like {@link #ofHeader}. */
-  public static TagSet of(S3Request request) {
-    var header = request.headers().first(HEADER);
-    return header.isEmpty() ? NONE : ofRequest(header.get());
-  }
-
   /**
    * Parses the header of a request. Fails like {@link #ofHeader}, and for characters that tags
    * cannot have.
@@ -91,28 +83,15 @@ public record TagSet(Map<String, String> tags) {
   }
 
   private static String decoded(String header, String text) {
-    try {
-      return PercentCoding.decode(text, true);
-    } catch (S3Exception notAnEncoding) {
-      throw malformed(header);
-    }
+    return PercentCoding.decode(text, true).orElseThrow(() -> malformed(header));
   }
 
-  private static S3Exception malformed(String header) {
-    return new S3Exception(
-        S3Error.InvalidArgument,
+  private static StoreException malformed(String header) {
+    return new StoreException(
+        Failure.INVALID_ARGUMENT,
         "The header 'x-amz-tagging' shall be encoded as UTF-8 then URLEncoded URL query"
             + " parameters without tag name duplicates.",
         Map.of("ArgumentName", HEADER, "ArgumentValue", header));
-  }
-
-  /**
-   * Parses a {@code Tagging} document.
-   *
-   * @param max maximum number of tags
-   */
-  public static TagSet parse(byte[] xml, int max) {
-    return XmlBodies.TAGGING.read(xml).child("TagSet").map(set -> of(set, max)).orElse(NONE);
   }
 
   /**
@@ -140,8 +119,8 @@ public record TagSet(Map<String, String> tags) {
       throw invalid("The TagKey you have provided is invalid", key);
     }
     if (!hasValidCharacters(value)) {
-      throw new S3Exception(
-          S3Error.InvalidTag,
+      throw new StoreException(
+          Failure.INVALID_TAG,
           "The TagValue you have provided is invalid",
           Map.of("TagKey", key, "TagValue", value));
     }
@@ -172,13 +151,13 @@ public record TagSet(Map<String, String> tags) {
     }
   }
 
-  private static S3Exception invalid(String message, String key) {
-    return new S3Exception(S3Error.InvalidTag, message, Map.of("TagKey", key));
+  private static StoreException invalid(String message, String key) {
+    return new StoreException(Failure.INVALID_TAG, message, Map.of("TagKey", key));
   }
 
   private static TagSet bounded(Map<String, String> tags, int max) {
     if (tags.size() > max) {
-      throw new S3Exception(S3Error.BadRequest, "There cannot be more than " + max + " tags");
+      throw new StoreException(Failure.TOO_MANY_TAGS, "There cannot be more than " + max + " tags");
     }
     return new TagSet(tags);
   }
@@ -194,7 +173,7 @@ public record TagSet(Map<String, String> tags) {
         .collect(Collectors.joining("&"));
   }
 
-  /** Returns the XML document, the inverse of {@link #parse}. */
+  /** Returns the XML document. */
   public byte[] xml() {
     var xml = XmlWriter.document("Tagging").open("TagSet");
     tags.forEach((key, value) -> xml.open("Tag").text("Key", key).text("Value", value).close());

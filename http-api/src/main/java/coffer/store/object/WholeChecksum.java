@@ -1,7 +1,7 @@
 package coffer.store.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.ChecksumMath;
@@ -31,8 +31,8 @@ public final class WholeChecksum {
             .orElseGet(
                 () -> ofUpload.isEmpty() && mayFollow(given.algorithm(), value, counted, parts));
     if (!matches || (counted && !given.value().equals(value + "-" + parts.size()))) {
-      throw new S3Exception(
-          S3Error.BadDigest,
+      throw new StoreException(
+          Failure.CHECKSUM_MISMATCH,
           "The %s you specified did not match the calculated checksum."
               .formatted(given.algorithm().wireName()));
     }

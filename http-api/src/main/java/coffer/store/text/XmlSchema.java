@@ -1,7 +1,7 @@
 package coffer.store.text;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.List;
 
 /**
@@ -157,7 +157,8 @@ public record XmlSchema(String name, int min, int max, Content content) {
    *
    * @param cause the reason, which names the element
    */
-  public static S3Exception malformed(String cause) {
-    return new S3Exception(S3Error.MalformedXML, S3Error.MalformedXML.message() + ": " + cause);
+  public static StoreException malformed(String cause) {
+    return new StoreException(
+        Failure.MALFORMED_DOCUMENT, Failure.MALFORMED_DOCUMENT.message() + ": " + cause);
   }
 }

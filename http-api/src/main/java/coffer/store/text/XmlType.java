@@ -1,6 +1,6 @@
 package coffer.store.text;
 
-import coffer.http.error.S3Exception;
+import coffer.store.StoreException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
@@ -110,7 +110,7 @@ public sealed interface XmlType {
     }
   }
 
-  private static S3Exception refused(String element, String text, String expected) {
+  private static StoreException refused(String element, String text, String expected) {
     return XmlSchema.malformed(
         element + " is '" + XmlSchema.quoted(text) + "' and not " + expected);
   }

@@ -18,6 +18,6 @@ final class ConnectionLimitTest {
   @Test
   void determinesLimitsOfThisProcess() {
     int limit = ConnectionLimit.ofThisProcess();
-    assertTrue(limit > 1 && limit <= Runtime.getRuntime().maxMemory() / MIB * 2, limit + "");
+    assertTrue(limit > 1 && limit <= Runtime.getRuntime().maxMemory() * 2 / MIB, limit + "");
   }
 }

@@ -1,11 +1,10 @@
 package coffer.http.wire;
 
+import static coffer.http.fakes.Refusals.refusalOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlSchema;
 import java.nio.charset.StandardCharsets;
@@ -119,8 +118,7 @@ final class XmlBodiesTest {
       })
   void errorNamesInvalidElement(String body, String cause) {
     var refused =
-        assertThrows(
-            S3Exception.class,
+        refusalOf(
             () ->
                 schema(
                         BODIES.keySet().stream()
@@ -135,7 +133,7 @@ final class XmlBodiesTest {
   @Test
   void longNameIsTruncated() {
     var name = "a".repeat(1000);
-    var refused = assertThrows(S3Exception.class, () -> read("<Tagging><" + name + "/></Tagging>"));
+    var refused = refusalOf(() -> read("<Tagging><" + name + "/></Tagging>"));
     assertTrue(String.valueOf(refused.getMessage()).length() < 300);
   }
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Exception;
+import coffer.store.StoreException;
 import coffer.store.bucket.LifecycleConfiguration.OlderVersions;
 import java.time.Instant;
 import java.util.List;
@@ -113,7 +113,7 @@ final class LifecycleConfigurationTest {
   })
   void rejectsUnsupportedActions(String rule, String code) {
     var refused =
-        assertThrows(S3Exception.class, () -> LifecycleConfiguration.parse(configuration(rule)));
-    assertEquals(code, refused.error().code());
+        assertThrows(StoreException.class, () -> LifecycleConfiguration.parse(configuration(rule)));
+    assertEquals(code, refused.failure().wireName());
   }
 }

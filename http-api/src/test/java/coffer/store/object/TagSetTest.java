@@ -3,7 +3,8 @@ package coffer.store.object;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.error.S3Exception;
+import coffer.http.wire.Tagging;
+import coffer.store.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,7 +20,7 @@ final class TagSetTest {
     var tags = TagSet.ofHeader("a+b=c%3Dd&empty=&alone");
     assertEquals(Map.of("a b", "c=d", "empty", "", "alone", ""), tags.tags());
     assertEquals(tags, TagSet.ofHeader(tags.header()));
-    assertEquals(tags, TagSet.parse(tags.xml(), TagSet.OF_OBJECT_MAX));
+    assertEquals(tags, Tagging.parse(tags.xml(), TagSet.OF_OBJECT_MAX));
     assertEquals(new TagSet(Map.of()), TagSet.ofHeader(""));
   }
 
@@ -31,27 +32,27 @@ final class TagSetTest {
     "a=%zz, InvalidArgument",
   })
   void rejectsInvalidTags(String header, String code) {
-    var refused = assertThrows(S3Exception.class, () -> TagSet.ofHeader(header));
-    assertEquals(code, refused.error().code());
+    var refused = assertThrows(StoreException.class, () -> TagSet.ofHeader(header));
+    assertEquals(code, refused.failure().wireName());
   }
 
   @Test
   void limitsObjectsToTenTags() {
     var eleven =
         IntStream.range(0, 11).mapToObj(tag -> "k" + tag + "=v").collect(Collectors.joining("&"));
-    var refused = assertThrows(S3Exception.class, () -> TagSet.ofHeader(eleven));
-    assertEquals("BadRequest", refused.error().code());
+    var refused = assertThrows(StoreException.class, () -> TagSet.ofHeader(eleven));
+    assertEquals("BadRequest", refused.failure().wireName());
     var xml = "<Tagging><TagSet><Tag><Key>a</Key></Tag></TagSet></Tagging>";
     assertThrows(
-        S3Exception.class,
-        () -> TagSet.parse(xml.getBytes(StandardCharsets.UTF_8), TagSet.OF_BUCKET_MAX));
+        StoreException.class,
+        () -> Tagging.parse(xml.getBytes(StandardCharsets.UTF_8), TagSet.OF_BUCKET_MAX));
   }
 
   @ParameterizedTest
   @CsvSource({"'a=b,c=d', InvalidArgument", "'a,b=c', InvalidTag", "a=%21, InvalidTag"})
   void requestsHaveOnlyTheCharactersOfAws(String header, String code) {
-    var refused = assertThrows(S3Exception.class, () -> TagSet.ofRequest(header));
-    assertEquals(code, refused.error().code());
+    var refused = assertThrows(StoreException.class, () -> TagSet.ofRequest(header));
+    assertEquals(code, refused.failure().wireName());
   }
 
   /** Earlier releases accepted other characters. */
@@ -63,6 +64,6 @@ final class TagSetTest {
   @Test
   void withoutSetThereAreNoTags() {
     var xml = "<Tagging/>".getBytes(StandardCharsets.UTF_8);
-    assertEquals(TagSet.NONE, TagSet.parse(xml, TagSet.OF_BUCKET_MAX));
+    assertEquals(TagSet.NONE, Tagging.parse(xml, TagSet.OF_BUCKET_MAX));
   }
 }

@@ -3,8 +3,8 @@ package coffer.store.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -103,7 +103,7 @@ class XmlTest {
   }
 
   private static void assertMalformed(byte[] document) {
-    var refused = assertThrows(S3Exception.class, () -> XmlElement.parse(document, "R"));
-    assertEquals(S3Error.MalformedXML, refused.error());
+    var refused = assertThrows(StoreException.class, () -> XmlElement.parse(document, "R"));
+    assertEquals(Failure.MALFORMED_DOCUMENT, refused.failure());
   }
 }

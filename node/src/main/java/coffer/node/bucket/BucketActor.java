@@ -1,11 +1,11 @@
 package coffer.node.bucket;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.stage.StageFailure;
 import coffer.node.bucket.BucketState.KeyUse;
 import coffer.node.index.ObjectIndex;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import java.time.Clock;
 import java.time.Duration;
@@ -116,8 +116,20 @@ public final class BucketActor {
    */
   public record Held(Optional<SealedKey> key, long lifeMillis) implements Reply {}
 
-  /** A refusal or failure of the index. */
-  public record Refused(S3Error error, String message) implements Reply {}
+  /**
+   * A refusal or failure of the index.
+   *
+   * @param error see {@link Failure#wireName}
+   */
+  public record Refused(String error, String message) implements Reply {
+    static Refused of(StoreException failed) {
+      return new Refused(failed.failure().wireName(), String.valueOf(failed.getMessage()));
+    }
+
+    public StoreException exception() {
+      return new StoreException(Failure.ofWireName(error), message);
+    }
+  }
 
   private final String name;
   private final ObjectIndex index;
@@ -234,7 +246,7 @@ public final class BucketActor {
     if (!waiting.isFull()) {
       waiting.stash(command);
     } else if (replyTo != null) {
-      replyTo.tell(new Refused(S3Error.SlowDown, S3Error.SlowDown.message()));
+      replyTo.tell(Refused.of(new StoreException(Failure.BUSY)));
     }
     return Behaviors.same();
   }
@@ -285,11 +297,11 @@ public final class BucketActor {
 
   private Reply refused(Throwable failure) {
     var cause = StageFailure.cause(failure);
-    if (cause instanceof S3Exception refusal) {
-      return new Refused(refusal.error(), String.valueOf(refusal.getMessage()));
+    if (cause instanceof StoreException refusal) {
+      return Refused.of(refusal);
     }
     context.getLog().error("bucket {}: index operation failed", name, cause);
-    return new Refused(S3Error.InternalError, S3Error.InternalError.message());
+    return Refused.of(new StoreException(Failure.INTERNAL));
   }
 
   private Behavior<Command> currentKey(BucketState state, CurrentKey asked) {

@@ -1,7 +1,5 @@
 package coffer.node.bucket;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.bucket.BucketActor.Command;
 import coffer.node.bucket.BucketActor.Held;
@@ -10,6 +8,8 @@ import coffer.node.bucket.BucketActor.Refused;
 import coffer.node.bucket.BucketActor.Reply;
 import coffer.node.bucket.BucketActor.Shown;
 import coffer.node.index.ObjectIndex;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
@@ -187,8 +187,8 @@ public final class ShardedBuckets implements Buckets {
             (reply, failure) -> {
               // The actor is on a node that is stopping, without an index.
               boolean stopping =
-                  reply instanceof Refused(var error, var why)
-                      && error == S3Error.ServiceUnavailable;
+                  reply instanceof Refused refused
+                      && refused.exception().failure() == Failure.UNAVAILABLE;
               if (failure == null && !stopping) {
                 silent.answered(bucket);
                 return CompletableFuture.completedFuture(known(reply));
@@ -210,8 +210,8 @@ public final class ShardedBuckets implements Buckets {
     return switch (reply) {
       case Known(var bucket, var leaseMillis) -> bucket;
       case Shown(var bucket, var loan, var lifeMillis) -> Optional.of(bucket);
-      case Refused(var error, var message) -> throw new S3Exception(error, message);
-      case Held held -> throw new S3Exception(S3Error.InternalError);
+      case Refused refused -> throw refused.exception();
+      case Held held -> throw new StoreException(Failure.INTERNAL);
     };
   }
 }

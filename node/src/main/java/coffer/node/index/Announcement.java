@@ -21,7 +21,7 @@ public final class Announcement {
    *
    * @param seeds nodes of the cluster; only their addresses are used
    * @return the id of the node that founds the zone's group, possibly {@code self}; fails with
-   *     {@link coffer.http.error.S3Exception}
+   *     {@link coffer.store.StoreException}
    */
   public static CompletionStage<String> send(
       PeerCalls calls, Member self, List<Member> seeds, Duration deadline) {
@@ -38,7 +38,7 @@ public final class Announcement {
   /**
    * Completes once the region's group and that of the zone have each confirmed a leader by a
    * quorum. For a node whose own replicas do not run; fails with {@link
-   * coffer.http.error.S3Exception}.
+   * coffer.store.StoreException}.
    */
   public static CompletionStage<Void> awaitQuorums(
       PeerCalls calls, String zone, List<Member> seeds, Duration deadline) {

@@ -1,7 +1,7 @@
 package coffer.node.index;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import java.util.List;
@@ -49,7 +49,7 @@ final class BucketGroups {
         }
         if (!zones().contains(named.get())) {
           if (!members.get().complete()) {
-            throw new S3Exception(S3Error.ServiceUnavailable);
+            throw new StoreException(Failure.UNAVAILABLE);
           }
           yield Optional.empty();
         }

@@ -1,7 +1,5 @@
 package coffer.node.index;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -9,6 +7,8 @@ import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.FeatureLevel;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -109,8 +109,8 @@ public final class FeatureCheck implements PeerHandler {
 
   private static void requireRisen(boolean risen) {
     if (!risen) {
-      throw new S3Exception(
-          S3Error.ServiceUnavailable,
+      throw new StoreException(
+          Failure.UNAVAILABLE,
           "The cluster has not stored the feature level of this configuration yet. Try again;"
               + " coffer status shows what holds it back.");
     }
@@ -134,18 +134,18 @@ public final class FeatureCheck implements PeerHandler {
     return all;
   }
 
-  private static S3Exception refusal(Member member, Throwable failure) {
+  private static StoreException refusal(Member member, Throwable failure) {
     boolean earlier =
         failure instanceof PeerException refused && refused.kind() == PeerException.Kind.REFUSED;
     return earlier
-        ? new S3Exception(
-            S3Error.NotImplemented,
+        ? new StoreException(
+            Failure.NOT_SUPPORTED,
             "Node "
                 + member.nodeId()
                 + " runs an earlier release, which does not support this configuration. Upgrade all"
                 + " nodes first.")
-        : new S3Exception(
-            S3Error.ServiceUnavailable,
+        : new StoreException(
+            Failure.UNAVAILABLE,
             "Node "
                 + member.nodeId()
                 + " does not answer, and all nodes must support this configuration. Try again when"

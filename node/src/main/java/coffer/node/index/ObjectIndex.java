@@ -25,7 +25,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * The index of buckets, objects, uploads and garbage, replicated by Raft. The leader decides each
  * change in log order, and it is durable on a quorum before its stage completes; reads are
- * linearizable. Failures are {@link coffer.http.error.S3Exception}s. Every method checks that the
+ * linearizable. Failures are {@link coffer.store.StoreException}s. Every method checks that the
  * bucket of that id still exists. Directory buckets live in their zone's group, general purpose
  * buckets in the region's.
  */

@@ -1,7 +1,5 @@
 package coffer.node.index;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
@@ -14,6 +12,8 @@ import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
@@ -72,8 +72,9 @@ final class ReplicatedIndex implements ObjectIndex {
       return groups
           .of(bucket.name())
           .map(group -> calls.call(group, call, reply))
-          .orElseGet(() -> CompletableFuture.failedFuture(new S3Exception(S3Error.NoSuchBucket)));
-    } catch (S3Exception refusal) {
+          .orElseGet(
+              () -> CompletableFuture.failedFuture(new StoreException(Failure.NO_SUCH_BUCKET)));
+    } catch (StoreException refusal) {
       return CompletableFuture.failedFuture(refusal);
     }
   }
@@ -93,7 +94,7 @@ final class ReplicatedIndex implements ObjectIndex {
                       .call(group, new IndexCall.FindBucket(name), IndexReply.OneBucket.class)
                       .thenApply(IndexReply.OneBucket::bucket))
           .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
-    } catch (S3Exception refusal) {
+    } catch (StoreException refusal) {
       return CompletableFuture.failedFuture(refusal);
     }
   }
@@ -257,8 +258,8 @@ final class ReplicatedIndex implements ObjectIndex {
     return info(bucket, new IndexCall.Reencrypt(bucket, key, versionId, keys))
         .exceptionallyCompose(
             failure ->
-                StageFailure.cause(failure) instanceof S3Exception refused
-                        && refused.error() == S3Error.InternalError
+                StageFailure.cause(failure) instanceof StoreException refused
+                        && refused.failure() == Failure.INTERNAL
                     ? features
                         .apply(FeatureCheck.BUCKET_DOCUMENTS)
                         .thenCompose(all -> CompletableFuture.failedFuture(refused))

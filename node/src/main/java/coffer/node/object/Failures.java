@@ -1,8 +1,7 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
+import coffer.store.StoreException;
 
 /** The classification of failures of the index. */
 final class Failures {
@@ -13,7 +12,7 @@ final class Failures {
    * the change may have been applied, so its blob must be left to the garbage collection.
    */
   static boolean isRefusal(Throwable failure) {
-    return StageFailure.cause(failure) instanceof S3Exception refused
-        && refused.error().status() < S3Error.InternalError.status();
+    return StageFailure.cause(failure) instanceof StoreException refused
+        && refused.failure().isRefusal();
   }
 }

@@ -1,14 +1,13 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
-import coffer.http.s3.operation.object.UpdateObjectEncryption;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
@@ -55,13 +54,13 @@ record Reencryption(
   }
 
   private static boolean isConflict(Throwable failure) {
-    return StageFailure.cause(failure) instanceof S3Exception refused
-        && refused.error() == S3Error.ConditionalRequestConflict;
+    return StageFailure.cause(failure) instanceof StoreException refused
+        && refused.failure() == Failure.CONFLICT;
   }
 
   private CompletionStage<Optional<ObjectInfo>> change(
       ObjectRecord object, Optional<String> versionId) {
-    UpdateObjectEncryption.requireSupported(object.info().encryption());
+    object.info().encryption().requireUpdatable();
     return streams
         .wrappingKeys()
         .choose(bucket, key, changed, requester.principal())

@@ -1,7 +1,5 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.record.Extent;
@@ -10,6 +8,8 @@ import coffer.node.storage.BlobStore;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.StorageFailures;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -99,12 +99,12 @@ final class ReplicaReads {
             failed -> {
               var cause = StageFailure.cause(failed);
               boolean busy =
-                  cause instanceof S3Exception failure && failure.error() != S3Error.InternalError;
+                  cause instanceof StoreException failure && failure.failure() != Failure.INTERNAL;
               if (tried < blob.copies()) {
                 return read(chunk, next(copy), tried + 1, unreached || busy);
               }
               if (unreached && !busy) {
-                return CompletableFuture.failedFuture(new S3Exception(S3Error.ServiceUnavailable));
+                return CompletableFuture.failedFuture(new StoreException(Failure.UNAVAILABLE));
               }
               if (StorageFailures.isLost(cause)) {
                 lost.accept(chunk);
@@ -125,7 +125,7 @@ final class ReplicaReads {
             .thenCompose(this::open);
       }
       if (chunk.unreached) {
-        return CompletableFuture.failedFuture(new S3Exception(S3Error.ServiceUnavailable));
+        return CompletableFuture.failedFuture(new StoreException(Failure.UNAVAILABLE));
       }
       lost.accept(chunk.number);
       return CompletableFuture.failedFuture(StreamReader.damaged(extent, tampered));

@@ -1,10 +1,10 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
@@ -69,10 +69,10 @@ public final class StoredObjects implements Objects {
   /** Fails early when the append cannot succeed; the index has the final say. */
   private static void checkAppend(ObjectInfo present, Put put, long offset) {
     if (present.size() != offset) {
-      throw new S3Exception(S3Error.InvalidWriteOffset);
+      throw new StoreException(Failure.INVALID_WRITE_OFFSET);
     }
     if (!present.encryption().equals(put.encryption())) {
-      throw new S3Exception(S3Error.EncryptionTypeMismatch);
+      throw new StoreException(Failure.ENCRYPTION_MISMATCH);
     }
   }
 

@@ -1,11 +1,11 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.UploadRecord;
 import coffer.policy.Principal;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Body;
 import coffer.store.object.ObjectInfo;
@@ -77,7 +77,7 @@ public final class StoredUploads implements Uploads {
         .thenCompose(
             found -> {
               var under =
-                  found.orElseThrow(() -> new S3Exception(S3Error.NoSuchUpload)).sealedKey();
+                  found.orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD)).sealedKey();
               return streams
                   .writer()
                   .write(bucket, number, under, upload.etagRule(), body, requester);

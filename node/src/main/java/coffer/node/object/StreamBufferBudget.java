@@ -1,8 +1,8 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.Timeouts;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ final class StreamBufferBudget {
         return CompletableFuture.completedFuture(null);
       }
       if (waiting.size() >= WAITING_MAX) {
-        return CompletableFuture.failedFuture(new S3Exception(S3Error.SlowDown));
+        return CompletableFuture.failedFuture(new StoreException(Failure.BUSY));
       }
       waiting.add(waiter);
     }
@@ -97,7 +97,7 @@ final class StreamBufferBudget {
       somebodyWaits = !waiting.isEmpty();
     }
     if (waited) {
-      waiter.granted.completeExceptionally(new S3Exception(S3Error.SlowDown));
+      waiter.granted.completeExceptionally(new StoreException(Failure.BUSY));
       // A smaller request behind it may fit now.
       release(0);
     }

@@ -1,7 +1,5 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.envelope.CustomerKey;
 import coffer.kms.envelope.DataKey;
 import coffer.kms.envelope.DataKeys;
@@ -18,6 +16,8 @@ import coffer.kms.envelope.StreamHeader;
 import coffer.kms.envelope.TamperedException;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.StreamOrigin;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Requester;
 import java.util.Arrays;
@@ -82,7 +82,8 @@ final class StreamCiphers {
     return requester
         .customerKey()
         .map(CompletableFuture::completedStage)
-        .orElseGet(() -> CompletableFuture.failedStage(new S3Exception(S3Error.InvalidRequest)));
+        .orElseGet(
+            () -> CompletableFuture.failedStage(new StoreException(Failure.INVALID_REQUEST)));
   }
 
   private static byte[] joined(byte[] inner, byte[] outer) {

@@ -1,6 +1,5 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Exception;
 import coffer.kms.envelope.Segments;
 import coffer.kms.envelope.StreamDecryptor;
 import coffer.kms.envelope.TamperedException;
@@ -11,6 +10,7 @@ import coffer.node.storage.BlobStore;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.SuspectChunks;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Plaintext;
 import coffer.store.object.Requester;
@@ -236,7 +236,7 @@ final class StreamReader {
         chunk -> suspects.unreadable(scope, blob.blobId(), chunk));
   }
 
-  static S3Exception damaged(Extent extent, TamperedException tampered) {
+  static StoreException damaged(Extent extent, TamperedException tampered) {
     LOG.error("stream {} is damaged: {}", extent.streamId(), tampered.getMessage());
     return StorageFailures.lost();
   }

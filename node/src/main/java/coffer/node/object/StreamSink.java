@@ -1,7 +1,5 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.envelope.Segments;
 import coffer.kms.envelope.StreamEncryptor;
 import coffer.node.index.record.Extent;
@@ -9,6 +7,8 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.CiphertextBuffers;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -186,7 +186,7 @@ final class StreamSink
       segment = NO_BYTES;
       chunk = NO_BYTES;
       if (!ended) {
-        written.completeExceptionally(new S3Exception(S3Error.IncompleteBody));
+        written.completeExceptionally(new StoreException(Failure.INCOMPLETE_BODY));
         if (writer != null) {
           writer.abandon();
         }
@@ -258,7 +258,7 @@ final class StreamSink
     private void accept(ByteString bytes) {
       plainLength += bytes.size();
       if (plainLength > lengthMax) {
-        throw new S3Exception(S3Error.IncompleteBody);
+        throw new StoreException(Failure.INCOMPLETE_BODY);
       }
       var plain = bytes.toArrayUnsafe();
       int whole = segments.plainBytes();
@@ -331,7 +331,7 @@ final class StreamSink
 
     private void end() {
       if (announced.isPresent() && plainLength != announced.getAsLong()) {
-        throw new S3Exception(S3Error.IncompleteBody);
+        throw new StoreException(Failure.INCOMPLETE_BODY);
       }
       seal(segment, 0, segmentFill, true);
       if (writer == null && chunkFill <= INLINE_BYTES_MAX) {

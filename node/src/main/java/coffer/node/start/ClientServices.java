@@ -246,6 +246,8 @@ final class ClientServices {
             base.time(),
             Optional.of(base.index().keyRing()),
             metrics);
+    housekeeping.once(
+        "review of configurations", () -> LegacyConfigurations.buckets(index, accounts));
     housekeeping.every(
         LOCKED_KEYS_INTERVAL,
         "locked objects of keys to be deleted",

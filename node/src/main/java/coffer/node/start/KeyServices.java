@@ -30,7 +30,6 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.index.FeatureCheck;
 import coffer.node.object.lifecycle.Housekeeping;
-import coffer.node.object.lifecycle.LegacyConfigurations;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.EndpointTls;
 import coffer.node.start.trace.TraceSwitch;

@@ -1,7 +1,5 @@
 package coffer.node.start;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.cluster.status.ClusterStatusSource;
@@ -21,6 +19,8 @@ import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -172,10 +172,10 @@ final class PeerEndpoint implements AutoCloseable {
           StartupFutures.on(
               Announcement.send(calls, self.in(Member.State.JOINING), seeds, ANNOUNCED_MAX)
                   .toCompletableFuture());
-    } catch (S3Exception refused) {
+    } catch (StoreException refused) {
       throw new StartException(
           "the cluster has not admitted this node: "
-              + (refused.error() == S3Error.ServiceUnavailable ? NO_QUORUM : refused.getMessage()));
+              + (refused.failure() == Failure.UNAVAILABLE ? NO_QUORUM : refused.getMessage()));
     }
     place = new Place(place.host(), place.port(), false, founder.equals(self.nodeId()));
   }

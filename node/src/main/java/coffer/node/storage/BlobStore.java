@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The store of encrypted blobs, on this node or replicated to several. No method blocks; stages
- * fail with {@link coffer.http.error.S3Exception}: ServiceUnavailable when disks are full or nodes
+ * fail with {@link coffer.store.StoreException}: ServiceUnavailable when disks are full or nodes
  * are down, SlowDown when too much work is queued, InternalError when no replica has a chunk.
  */
 public interface BlobStore {
@@ -31,7 +31,7 @@ public interface BlobStore {
   /**
    * Checks the free space for bytes that are stored elsewhere on the same disk.
    *
-   * @throws coffer.http.error.S3Exception ServiceUnavailable when there is not enough
+   * @throws coffer.store.StoreException ServiceUnavailable when there is not enough
    */
   void requireRoom(long bytes);
 

@@ -1,16 +1,16 @@
 package coffer.node.storage;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The translation of storage failures into S3 errors. */
+/** The translation of storage failures into those of the store. */
 public final class StorageFailures {
   private static final Logger LOG = LoggerFactory.getLogger(StorageFailures.class);
   private static final String LOST =
@@ -19,10 +19,10 @@ public final class StorageFailures {
 
   private StorageFailures() {}
 
-  /** Translates the failures of a stage into S3 errors. */
+  /** Translates the failures of a stage into those of the store. */
   public static <T extends @Nullable Object> CompletionStage<T> translate(
       CompletionStage<T> stage) {
-    return stage.exceptionallyCompose(failed -> CompletableFuture.failedStage(toS3(failed)));
+    return stage.exceptionallyCompose(failed -> CompletableFuture.failedStage(of(failed)));
   }
 
   /** As {@link #translate}, for the read of a blob's only replica. */
@@ -34,46 +34,45 @@ public final class StorageFailures {
             LOG.error("storage: {}", storage.getMessage());
             return CompletableFuture.failedStage(lost());
           }
-          return CompletableFuture.failedStage(toS3(failed));
+          return CompletableFuture.failedStage(of(failed));
         });
   }
 
   /** The error for data that no replica has. S3 has no code for it; clients know this one. */
-  public static S3Exception lost() {
-    return new S3Exception(S3Error.InternalError, LOST);
+  public static StoreException lost() {
+    return new StoreException(Failure.INTERNAL, LOST);
   }
 
   /** Whether the failure is that of {@link #lost}. */
   public static boolean isLost(Throwable failed) {
-    return failed instanceof S3Exception && LOST.equals(failed.getMessage());
+    return failed instanceof StoreException && LOST.equals(failed.getMessage());
   }
 
-  public static S3Exception toS3(Throwable failed) {
+  public static StoreException of(Throwable failed) {
     return switch (StageFailure.cause(failed)) {
-      case S3Exception translated -> translated;
+      case StoreException translated -> translated;
       case ChunkStoreException storage -> refused(storage);
       case Throwable other -> {
         LOG.error("storage failed", other);
-        yield new S3Exception(S3Error.InternalError);
+        yield new StoreException(Failure.INTERNAL);
       }
     };
   }
 
-  public static S3Exception refused(ChunkStoreException storage) {
+  public static StoreException refused(ChunkStoreException storage) {
     return switch (storage.kind()) {
       case FULL ->
-          new S3Exception(
-              S3Error.ServiceUnavailable,
-              "There is not enough free disk space to store the object.");
-      case BUSY -> new S3Exception(S3Error.SlowDown);
-      case CLOSED -> new S3Exception(S3Error.ServiceUnavailable);
+          new StoreException(
+              Failure.UNAVAILABLE, "There is not enough free disk space to store the object.");
+      case BUSY -> new StoreException(Failure.BUSY);
+      case CLOSED -> new StoreException(Failure.UNAVAILABLE);
       case MISSING, DAMAGED -> {
         LOG.error("storage: {}", storage.getMessage());
-        yield new S3Exception(S3Error.InternalError);
+        yield new StoreException(Failure.INTERNAL);
       }
       case FAILED -> {
         LOG.error("storage failed", storage);
-        yield new S3Exception(S3Error.ServiceUnavailable);
+        yield new StoreException(Failure.UNAVAILABLE);
       }
     };
   }

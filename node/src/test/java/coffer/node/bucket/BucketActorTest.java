@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.bucket.BucketActor.Command;
 import coffer.node.bucket.BucketActor.CurrentKey;
@@ -19,6 +18,8 @@ import coffer.node.bucket.BucketActor.Replace;
 import coffer.node.bucket.BucketActor.Reply;
 import coffer.node.bucket.BucketActor.Shown;
 import coffer.node.runtime.clock.MovableClock;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import java.time.Duration;
 import java.time.Instant;
@@ -150,8 +151,7 @@ final class BucketActorTest {
     for (int count = 0; count < BucketActor.WAITING_MAX + 1; count++) {
       actor.tell(new Find(patient.ref()));
     }
-    assertEquals(
-        new Refused(S3Error.SlowDown, S3Error.SlowDown.message()), ask(new Find(probe.ref())));
+    assertEquals(Refused.of(new StoreException(Failure.BUSY)), ask(new Find(probe.ref())));
     rows.rows.put("bucket", BUCKET);
     rows.gate.complete(null);
     for (int count = 0; count < BucketActor.WAITING_MAX + 1; count++) {
@@ -193,8 +193,7 @@ final class BucketActorTest {
   void actorOnStoppingNodeIsBypassed() throws Exception {
     var stopping =
         new Answering(
-            CompletableFuture.completedFuture(
-                new Refused(S3Error.ServiceUnavailable, S3Error.ServiceUnavailable.message())));
+            CompletableFuture.completedFuture(Refused.of(new StoreException(Failure.UNAVAILABLE))));
     var buckets = new ShardedBuckets(stopping, rows.index(), "zone1-az1", () -> false);
     rows.rows.put("bucket", BUCKET);
     assertEquals(Optional.of(BUCKET), get(buckets.find("bucket")));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.bucket.BucketActor;
 import coffer.node.bucket.BucketActor.Held;
@@ -17,6 +16,7 @@ import coffer.node.bucket.BucketActor.Shown;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerNode;
 import coffer.node.peer.tls.ClusterAuthority;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,7 +147,7 @@ final class ZoneClusterTest {
             .ask(bucket, replyTo -> new BucketActor.Replace(changed, replyTo), ASK)
             .toCompletableFuture()
             .join();
-    assertEquals(S3Error.SlowDown, assertInstanceOf(Refused.class, reply).error());
+    assertEquals(Failure.BUSY, assertInstanceOf(Refused.class, reply).exception().failure());
     // The response is delayed until all leases have expired, regardless of the result.
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lentAt);
     assertTrue(millis > lent - 50, () -> millis + " ms");

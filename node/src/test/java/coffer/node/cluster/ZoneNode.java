@@ -1,7 +1,5 @@
 package coffer.node.cluster;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.bucket.BucketActor;
 import coffer.node.index.ObjectIndex;
 import coffer.node.peer.HttpPeerCalls;
@@ -12,6 +10,8 @@ import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketEncryption;
@@ -112,7 +112,7 @@ final class ZoneNode implements AutoCloseable {
             new Class<?>[] {ObjectIndex.class},
             (proxy, method, arguments) -> {
               if (!method.getName().equals("findBucket")) {
-                return CompletableFuture.failedFuture(new S3Exception(S3Error.SlowDown));
+                return CompletableFuture.failedFuture(new StoreException(Failure.BUSY));
               }
               return CompletableFuture.completedFuture(
                   Optional.of(bucket((String) arguments[0], member.nodeId())));

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -15,6 +13,8 @@ import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.tls.NodeName;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,12 +64,12 @@ final class FeatureCheckTest {
     FeatureCheck.require(List.of(others), CALLS, feature).toCompletableFuture().join();
   }
 
-  private static void assertRefused(S3Error error, Member named, Member... others) {
+  private static void assertRefused(Failure error, Member named, Member... others) {
     var failure =
         assertThrows(
             CompletionException.class, () -> require(FeatureCheck.BUCKET_DOCUMENTS, others));
-    var refusal = assertInstanceOf(S3Exception.class, failure.getCause());
-    assertEquals(error, refusal.error());
+    var refusal = assertInstanceOf(StoreException.class, failure.getCause());
+    assertEquals(error, refusal.failure());
     assertTrue(String.valueOf(refusal.getMessage()).contains(named.nodeId()));
   }
 
@@ -77,8 +77,8 @@ final class FeatureCheckTest {
   void allNodesMustKnowTheFeature() {
     require(FeatureCheck.BUCKET_DOCUMENTS);
     require(FeatureCheck.BUCKET_DOCUMENTS, UPGRADED, UPGRADED);
-    assertRefused(S3Error.NotImplemented, EARLIER, UPGRADED, EARLIER);
-    assertRefused(S3Error.ServiceUnavailable, DOWN, DOWN, UPGRADED);
+    assertRefused(Failure.NOT_SUPPORTED, EARLIER, UPGRADED, EARLIER);
+    assertRefused(Failure.UNAVAILABLE, DOWN, DOWN, UPGRADED);
     assertThrows(CompletionException.class, () -> require("of-a-later-release", UPGRADED));
   }
 
@@ -88,7 +88,9 @@ final class FeatureCheckTest {
             (done, failure) ->
                 failure == null
                     ? "allowed"
-                    : assertInstanceOf(S3Exception.class, failure.getCause()).error().name())
+                    : assertInstanceOf(StoreException.class, failure.getCause())
+                        .failure()
+                        .wireName())
         .toCompletableFuture()
         .join();
   }

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Samples;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketUsage;
@@ -172,9 +172,10 @@ final class IndexNodeTest {
       get(index.deleteBucket(GENERAL));
       var again = Samples.bucket(GENERAL.name(), 3);
       get(index.createBucket(again));
-      assertRefused(S3Error.NoSuchBucket, index.find(GENERAL, "k", Optional.empty()));
+      assertRefused(Failure.NO_SUCH_BUCKET, index.find(GENERAL, "k", Optional.empty()));
       assertRefused(
-          S3Error.NoSuchBucket, index.put(GENERAL, Samples.object("k", "e"), WriteCondition.NONE));
+          Failure.NO_SUCH_BUCKET,
+          index.put(GENERAL, Samples.object("k", "e"), WriteCondition.NONE));
       assertEquals(Optional.empty(), get(index.find(again, "k", Optional.empty())));
     }
   }
@@ -184,13 +185,13 @@ final class IndexNodeTest {
     var node = start(folder);
     get(node.index().createBucket(GENERAL));
     node.close();
-    assertRefused(S3Error.ServiceUnavailable, node.index().findBucket("general"));
-    assertRefused(S3Error.ServiceUnavailable, node.index().deleteBucket(GENERAL));
+    assertRefused(Failure.UNAVAILABLE, node.index().findBucket("general"));
+    assertRefused(Failure.UNAVAILABLE, node.index().deleteBucket(GENERAL));
   }
 
-  private static void assertRefused(S3Error error, CompletionStage<?> stage) {
+  private static void assertRefused(Failure error, CompletionStage<?> stage) {
     var thrown = assertThrows(CompletionException.class, () -> get(stage));
-    assertEquals(error, assertInstanceOf(S3Exception.class, thrown.getCause()).error());
+    assertEquals(error, assertInstanceOf(StoreException.class, thrown.getCause()).failure());
   }
 
   private static Objects.Rename rename(Bucket bucket, String from, String to) {

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.KeyRing.Row;
 import coffer.node.index.call.IndexCalls;
@@ -20,6 +18,8 @@ import coffer.node.index.row.MemberCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ final class ReplicatedIndexTest {
           return switch (group) {
             case "zone/zone1-az1" -> buckets("b--zone1-az1--x-s3", "d--zone1-az1--x-s3");
             case "zone/zone2-az1" -> buckets("a--zone2-az1--x-s3", "c--zone2-az1--x-s3");
-            default -> CompletableFuture.failedFuture(new S3Exception(S3Error.ServiceUnavailable));
+            default -> CompletableFuture.failedFuture(new StoreException(Failure.UNAVAILABLE));
           };
         };
     var groups = new BucketGroups("zone1-az1", Optional.of(new ReplicatedMembers(SELF, rows)));
@@ -105,7 +105,7 @@ final class ReplicatedIndexTest {
     var thrown =
         assertThrows(CompletionException.class, () -> get(index.findBucket("x--zone9-az1--x-s3")));
     assertEquals(
-        S3Error.ServiceUnavailable, assertInstanceOf(S3Exception.class, thrown.getCause()).error());
+        Failure.UNAVAILABLE, assertInstanceOf(StoreException.class, thrown.getCause()).failure());
     store(1, member(SELF.nodeId(), SELF.zone()));
     assertEquals(Optional.empty(), get(index().findBucket("x--zone9-az1--x-s3")));
     assertEquals(List.of(), asked);

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Samples;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ReadTarget;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -141,9 +141,9 @@ final class ChunkSourceTest {
   @Test
   void failedReadFailsStream() throws Exception {
     var all = source().runWith(Sink.seq(), system).toCompletableFuture();
-    blob.asked(0).completeExceptionally(new S3Exception(S3Error.ServiceUnavailable));
+    blob.asked(0).completeExceptionally(new StoreException(Failure.UNAVAILABLE));
     var failed = assertThrows(ExecutionException.class, () -> all.get(10, TimeUnit.SECONDS));
-    var cause = assertInstanceOf(S3Exception.class, failed.getCause());
-    assertEquals(S3Error.ServiceUnavailable, cause.error());
+    var cause = assertInstanceOf(StoreException.class, failed.getCause());
+    assertEquals(Failure.UNAVAILABLE, cause.failure());
   }
 }

@@ -1,12 +1,12 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ReadTarget;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -43,7 +43,7 @@ final class MemoryBlobStore implements BlobStore {
   @Override
   public void requireRoom(long bytes) {
     if (appendsUntilFull <= 0) {
-      throw new S3Exception(S3Error.ServiceUnavailable);
+      throw new StoreException(Failure.UNAVAILABLE);
     }
   }
 
@@ -61,7 +61,7 @@ final class MemoryBlobStore implements BlobStore {
       @SuppressWarnings("NonAtomicVolatileUpdate") // one blob is written at a time
       public CompletionStage<Void> append(byte[] bytes, int length) {
         if (appendsUntilFull-- <= 0) {
-          return CompletableFuture.failedFuture(new S3Exception(S3Error.ServiceUnavailable));
+          return CompletableFuture.failedFuture(new StoreException(Failure.UNAVAILABLE));
         }
         var chunks = blobs.get(id);
         if (chunks != null) {
@@ -73,7 +73,7 @@ final class MemoryBlobStore implements BlobStore {
       @Override
       public CompletionStage<Void> finish() {
         return appendsUntilFull < 0
-            ? CompletableFuture.failedFuture(new S3Exception(S3Error.ServiceUnavailable))
+            ? CompletableFuture.failedFuture(new StoreException(Failure.UNAVAILABLE))
             : CompletableFuture.completedFuture(null);
       }
 
@@ -97,7 +97,7 @@ final class MemoryBlobStore implements BlobStore {
         reads.incrementAndGet();
         var chunks = (copy == 0 ? blobs : others.get(copy - 1)).get(blobId);
         if (chunks == null) {
-          return CompletableFuture.failedFuture(new S3Exception(S3Error.InternalError));
+          return CompletableFuture.failedFuture(new StoreException(Failure.INTERNAL));
         }
         var stored = chunks.get(chunk);
         var array = into.array().get();

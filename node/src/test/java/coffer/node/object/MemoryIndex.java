@@ -1,7 +1,5 @@
 package coffer.node.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
@@ -9,6 +7,8 @@ import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
@@ -181,7 +181,7 @@ final class MemoryIndex implements ObjectIndex {
   public CompletionStage<Void> putPart(Bucket bucket, String key, String uploadId, Extent part) {
     var known = parts.get(uploadId);
     if (known == null) {
-      return CompletableFuture.failedFuture(new S3Exception(S3Error.NoSuchUpload));
+      return CompletableFuture.failedFuture(new StoreException(Failure.NO_SUCH_UPLOAD));
     }
     known.put(part.partNumber(), part);
     return done();

@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.envelope.CustomerKey;
 import coffer.kms.envelope.SealedKey.Purpose;
 import coffer.node.bucket.SampleBucket;
 import coffer.node.index.record.Extent;
 import coffer.node.storage.BlobStore;
 import coffer.policy.Principal;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.encryption.SseAlgorithm;
@@ -123,7 +123,7 @@ final class StoredObjectsTest {
     blobs.appendsUntilFull = 0;
     var bytes = random(length);
     for (var body : List.of(new WholeBody(bytes), body(bytes, OptionalLong.of(length), 10_000))) {
-      assertEquals(S3Error.ServiceUnavailable, refused(() -> get(objects.put(put("key", body)))));
+      assertEquals(Failure.UNAVAILABLE, refused(() -> get(objects.put(put("key", body)))));
       assertNothingStored();
       blobs.appendsUntilFull = 0;
     }
@@ -176,8 +176,8 @@ final class StoredObjectsTest {
     get(objects.put(put("key", body(bytes, OptionalLong.of(bytes.length), 70_001))));
     blobs.blobs.values().iterator().next().get(1)[12] ^= 1;
     assertArrayEquals(Arrays.copyOf(bytes, CHUNK), read("key", 0, CHUNK));
-    assertEquals(S3Error.InternalError, refused(() -> read("key", CHUNK, 1)));
-    assertEquals(S3Error.InternalError, refused(() -> read("key", 0, 2 * CHUNK)));
+    assertEquals(Failure.INTERNAL, refused(() -> read("key", CHUNK, 1)));
+    assertEquals(Failure.INTERNAL, refused(() -> read("key", 0, 2 * CHUNK)));
   }
 
   @ParameterizedTest
@@ -200,17 +200,19 @@ final class StoredObjectsTest {
     blobs.blobs.clear();
     assertArrayEquals(Arrays.copyOf(bytes, 10), read("key", 0, 10));
     copy.values().iterator().next().get(0)[12] ^= 1;
-    assertEquals(S3Error.InternalError, refused(() -> read("key", 0, 10)));
+    assertEquals(Failure.INTERNAL, refused(() -> read("key", 0, 10)));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {100, SEGMENT, 4 * CHUNK})
   void failedBodyLeavesNoBlob(int length) throws Exception {
+    var ofFrontEnd = new SecurityException("wrong signature");
     var broken =
         Source.from(List.of(ByteString.fromArray(random(length))))
-            .concat(Source.failed(new S3Exception(S3Error.SignatureDoesNotMatch)));
+            .concat(Source.failed(ofFrontEnd));
     var body = new FakeBody(broken, OptionalLong.empty(), new CompletableFuture<>());
-    assertEquals(S3Error.SignatureDoesNotMatch, refused(() -> get(objects.put(put("key", body)))));
+    var failed = assertThrows(ExecutionException.class, () -> get(objects.put(put("key", body))));
+    assertEquals(ofFrontEnd, failed.getCause());
     assertNothingStored();
   }
 
@@ -218,11 +220,11 @@ final class StoredObjectsTest {
   void failedDigestLeavesNoBlob() throws Exception {
     var bytes = random(2 * CHUNK);
     CompletableFuture<Body.Digests> wrong =
-        CompletableFuture.failedFuture(new S3Exception(S3Error.BadDigest));
+        CompletableFuture.failedFuture(new StoreException(Failure.CHECKSUM_MISMATCH));
     var body =
         new FakeBody(
             Source.single(ByteString.fromArray(bytes)), OptionalLong.of(bytes.length), wrong);
-    assertEquals(S3Error.BadDigest, refused(() -> get(objects.put(put("key", body)))));
+    assertEquals(Failure.CHECKSUM_MISMATCH, refused(() -> get(objects.put(put("key", body)))));
     assertNothingStored();
   }
 
@@ -230,7 +232,7 @@ final class StoredObjectsTest {
   void bodyWithWrongLengthIsIncomplete() throws Exception {
     for (int length : List.of(99, 101)) {
       var body = body(random(length), OptionalLong.of(100), 1000);
-      assertEquals(S3Error.IncompleteBody, refused(() -> get(objects.put(put("key", body)))));
+      assertEquals(Failure.INCOMPLETE_BODY, refused(() -> get(objects.put(put("key", body)))));
     }
     assertNothingStored();
   }
@@ -240,7 +242,7 @@ final class StoredObjectsTest {
     var bytes = random(5 * CHUNK);
     blobs.appendsUntilFull = 2;
     assertEquals(
-        S3Error.ServiceUnavailable,
+        Failure.UNAVAILABLE,
         refused(
             () -> get(objects.put(put("key", body(bytes, OptionalLong.of(5 * CHUNK), 90_000))))));
     assertNothingStored();
@@ -252,14 +254,14 @@ final class StoredObjectsTest {
   @Test
   void blobIsDeletedOnlyAfterRejectedCommit() throws Exception {
     var bytes = random(CHUNK);
-    index.refusal = new S3Exception(S3Error.PreconditionFailed);
+    index.refusal = new StoreException(Failure.CONDITION_FAILED);
     assertEquals(
-        S3Error.PreconditionFailed,
+        Failure.CONDITION_FAILED,
         refused(() -> get(objects.put(put("key", body(bytes, OptionalLong.of(CHUNK), 90_000))))));
     assertNothingStored();
-    index.refusal = new S3Exception(S3Error.ServiceUnavailable);
+    index.refusal = new StoreException(Failure.UNAVAILABLE);
     assertEquals(
-        S3Error.ServiceUnavailable,
+        Failure.UNAVAILABLE,
         refused(() -> get(objects.put(put("key", body(bytes, OptionalLong.of(CHUNK), 90_000))))));
     assertEquals(1, blobs.blobs.size());
   }
@@ -278,7 +280,7 @@ final class StoredObjectsTest {
     assertArrayEquals(
         Arrays.copyOfRange(all, CHUNK, CHUNK + 50), read("key", CHUNK, 50), "across extents");
     assertEquals(
-        S3Error.InvalidWriteOffset,
+        Failure.INVALID_WRITE_OFFSET,
         refused(() -> get(objects.append(put("key", body(second, OptionalLong.empty(), 9)), 5))));
   }
 
@@ -336,7 +338,7 @@ final class StoredObjectsTest {
     index.parts.clear();
     var body = body(random(CHUNK), OptionalLong.of(CHUNK), 30_000);
     assertEquals(
-        S3Error.NoSuchUpload,
+        Failure.NO_SUCH_UPLOAD,
         refused(() -> get(uploads.putPart(BUCKET, upload, 1, body, REQUESTER))));
     assertNothingStored();
   }
@@ -379,7 +381,7 @@ final class StoredObjectsTest {
     }
     assertEquals(Purpose.DUAL_LAYER_KEY, keys.seals.getFirst().purpose());
     blobs.blobs.values().forEach(chunks -> chunks.getFirst()[5] ^= 1);
-    assertEquals(S3Error.InternalError, refused(() -> read("twice", 0, 1)));
+    assertEquals(Failure.INTERNAL, refused(() -> read("twice", 0, 1)));
   }
 
   /** Tests SSE-C, which does not use the key service. */
@@ -393,7 +395,7 @@ final class StoredObjectsTest {
     var handle = get(objects.find(BUCKET, "own", Optional.empty())).orElseThrow();
     var other = CustomerKey.copyOf(random(CustomerKey.BYTES));
     assertEquals(
-        S3Error.InternalError,
+        Failure.INTERNAL,
         refused(() -> get(handle.read(0, 1, new Requester(CALLER, Optional.of(other))))));
   }
 
@@ -484,9 +486,9 @@ final class StoredObjectsTest {
     Object run() throws Exception;
   }
 
-  private static S3Error refused(Attempt attempt) {
+  private static Failure refused(Attempt attempt) {
     var failed = assertThrows(ExecutionException.class, attempt::run);
-    return assertInstanceOf(S3Exception.class, failed.getCause()).error();
+    return assertInstanceOf(StoreException.class, failed.getCause()).failure();
   }
 
   private static <T> T get(CompletionStage<T> stage) throws Exception {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -91,7 +91,7 @@ final class StreamBufferBudgetTest {
   void longWaitFailsWithSlowDown() {
     var impatient = new StreamBufferBudget(100, Duration.ofMillis(20));
     impatient.reserve(60);
-    assertEquals(S3Error.SlowDown, refused(impatient.reserve(90)).error());
+    assertEquals(Failure.BUSY, refused(impatient.reserve(90)).failure());
     assertEquals(40, impatient.left());
   }
 
@@ -101,12 +101,12 @@ final class StreamBufferBudgetTest {
     for (int waiting = 0; waiting < 1024; waiting++) {
       assertFalse(memory.reserve(1).toCompletableFuture().isDone());
     }
-    assertEquals(S3Error.SlowDown, refused(memory.reserve(1)).error());
+    assertEquals(Failure.BUSY, refused(memory.reserve(1)).failure());
   }
 
-  private static S3Exception refused(CompletionStage<Void> stage) {
+  private static StoreException refused(CompletionStage<Void> stage) {
     CompletableFuture<Void> future = stage.toCompletableFuture();
     var failed = assertThrows(CompletionException.class, future::join);
-    return assertInstanceOf(S3Exception.class, failed.getCause());
+    return assertInstanceOf(StoreException.class, failed.getCause());
   }
 }

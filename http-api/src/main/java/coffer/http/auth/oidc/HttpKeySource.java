@@ -1,8 +1,8 @@
 package coffer.http.auth.oidc;
 
+import coffer.http.error.S3Errors;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
-import coffer.kms.stage.StageFailure;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -104,7 +104,7 @@ final class HttpKeySource implements ProviderKeyCache.KeySource {
             (answer, failure) -> {
               if (failure != null) {
                 exchange.cancel(true);
-                throw failed(reason(StageFailure.cause(failure)));
+                throw failed(reason(S3Errors.cause(failure)));
               }
               if (answer.statusCode() != 200) {
                 throw failed("it answered with status " + answer.statusCode());

@@ -2,9 +2,10 @@ package coffer.http.auth.sigv2;
 
 import coffer.http.wire.Addressing;
 import coffer.http.wire.Headers;
-import coffer.http.wire.PercentCoding;
 import coffer.http.wire.Query;
+import coffer.http.wire.RawTarget;
 import coffer.http.wire.S3Request;
+import coffer.store.text.PercentCoding;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -136,7 +137,7 @@ final class StringToSign {
     var sent = bucketOfHost(request).map(bucket -> "/" + bucket).orElse("") + request.rawPath();
     var paths = new LinkedHashSet<String>(4);
     paths.add(sent);
-    paths.add(PercentCoding.encode(PercentCoding.decode(sent, false), true));
+    paths.add(PercentCoding.encode(RawTarget.decode(sent, false), true));
     if (request.key().isEmpty() && !sent.endsWith("/")) {
       paths.add(sent + "/");
     }

@@ -1,8 +1,9 @@
 package coffer.http.auth.sigv4;
 
 import coffer.http.wire.Headers;
-import coffer.http.wire.PercentCoding;
 import coffer.http.wire.Query;
+import coffer.http.wire.RawTarget;
+import coffer.store.text.PercentCoding;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,7 +52,7 @@ public final class CanonicalRequest {
 
   /** Decodes the path once and encodes it again by S3's rules, which keep {@code /}. */
   static String path(String rawPath) {
-    return PercentCoding.encode(PercentCoding.decode(rawPath, false), true);
+    return PercentCoding.encode(RawTarget.decode(rawPath, false), true);
   }
 
   /** Encodes and sorts the query parameters, without {@code X-Amz-Signature}. */

@@ -1,8 +1,8 @@
 package coffer.http.auth.sigv4;
 
 import coffer.http.wire.Headers;
-import coffer.http.wire.PercentCoding;
 import coffer.http.wire.Query;
+import coffer.store.text.PercentCoding;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,7 +1,7 @@
 package coffer.http.observe.accesslog;
 
 import coffer.http.server.ErrorResponse;
-import coffer.http.wire.PercentCoding;
+import coffer.store.text.PercentCoding;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,7 +1,6 @@
 package coffer.http.observe.accesslog;
 
-import coffer.http.error.S3Exception;
-import coffer.http.wire.PercentCoding;
+import coffer.store.text.PercentCoding;
 import java.util.List;
 import java.util.Locale;
 
@@ -44,12 +43,11 @@ final class SecretParameters {
   }
 
   private static boolean isSecret(String written) {
-    String name;
-    try {
-      name = PercentCoding.decode(written, true).toLowerCase(Locale.ROOT);
-    } catch (S3Exception malformed) {
+    var decoded = PercentCoding.decode(written, true);
+    if (decoded.isEmpty()) {
       return true;
     }
+    var name = decoded.get().toLowerCase(Locale.ROOT);
     for (var word : WORDS) {
       if (name.contains(word) && !name.equals(PAGE)) {
         return true;

@@ -1,6 +1,7 @@
 package coffer.http.observe.delivery;
 
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.observe.accesslog.AccessLine;
 import coffer.http.observe.accesslog.AccessRecord;
@@ -17,7 +18,6 @@ import coffer.http.server.ExchangeListener;
 import coffer.http.wire.RequestFacts.DeletedKey;
 import coffer.http.wire.RequestFacts.LoggedBucket;
 import coffer.http.wire.S3Request;
-import coffer.kms.stage.StageFailure;
 import coffer.store.acl.BucketAcl;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
@@ -223,7 +223,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
             "the access logs of bucket {} cannot be delivered to bucket {} and wait in memory: {}",
             batch.source().bucket(),
             target,
-            StageFailure.cause(failed).getMessage());
+            S3Errors.cause(failed).getMessage());
       }
       return false;
     }

@@ -1,6 +1,7 @@
 package coffer.http.observe.inventory;
 
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.observe.delivery.DeliveredObjects;
 import coffer.http.observe.delivery.DeliveredObjects.Origin;
@@ -158,7 +159,8 @@ final class InventoryReport {
     try {
       return objects.info(target, key, Optional.empty()).toCompletableFuture().join();
     } catch (CompletionException failed) {
-      if (failed.getCause() instanceof S3Exception hidden && hidden.error() == S3Error.NoSuchKey) {
+      if (S3Errors.cause(failed) instanceof S3Exception hidden
+          && hidden.error() == S3Error.NoSuchKey) {
         return Optional.empty();
       }
       throw failed;

@@ -2,12 +2,12 @@ package coffer.http.observe.inventory;
 
 import coffer.http.s3.configuration.InventoryConfiguration;
 import coffer.http.s3.header.XmlDates;
-import coffer.http.wire.PercentCoding;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.SseAlgorithm;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Objects.ListedVersion;
+import coffer.store.text.PercentCoding;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package coffer.http.observe.inventory;
 
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.observe.delivery.DeliveredObjects;
 import coffer.http.s3.configuration.InventoryConfiguration;
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.ring.KeyRing;
-import coffer.kms.stage.StageFailure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.Buckets;
@@ -187,7 +187,7 @@ public final class InventoryRun {
             "inventory {} of bucket {} cannot be delivered, trying again: {}",
             order.configuration().id(),
             order.source().name(),
-            StageFailure.cause(failed).getMessage());
+            S3Errors.cause(failed).getMessage());
       }
       return Optional.empty();
     }

@@ -2,6 +2,7 @@ package coffer.http.observe.trail;
 
 import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.kms.JsonResponse;
 import coffer.http.kms.KmsEndpoint;
@@ -15,7 +16,6 @@ import coffer.http.observe.audit.AuditTrail.Page;
 import coffer.http.observe.trail.TrailException.Code;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.StageFailure;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,7 +93,7 @@ public final class TrailEndpoint {
     }
     return page.handle(
         (found, failure) -> {
-          var refused = failure == null ? null : refused(StageFailure.cause(failure));
+          var refused = failure == null ? null : refused(S3Errors.cause(failure));
           audit.recordServiceCall(
               call,
               parameters,

@@ -10,6 +10,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.acl.RequestedAcl;
 import coffer.http.s3.header.CopySourceHeader;
+import coffer.http.wire.Tagging;
 import coffer.http.wire.sse.EncryptionHeaders;
 import coffer.kms.service.S3Keys;
 import coffer.policy.ConditionValues;
@@ -358,7 +359,9 @@ record S3CallContext(ServerContext server, S3Call call, PolicyResource resource,
     boolean ignored =
         header(CopySourceHeader.NAME).isPresent()
             && header("x-amz-tagging-directive").filter("REPLACE"::equals).isEmpty();
-    return subject.given().orElseGet(() -> ignored ? TagSet.NONE : TagSet.of(call.request()));
+    return subject
+        .given()
+        .orElseGet(() -> ignored ? TagSet.NONE : Tagging.ofHeader(call.request()));
   }
 
   private static List<String> valuesOf(Map<String, String> tags, String name) {

@@ -4,6 +4,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.Headers;
 import coffer.http.wire.XmlBodies;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.acl.Acl.Grant;
 import coffer.store.acl.Grantee;
@@ -65,7 +66,7 @@ public record AclBody(Optional<String> owner, RequestedAcl acl) {
   private static XmlElement read(byte[] body) {
     try {
       return XmlBodies.ACL.read(body);
-    } catch (S3Exception malformed) {
+    } catch (StoreException malformed) {
       var message = malformed.getMessage();
       throw new S3Exception(
           S3Error.MalformedACLError,

@@ -3,6 +3,7 @@ package coffer.http.s3.encryption;
 import coffer.http.auth.Caller;
 import coffer.http.auth.SessionTicket;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.encryption.EncryptionOutcome.Refuse;
 import coffer.http.s3.encryption.EncryptionOutcome.Use;
@@ -13,7 +14,6 @@ import coffer.http.wire.sse.EncryptionHeaders;
 import coffer.kms.envelope.CustomerKey;
 import coffer.kms.key.KmsException;
 import coffer.kms.service.S3Keys;
-import coffer.kms.stage.StageFailure;
 import coffer.policy.Principal;
 import coffer.store.bucket.BlockedEncryption;
 import coffer.store.bucket.Bucket;
@@ -177,7 +177,7 @@ public final class EncryptionDecider {
         .handle(
             (usable, failure) -> {
               if (failure != null && !(explicit.isEmpty() && isUnusableKey(failure))) {
-                throw new CompletionException(StageFailure.cause(failure));
+                throw new CompletionException(S3Errors.cause(failure));
               }
               return explicit;
             });
@@ -189,7 +189,7 @@ public final class EncryptionDecider {
    * bucket.
    */
   private static boolean isUnusableKey(Throwable failure) {
-    return StageFailure.cause(failure) instanceof KmsException refusal
+    return S3Errors.cause(failure) instanceof KmsException refusal
         && UNUSABLE_KEY_CODES.contains(refusal.code());
   }
 

@@ -1,7 +1,7 @@
 package coffer.http.s3.form;
 
 import coffer.http.auth.sigv4.SignedPolicy;
-import coffer.http.wire.PercentCoding;
+import coffer.store.text.PercentCoding;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

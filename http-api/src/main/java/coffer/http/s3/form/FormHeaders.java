@@ -3,6 +3,7 @@ package coffer.http.s3.form;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.Headers;
+import coffer.http.wire.Tagging;
 import coffer.store.object.TagSet;
 import coffer.store.text.Ascii;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,7 @@ final class FormHeaders {
             put(
                 headers,
                 TagSet.HEADER,
-                TagSet.parse(value.getBytes(StandardCharsets.UTF_8), TagSet.OF_OBJECT_MAX)
+                Tagging.parse(value.getBytes(StandardCharsets.UTF_8), TagSet.OF_OBJECT_MAX)
                     .header());
         default -> {
           if (SAME.contains(name) || PREFIXES.stream().anyMatch(name::startsWith)) {

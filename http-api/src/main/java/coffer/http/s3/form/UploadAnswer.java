@@ -2,9 +2,9 @@ package coffer.http.s3.form;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.wire.PercentCoding;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import coffer.store.text.PercentCoding;
 import coffer.store.text.XmlWriter;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,6 +1,7 @@
 package coffer.http.s3.header;
 
-import coffer.http.wire.PercentCoding;
+import coffer.http.wire.RawTarget;
+import coffer.store.text.PercentCoding;
 import java.util.Optional;
 
 /**
@@ -30,7 +31,7 @@ public record CopySourceHeader(String path, Optional<String> versionId) {
     if (encoded.contains(VERSION)) {
       throw NumberParameters.invalid(NAME, header, "The source names two versions.");
     }
-    var path = PercentCoding.decode(encoded, true);
+    var path = RawTarget.decode(encoded, true);
     return new CopySourceHeader(path.startsWith("/") ? path.substring(1) : path, version);
   }
 }

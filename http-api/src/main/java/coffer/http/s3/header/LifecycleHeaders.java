@@ -1,8 +1,7 @@
 package coffer.http.s3.header;
 
-import coffer.http.error.S3Exception;
-import coffer.http.wire.PercentCoding;
 import coffer.policy.ParsedDocuments;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.LifecycleConfiguration;
@@ -10,6 +9,7 @@ import coffer.store.bucket.LifecycleConfiguration.Rule;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.TagSet;
 import coffer.store.object.Uploads.Upload;
+import coffer.store.text.PercentCoding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -115,7 +115,7 @@ public final class LifecycleHeaders {
   private static List<Rule> parse(String lifecycle) {
     try {
       return LifecycleConfiguration.parse(lifecycle).rules();
-    } catch (S3Exception notInForce) {
+    } catch (StoreException notInForce) {
       return List.of();
     }
   }

@@ -1,7 +1,7 @@
 package coffer.http.s3.website;
 
-import coffer.http.wire.PercentCoding;
 import coffer.store.text.Ascii;
+import coffer.store.text.PercentCoding;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;

@@ -4,16 +4,17 @@ import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.sigv4.PayloadSigning;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.configuration.LoggingConfiguration;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.Headers;
-import coffer.http.wire.PercentCoding;
+import coffer.http.wire.RawTarget;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.StageFailure;
 import coffer.policy.ParsedDocuments;
 import coffer.store.bucket.Bucket;
+import coffer.store.text.PercentCoding;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ public final class WebsitePage {
           S3Error.MethodNotAllowed.message(),
           Map.of("Method", request.method(), "ResourceType", "OBJECT", "Allow", "GET, HEAD"));
     }
-    var key = PercentCoding.decode(request.rawPath().substring(1), false);
+    var key = RawTarget.decode(request.rawPath().substring(1), false);
     return finding.thenCompose(
         found -> {
           found.ifPresent(
@@ -102,7 +103,7 @@ public final class WebsitePage {
     return page(document)
         .exceptionallyCompose(
             failure ->
-                StageFailure.cause(failure) instanceof S3Exception refused
+                S3Errors.cause(failure) instanceof S3Exception refused
                     ? failed(site, key, folder, refused)
                     : CompletableFuture.failedStage(failure));
   }

@@ -1,9 +1,8 @@
 package coffer.http.s3.configuration;
 
+import static coffer.http.fakes.Refusals.refusalOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.error.S3Exception;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.LifecycleConfiguration;
 import coffer.store.bucket.TransitionMinimum;
@@ -90,7 +89,7 @@ final class LifecycleRequestTest {
   }
 
   private static void assertRefused(BucketKind kind, String rule, String code) {
-    var refused = assertThrows(S3Exception.class, () -> check(kind, rule));
+    var refused = refusalOf(() -> check(kind, rule));
     assertEquals(code, refused.error().code());
   }
 
@@ -107,6 +106,6 @@ final class LifecycleRequestTest {
       assertEquals(LifecycleConfiguration.parse(xml), LifecycleConfiguration.parse(kept));
     }
     assertEquals(TransitionMinimum.ALL_128K, TransitionMinimum.of(Optional.empty()));
-    assertThrows(S3Exception.class, () -> TransitionMinimum.of(Optional.of("none")));
+    refusalOf(() -> TransitionMinimum.of(Optional.of("none")));
   }
 }

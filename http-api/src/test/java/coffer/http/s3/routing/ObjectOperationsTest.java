@@ -12,6 +12,7 @@ import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.sigv4.PayloadSigning;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.object.FakeBuckets;
@@ -466,7 +467,7 @@ class ObjectOperationsTest {
 
   private static void assertRefused(S3Error expected, S3Operation operation, S3Call call) {
     var failure = assertThrows(CompletionException.class, () -> run(operation, call));
-    var refusal = assertInstanceOf(S3Exception.class, failure.getCause());
+    var refusal = assertInstanceOf(S3Exception.class, S3Errors.cause(failure));
     assertEquals(expected, refusal.error(), refusal.getMessage());
   }
 

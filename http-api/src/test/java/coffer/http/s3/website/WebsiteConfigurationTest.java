@@ -1,9 +1,8 @@
 package coffer.http.s3.website;
 
+import static coffer.http.fakes.Refusals.refusalOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.error.S3Exception;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -88,7 +87,7 @@ final class WebsiteConfigurationTest {
         INDEX + "<Unknown/>",
       })
   void invalidConfigurationsAreRefused(String content) {
-    assertThrows(S3Exception.class, () -> check(content));
+    refusalOf(() -> check(content));
   }
 
   @ParameterizedTest
@@ -104,6 +103,6 @@ final class WebsiteConfigurationTest {
       })
   void invalidRulesAreRefused(String content) {
     check(rule("<Redirect><HostName>o</HostName></Redirect>"));
-    assertThrows(S3Exception.class, () -> check(rule(content)));
+    refusalOf(() -> check(rule(content)));
   }
 }

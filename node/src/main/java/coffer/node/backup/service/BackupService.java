@@ -1,6 +1,5 @@
 package coffer.node.backup.service;
 
-import coffer.http.error.S3Exception;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.IndexNode;
@@ -11,6 +10,7 @@ import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.store.StoreException;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -214,7 +214,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
 
   private static String reason(Exception failed) {
     return switch (StageFailure.cause(failed)) {
-      case S3Exception refused -> String.valueOf(refused.getMessage());
+      case StoreException refused -> String.valueOf(refused.getMessage());
       case IOException broken -> String.valueOf(broken.getMessage());
       default -> {
         LOG.error("a call of a backup failed", failed);

@@ -1,11 +1,11 @@
 package coffer.node.cluster.credentials;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.identity.Identities;
 import java.util.concurrent.CompletionException;
@@ -39,7 +39,7 @@ public final class RootUser implements AutoCloseable {
    * @param saved the credentials in the file
    * @param file replaces the content of the file
    * @param configured the identities for given root credentials
-   * @param allFollow fails with {@link S3Exception} unless all other nodes say that they know
+   * @param allFollow fails with {@link StoreException} unless all other nodes say that they know
    *     rotations
    */
   public RootUser(
@@ -69,8 +69,8 @@ public final class RootUser implements AutoCloseable {
     try {
       allFollow.get().toCompletableFuture().join();
     } catch (CompletionException failed) {
-      if (StageFailure.cause(failed) instanceof S3Exception refusal
-          && refusal.error() == S3Error.NotImplemented) {
+      if (StageFailure.cause(failed) instanceof StoreException refusal
+          && refusal.failure() == Failure.NOT_SUPPORTED) {
         return new Rotation.Failed("nothing was changed. " + refusal.getMessage());
       }
       // Credentials that have leaked cannot wait for a node that is down.

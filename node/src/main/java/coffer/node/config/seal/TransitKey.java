@@ -1,9 +1,9 @@
 package coffer.node.config.seal;
 
-import coffer.http.wire.PercentCoding;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.WrappingKey;
+import coffer.store.text.PercentCoding;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

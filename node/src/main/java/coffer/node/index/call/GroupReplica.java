@@ -11,7 +11,7 @@ public interface GroupReplica {
    * Carries out the call if this replica leads.
    *
    * @param id of a write; empty when it is never retried
-   * @return fails with {@link coffer.http.error.S3Exception}, or {@link NotLeadingException}
+   * @return fails with {@link coffer.store.StoreException}, or {@link NotLeadingException}
    */
   CompletionStage<IndexReply> carryOut(IndexCall call, Optional<CallId> id);
 
@@ -29,7 +29,7 @@ public interface GroupReplica {
    *
    * @param position the log index that must have been applied
    * @return empty when it has not, or when the rows cannot be read; fails with {@link
-   *     coffer.http.error.S3Exception}
+   *     coffer.store.StoreException}
    */
   CompletionStage<Optional<IndexReply>> readFollowing(IndexCall.Read call, long position);
 

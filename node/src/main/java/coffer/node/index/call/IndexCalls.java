@@ -11,7 +11,7 @@ public interface IndexCalls {
   /**
    * Calls the leader of {@code group}, retrying until it answers.
    *
-   * @return fails with {@link coffer.http.error.S3Exception}: ServiceUnavailable when there was no
+   * @return fails with {@link coffer.store.StoreException}: ServiceUnavailable when there was no
    *     answer within {@code deadline}, SlowDown when too many calls are waiting
    */
   CompletionStage<IndexReply> call(String group, IndexCall call, Duration deadline);

@@ -1,13 +1,13 @@
 package coffer.node.index.call;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.kms.stage.Timeouts;
 import coffer.node.index.call.IndexCodec.MalformedCallException;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,7 +106,7 @@ public final class IndexClient implements IndexCalls {
   public CompletionStage<IndexReply> call(String group, IndexCall call, Duration deadline) {
     if (waiting.incrementAndGet() > CALLS_MAX) {
       waiting.decrementAndGet();
-      return CompletableFuture.failedFuture(new S3Exception(S3Error.SlowDown));
+      return CompletableFuture.failedFuture(new StoreException(Failure.BUSY));
     }
     var until = parts.nanoTime().getAsLong() + deadline.toNanos();
     var answer =
@@ -186,7 +186,7 @@ public final class IndexClient implements IndexCalls {
       try {
         var left = deadline - parts.nanoTime().getAsLong();
         if (closed || left <= 0) {
-          answer.completeExceptionally(new S3Exception(S3Error.ServiceUnavailable));
+          answer.completeExceptionally(new StoreException(Failure.UNAVAILABLE));
           return;
         }
         var here = parts.replicas().get(group);
@@ -254,7 +254,7 @@ public final class IndexClient implements IndexCalls {
         try {
           body = IndexCodec.encode(call, id);
         } catch (MalformedCallException tooLong) {
-          throw new S3Exception(S3Error.InvalidRequest, "The request is too large.");
+          throw new StoreException(Failure.INVALID_REQUEST, "The request is too large.");
         }
         encoded = body;
       }
@@ -291,7 +291,7 @@ public final class IndexClient implements IndexCalls {
         case REFUSED -> {
           if (failed.status() < 500 && !LATER_STATUS.contains(failed.status())) {
             LOG.error("an index call was refused with status {}", failed.status());
-            answer.completeExceptionally(new S3Exception(S3Error.InternalError));
+            answer.completeExceptionally(new StoreException(Failure.INTERNAL));
             return;
           }
           LeaderHint.parse(String.valueOf(failed.getMessage()))

@@ -1,12 +1,12 @@
 package coffer.node.index.call;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.IndexCodec.MalformedCallException;
 import coffer.node.index.call.IndexCodec.Sent;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerHandler;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +65,7 @@ public final class IndexHandler implements PeerHandler {
       return new Answer.Whole(IndexCodec.encode(reply));
     } catch (MalformedCallException tooLong) {
       LOG.error("cannot send an index reply", tooLong);
-      return refused(new S3Exception(S3Error.InternalError));
+      return refused(new StoreException(Failure.INTERNAL));
     }
   }
 
@@ -74,14 +74,14 @@ public final class IndexHandler implements PeerHandler {
     if (why instanceof NotLeadingException) {
       return elsewhere(Optional.of(replica));
     }
-    if (why instanceof S3Exception refusal) {
+    if (why instanceof StoreException refusal) {
       return refused(refusal);
     }
     LOG.error("an index call failed", why);
-    return refused(new S3Exception(S3Error.InternalError));
+    return refused(new StoreException(Failure.INTERNAL));
   }
 
-  static Answer refused(S3Exception refusal) {
+  static Answer refused(StoreException refusal) {
     return new Answer.Whole(IndexCodec.encode(IndexReply.Refused.of(refusal)));
   }
 

@@ -1,15 +1,14 @@
 package coffer.node.index.call;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,23 +54,19 @@ public sealed interface IndexReply {
   record Announced(String founder) implements IndexReply {}
 
   /**
-   * An {@link S3Exception} on the wire.
+   * A {@link StoreException} on the wire.
    *
-   * @param error the name of an {@link S3Error}; unknown names are read as InternalError
+   * @param error see {@link Failure#wireName}
    */
   record Refused(String error, String message, Map<String, String> details) implements IndexReply {
 
-    static Refused of(S3Exception refusal) {
+    static Refused of(StoreException refusal) {
       return new Refused(
-          refusal.error().name(), String.valueOf(refusal.getMessage()), refusal.details());
+          refusal.failure().wireName(), String.valueOf(refusal.getMessage()), refusal.details());
     }
 
-    S3Exception exception() {
-      return Arrays.stream(S3Error.values())
-          .filter(known -> known.name().equals(error))
-          .findFirst()
-          .map(known -> new S3Exception(known, message, details))
-          .orElseGet(() -> new S3Exception(S3Error.InternalError));
+    StoreException exception() {
+      return new StoreException(Failure.ofWireName(error), message, details);
     }
   }
 }

@@ -1,9 +1,9 @@
 package coffer.node.index.call;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.ClusterLevel;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,7 +22,7 @@ public record OutdatedCallers(ClusterLevel level, PeerHandler index) implements 
     if (refusal.isEmpty()) {
       return index.handle(call);
     }
-    var refused = new S3Exception(S3Error.ServiceUnavailable, refusal.get());
+    var refused = new StoreException(Failure.UNAVAILABLE, refusal.get());
     return CompletableFuture.completedStage(IndexHandler.refused(refused));
   }
 }

@@ -1,11 +1,11 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -27,7 +27,7 @@ final class BucketDecisions {
   static void require(IndexView view, Bucket bucket) {
     var present = view.get(RowKeys.bucket(bucket.name())).map(BucketCodec::id);
     if (!present.equals(Optional.of(bucket.id()))) {
-      throw new S3Exception(S3Error.NoSuchBucket);
+      throw new StoreException(Failure.NO_SUCH_BUCKET);
     }
   }
 
@@ -64,7 +64,7 @@ final class BucketDecisions {
     switch (bucket.kind()) {
       case DIRECTORY -> {
         if (anyUnder(view, RowKeys.uploads(bucket.id()))) {
-          throw new S3Exception(S3Error.BucketNotEmpty);
+          throw new StoreException(Failure.BUCKET_NOT_EMPTY);
         }
       }
       case GENERAL_PURPOSE -> abortAll(view, bucket, changes, now);
@@ -72,10 +72,10 @@ final class BucketDecisions {
     return done(changes);
   }
 
-  private static S3Exception notEmpty(Bucket bucket) {
-    var message = S3Error.BucketNotEmpty.message();
-    return new S3Exception(
-        S3Error.BucketNotEmpty,
+  private static StoreException notEmpty(Bucket bucket) {
+    var message = Failure.BUCKET_NOT_EMPTY.message();
+    return new StoreException(
+        Failure.BUCKET_NOT_EMPTY,
         bucket.versioning().isEmpty()
             ? message
             : message + ". You must delete all versions in the bucket.");
@@ -92,7 +92,7 @@ final class BucketDecisions {
         OtherChecksums.drop(view, changes, bucket.id(), group);
         changes.delete(cursor.key());
         if (changes.bytes() > ABORTED_BYTES_MAX) {
-          throw new S3Exception(S3Error.BucketNotEmpty);
+          throw new StoreException(Failure.BUCKET_NOT_EMPTY);
         }
       }
     }

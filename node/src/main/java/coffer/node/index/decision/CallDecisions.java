@@ -22,7 +22,7 @@ public final class CallDecisions {
   private CallDecisions() {}
 
   /**
-   * The changes and the answer of a write; fails with {@link coffer.http.error.S3Exception} when it
+   * The changes and the answer of a write; fails with {@link coffer.store.StoreException} when it
    * is refused.
    */
   public static Decision<IndexReply> decide(
@@ -97,7 +97,7 @@ public final class CallDecisions {
     };
   }
 
-  /** The answer of a read; fails with {@link coffer.http.error.S3Exception} when it is refused. */
+  /** The answer of a read; fails with {@link coffer.store.StoreException} when it is refused. */
   public static IndexReply read(IndexView view, IndexCall.Read read) {
     return switch (read) {
       case IndexCall.FindBucket(var name) ->

@@ -1,7 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
@@ -11,6 +9,8 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.ChecksumMath;
@@ -105,7 +105,7 @@ final class CompleteDecision {
     var key = complete.upload().key();
     var row =
         view.get(RowKeys.completed(complete.bucket().id(), key, complete.upload().uploadId()))
-            .orElseThrow(() -> new S3Exception(S3Error.NoSuchUpload));
+            .orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD));
     var reader = GarbageDecisions.readExpiring(row);
     var made = ObjectRow.decode(key, reader.bytes());
     boolean same =
@@ -113,8 +113,8 @@ final class CompleteDecision {
             ? new CompletionDigest(reader.string(), reader.string()).isRepeatedBy(complete)
             : listsExtents(view, complete, made);
     if (!same || complete.size().orElse(made.info().size()) != made.info().size()) {
-      throw new S3Exception(
-          S3Error.NoSuchUpload,
+      throw new StoreException(
+          Failure.NO_SUCH_UPLOAD,
           "The upload has been completed, with other parts or checksums than these.");
     }
     return new ObjectRecord(made.info(), List.of());
@@ -150,12 +150,12 @@ final class CompleteDecision {
 
   private static void checkOrder(Complete complete) {
     if (complete.parts().isEmpty()) {
-      throw new S3Exception(S3Error.MalformedXML);
+      throw new StoreException(Failure.MALFORMED_DOCUMENT);
     }
     var before = 0;
     for (var part : complete.parts()) {
       if (part.number() <= before || (complete.consecutive() && part.number() != before + 1)) {
-        throw new S3Exception(S3Error.InvalidPartOrder);
+        throw new StoreException(Failure.INVALID_PART_ORDER);
       }
       before = part.number();
     }
@@ -197,10 +197,10 @@ final class CompleteDecision {
         && listed.checksum().stream().allMatch(sent -> known.match(sent, ofUpload));
   }
 
-  private static S3Exception invalidPart(ListedPart listed, String uploadId) {
-    return new S3Exception(
-        S3Error.InvalidPart,
-        S3Error.InvalidPart.message(),
+  private static StoreException invalidPart(ListedPart listed, String uploadId) {
+    return new StoreException(
+        Failure.INVALID_PART,
+        Failure.INVALID_PART.message(),
         Map.of(
             "ETag",
             listed.bareEtag(),
@@ -215,9 +215,9 @@ final class CompleteDecision {
     for (var part : parts) {
       size += part.plainLength();
       if (part != parts.getLast() && part.plainLength() < PART_BYTES_MIN) {
-        throw new S3Exception(
-            S3Error.EntityTooSmall,
-            S3Error.EntityTooSmall.message(),
+        throw new StoreException(
+            Failure.PART_TOO_SMALL,
+            Failure.PART_TOO_SMALL.message(),
             Map.of(
                 "ProposedSize", String.valueOf(part.plainLength()),
                 "MinSizeAllowed", String.valueOf(PART_BYTES_MIN),
@@ -226,11 +226,11 @@ final class CompleteDecision {
       }
     }
     if (size > OBJECT_BYTES_MAX) {
-      throw new S3Exception(S3Error.EntityTooLarge);
+      throw new StoreException(Failure.OBJECT_TOO_LARGE);
     }
     if (complete.size().isPresent() && complete.size().getAsLong() != size) {
-      throw new S3Exception(
-          S3Error.InvalidRequest,
+      throw new StoreException(
+          Failure.INVALID_REQUEST,
           "The provided 'x-amz-mp-object-size' header value %d does not match what was computed: %d"
               .formatted(complete.size().getAsLong(), size));
     }

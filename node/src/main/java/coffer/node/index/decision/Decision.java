@@ -5,7 +5,7 @@ import java.util.function.Function;
 
 /**
  * The outcome of a call: the rows to change and the answer to give once they are durable. A refused
- * call throws {@link coffer.http.error.S3Exception} instead.
+ * call throws {@link coffer.store.StoreException} instead.
  */
 public record Decision<R>(RowChanges changes, R result) {
 

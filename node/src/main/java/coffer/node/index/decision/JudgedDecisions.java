@@ -1,12 +1,12 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Judged;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.VersionRow;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.TagSet;
 import java.util.Arrays;
@@ -65,7 +65,7 @@ final class JudgedDecisions {
                         .map(newest -> Judged.latest(newest.version().id(), newest.made()))
                         .orElse("")));
     if (same.filter(now -> !now.equals(judged)).isPresent()) {
-      throw new S3Exception(S3Error.PreconditionFailed);
+      throw new StoreException(Failure.CONDITION_FAILED);
     }
   }
 

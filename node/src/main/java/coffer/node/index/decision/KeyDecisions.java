@@ -1,7 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
@@ -10,6 +8,8 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import java.time.Instant;
 import java.util.Arrays;
@@ -56,8 +56,8 @@ final class KeyDecisions {
               return row.under(keys.encryption(), keys.sealedKey());
             });
     if (streams.bytes() > CHANGES_BYTES_MAX) {
-      throw new S3Exception(
-          S3Error.InvalidRequest,
+      throw new StoreException(
+          Failure.INVALID_REQUEST,
           "The object has too many parts for UpdateObjectEncryption: copy it instead.");
     }
     decision.changes().addAll(streams);
@@ -67,9 +67,9 @@ final class KeyDecisions {
   private static void requireUnlocked(ObjectRow row, Supplier<Optional<Instant>> trusted) {
     try {
       LockDecisions.requireDeletable(Optional.of(row), false, trusted);
-    } catch (S3Exception locked) {
-      throw new S3Exception(
-          S3Error.AccessDenied,
+    } catch (StoreException locked) {
+      throw new StoreException(
+          Failure.FORBIDDEN,
           "The encryption type for the specified object can't be updated because that object is"
               + " protected by S3 Object Lock.");
     }
@@ -82,7 +82,7 @@ final class KeyDecisions {
       same = Arrays.equals(extents.get(at).wrappedKey(), keys.before().get(at));
     }
     if (!same) {
-      throw new S3Exception(S3Error.ConditionalRequestConflict);
+      throw new StoreException(Failure.CONFLICT);
     }
   }
 

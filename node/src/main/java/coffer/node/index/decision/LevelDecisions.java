@@ -1,7 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.LevelCodec;
 import coffer.node.index.row.RowChanges;
@@ -10,6 +8,8 @@ import coffer.node.peer.Member;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.level.Sighting;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class LevelDecisions {
         stated.orElse(Math.min(stored.of(member.nodeId()), FeatureLevel.DOCUMENTS.number()));
     var refusal = stored.refusal(level);
     if (refusal.isPresent()) {
-      throw new S3Exception(S3Error.InvalidRequest, refusal.get());
+      throw new StoreException(Failure.INVALID_REQUEST, refusal.get());
     }
     var announced = MemberDecisions.announce(view, member);
     var changes = announced.changes();

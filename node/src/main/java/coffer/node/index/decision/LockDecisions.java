@@ -1,10 +1,10 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Versioning;
 import coffer.store.lock.LockChange;
@@ -59,8 +59,8 @@ final class LockDecisions {
     return ObjectLock.of(row.info().headers());
   }
 
-  private static S3Exception locked() {
-    return new S3Exception(S3Error.AccessDenied, LOCKED);
+  private static StoreException locked() {
+    return new StoreException(Failure.FORBIDDEN, LOCKED);
   }
 
   private static boolean isGovernance(Retention retention) {
@@ -129,12 +129,12 @@ final class LockDecisions {
     boolean before = ObjectLockConfiguration.isOn(present);
     boolean after = ObjectLockConfiguration.isOn(changed);
     if (before && !after) {
-      throw new S3Exception(
-          S3Error.InvalidBucketState, "Object Lock cannot be turned off for this bucket.");
+      throw new StoreException(
+          Failure.INVALID_BUCKET_STATE, "Object Lock cannot be turned off for this bucket.");
     }
     if (after && !changed.versioning().equals(Optional.of(Versioning.ENABLED))) {
-      throw new S3Exception(
-          S3Error.InvalidBucketState,
+      throw new StoreException(
+          Failure.INVALID_BUCKET_STATE,
           before
               ? "An Object Lock configuration is present on this bucket, so the versioning state"
                   + " cannot be changed."

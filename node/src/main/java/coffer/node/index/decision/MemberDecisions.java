@@ -1,13 +1,13 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.MemberCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
 import coffer.node.peer.Member.State;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,10 +61,10 @@ public final class MemberDecisions {
     var present = all(view);
     var own = present.stream().filter(each -> each.nodeId().equals(member.nodeId())).findFirst();
     if (own.isPresent() && !own.get().zone().equals(member.zone())) {
-      throw new S3Exception(S3Error.InvalidRequest, "A node never changes its zone.");
+      throw new StoreException(Failure.INVALID_REQUEST, "A node never changes its zone.");
     }
     if (own.isEmpty() && present.size() >= MEMBERS_MAX) {
-      throw new S3Exception(S3Error.InvalidRequest, "The cluster has too many nodes.");
+      throw new StoreException(Failure.INVALID_REQUEST, "The cluster has too many nodes.");
     }
     var changes = new RowChanges();
     var remaining = new ArrayList<>(present);
@@ -130,7 +130,7 @@ public final class MemberDecisions {
         || member.port() < 1
         || member.port() > PORT_MAX
         || member.url().length() > URL_CHARS_MAX) {
-      throw new S3Exception(S3Error.InvalidRequest, "The node's description is not valid.");
+      throw new StoreException(Failure.INVALID_REQUEST, "The node's description is not valid.");
     }
   }
 

@@ -1,7 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
@@ -11,6 +9,8 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
@@ -158,7 +158,7 @@ final class ObjectDecisions {
     Conditions.checkWrite(condition, present.map(ObjectRow::info));
     if (present.isEmpty()) {
       if (offset != 0) {
-        throw new S3Exception(S3Error.InvalidWriteOffset);
+        throw new StoreException(Failure.INVALID_WRITE_OFFSET);
       }
       var fresh = ObjectRow.of(draft);
       return replacing(view, bucket, present, draft, fresh, now)
@@ -170,13 +170,13 @@ final class ObjectDecisions {
   private static Decision<ObjectRecord> appendTo(
       IndexView view, Bucket bucket, ObjectRow row, ObjectRecord draft, long offset) {
     if (offset != row.info().size()) {
-      throw new S3Exception(S3Error.InvalidWriteOffset);
+      throw new StoreException(Failure.INVALID_WRITE_OFFSET);
     }
     if (!sameEncryption(row.info().encryption(), draft.info().encryption())) {
-      throw new S3Exception(S3Error.EncryptionTypeMismatch);
+      throw new StoreException(Failure.ENCRYPTION_MISMATCH);
     }
     if (row.extents() >= PARTS_MAX) {
-      throw new S3Exception(S3Error.TooManyParts);
+      throw new StoreException(Failure.TOO_MANY_PARTS);
     }
     var added = numbered(draft.extents().getFirst(), row.lastNumber() + 1);
     var group = row.extents() == 0 ? added.streamId() : row.group();
@@ -232,8 +232,8 @@ final class ObjectDecisions {
     var before = old.checksum().get();
     var more = added.checksum().get();
     if (before.algorithm() != more.algorithm()) {
-      throw new S3Exception(
-          S3Error.InvalidRequest,
+      throw new StoreException(
+          Failure.INVALID_REQUEST,
           "Checksum Type mismatch occurred, expected checksum Type: %s, actual checksum Type: %s"
               .formatted(before.algorithm().wireName(), more.algorithm().wireName()));
     }

@@ -1,13 +1,13 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowWriter;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.object.Objects.Rename;
 import coffer.store.object.WriteCondition;
 import java.security.MessageDigest;
@@ -35,7 +35,7 @@ final class RenameDecision {
     }
     var source =
         ObjectDecisions.row(view, bucket, rename.sourceKey())
-            .orElseThrow(() -> new S3Exception(S3Error.NoSuchKey));
+            .orElseThrow(() -> new StoreException(Failure.NO_SUCH_KEY));
     Conditions.checkSource(rename.sourceCondition(), source.info());
     var target = ObjectDecisions.row(view, bucket, rename.key());
     Conditions.checkDestination(rename.condition(), target.map(ObjectRow::info));
@@ -59,7 +59,7 @@ final class RenameDecision {
     var row = remembered.get();
     var known = GarbageDecisions.readExpiring(row).raw(DIGEST_BYTES);
     if (!MessageDigest.isEqual(known, digest(rename))) {
-      throw new S3Exception(S3Error.IdempotencyParameterMismatch);
+      throw new StoreException(Failure.TOKEN_REUSED);
     }
     return true;
   }

@@ -1,7 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.IndexView;
@@ -10,6 +8,8 @@ import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.Optional;
 
 /**
@@ -58,7 +58,7 @@ public final class RestoreDecision {
     if (key[0] == RowKeys.BUCKET
         && present.isPresent()
         && !BucketCodec.id(present.get()).equals(BucketCodec.id(value))) {
-      throw new S3Exception(S3Error.BucketAlreadyExists);
+      throw new StoreException(Failure.BUCKET_EXISTS);
     }
     return present.isEmpty();
   }
@@ -69,7 +69,8 @@ public final class RestoreDecision {
       return false;
     }
     if (ExtentCodec.blobId(value).filter(id -> GarbageDecisions.isGarbage(view, id)).isPresent()) {
-      throw new S3Exception(S3Error.InvalidRequest, "The data was restored and deleted already.");
+      throw new StoreException(
+          Failure.INVALID_REQUEST, "The data was restored and deleted already.");
     }
     return true;
   }

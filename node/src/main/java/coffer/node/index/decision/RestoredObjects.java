@@ -1,7 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.RestorePlacement;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
@@ -10,6 +8,8 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowReader;
 import coffer.node.index.row.RowWriter;
 import coffer.node.index.row.VersionRow;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -69,7 +69,7 @@ public record RestoredObjects(
   Bucket bucketIn(IndexView view) {
     return BucketDecisions.find(view, bucket)
         .filter(found -> found.id().equals(bucketId))
-        .orElseThrow(() -> new S3Exception(S3Error.NoSuchBucket));
+        .orElseThrow(() -> new StoreException(Failure.NO_SUCH_BUCKET));
   }
 
   List<Item> items() {

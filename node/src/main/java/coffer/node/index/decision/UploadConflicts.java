@@ -1,10 +1,10 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Uploads.Upload;
 import coffer.store.object.WriteCondition;
@@ -47,9 +47,9 @@ final class UploadConflicts {
     // Uploads that an earlier release began have no such header.
     var before = upload.headers().get(ObjectRow.REPLACED);
     if (conditional && before != null && !before.equals(identity(present))) {
-      throw new S3Exception(
-          S3Error.ConditionalRequestConflict,
-          S3Error.ConditionalRequestConflict.message(),
+      throw new StoreException(
+          Failure.CONFLICT,
+          Failure.CONFLICT.message(),
           Map.of(
               "Condition",
               condition.ifMatch().isPresent() ? "If-Match" : "If-None-Match",

@@ -1,7 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.UploadRecord;
@@ -10,6 +8,8 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.UploadCodec;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.object.Uploads;
@@ -30,7 +30,7 @@ final class UploadDecisions {
 
   private static UploadRecord require(IndexView view, Bucket bucket, String key, String uploadId) {
     return find(view, bucket, key, uploadId)
-        .orElseThrow(() -> new S3Exception(S3Error.NoSuchUpload));
+        .orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD));
   }
 
   static Decision<Void> create(IndexView view, Bucket bucket, UploadRecord record) {

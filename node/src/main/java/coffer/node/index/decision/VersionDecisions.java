@@ -1,7 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.row.IndexView;
@@ -10,6 +8,8 @@ import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.acl.BucketAcl;
 import coffer.store.bucket.Bucket;
@@ -239,7 +239,7 @@ final class VersionDecisions {
         newest(view, bucket, key)
             .ifPresent(
                 marker -> {
-                  throw marked(S3Error.NoSuchKey, key, marker);
+                  throw marked(Failure.NO_SUCH_KEY, key, marker);
                 });
       }
       return present;
@@ -249,7 +249,7 @@ final class VersionDecisions {
       return present;
     }
     return older(view, bucket, key, id)
-        .map(row -> row.object().orElseThrow(() -> marked(S3Error.MethodNotAllowed, key, row)));
+        .map(row -> row.object().orElseThrow(() -> marked(Failure.DELETE_MARKER, key, row)));
   }
 
   /** Replaces the tags of the object or of one version. */
@@ -272,7 +272,7 @@ final class VersionDecisions {
         versionId,
         row -> {
           if (!BucketAcl.ownerOf(bucket, row.info().headers()).equals(acl.owner())) {
-            throw new S3Exception(S3Error.ConditionalRequestConflict);
+            throw new StoreException(Failure.CONFLICT);
           }
           return row.withHeader(Acl.HEADER, BucketAcl.isStandard(bucket, acl) ? "" : text);
         });
@@ -301,8 +301,8 @@ final class VersionDecisions {
     return new Decision<>(changes, Optional.of(new ObjectRecord(changed.info(), List.of())));
   }
 
-  private static S3Exception marked(S3Error error, String key, VersionRow marker) {
-    return new S3Exception(
+  private static StoreException marked(Failure error, String key, VersionRow marker) {
+    return new StoreException(
         error,
         error.message(),
         Map.of(

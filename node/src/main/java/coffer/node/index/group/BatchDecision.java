@@ -1,7 +1,5 @@
 package coffer.node.index.group;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.call.CallId;
 import coffer.node.index.call.IndexCodec;
 import coffer.node.index.call.IndexReply;
@@ -9,6 +7,8 @@ import coffer.node.index.decision.Decision;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,7 +102,7 @@ final class BatchDecision {
         return true;
       }
       return add(request, request.decide().apply(view));
-    } catch (S3Exception refusal) {
+    } catch (StoreException refusal) {
       batch.outcomes().add(new Outcome.Refused(request.answer(), refusal));
     } catch (RuntimeException fault) {
       LOG.error("cannot decide a write to the index", fault);
@@ -127,7 +127,7 @@ final class BatchDecision {
     var added = changes.bytes() + call.map(RecentCalls::rowBytes).orElse(0);
     var room = ReplicatedLog.ENTRY_BYTES_MAX - ENTRY_OVERHEAD_BYTES;
     if (added > room) {
-      throw new S3Exception(S3Error.InvalidRequest, "The request is too large.");
+      throw new StoreException(Failure.INVALID_REQUEST, "The request is too large.");
     }
     if (bytes + added > room) {
       return false;

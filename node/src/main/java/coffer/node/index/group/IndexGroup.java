@@ -1,7 +1,5 @@
 package coffer.node.index.group;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.CallId;
 import coffer.node.index.call.GroupReplica;
@@ -18,6 +16,8 @@ import coffer.node.index.group.IndexGroupActor.Command;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.VoterTerm;
 import coffer.node.index.row.IndexView;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -133,18 +133,18 @@ public final class IndexGroup implements GroupReplica {
   }
 
   private RuntimeException notLeading() {
-    return alone ? new S3Exception(S3Error.ServiceUnavailable) : new NotLeadingException();
+    return alone ? new StoreException(Failure.UNAVAILABLE) : new NotLeadingException();
   }
 
   /** Decides the call; if there are changes, completes once they are durable. */
   private CompletionStage<IndexReply> write(IndexCall.Write call, Optional<CallId> id) {
     if (!room.getAsBoolean()) {
       return CompletableFuture.failedFuture(
-          new S3Exception(S3Error.ServiceUnavailable, "The disk is full."));
+          new StoreException(Failure.UNAVAILABLE, "The disk is full."));
     }
     if (writing.incrementAndGet() > WAITING_MAX) {
       writing.decrementAndGet();
-      return CompletableFuture.failedFuture(new S3Exception(S3Error.SlowDown));
+      return CompletableFuture.failedFuture(new StoreException(Failure.BUSY));
     }
     var answer = new CompletableFuture<IndexReply>();
     var counted = answer.whenComplete((reply, failure) -> writing.decrementAndGet());
@@ -211,7 +211,7 @@ public final class IndexGroup implements GroupReplica {
 
   private <R> CompletionStage<R> counted(Supplier<CompletionStage<R>> read) {
     if (!reads.begin()) {
-      return CompletableFuture.failedFuture(new S3Exception(S3Error.SlowDown));
+      return CompletableFuture.failedFuture(new StoreException(Failure.BUSY));
     }
     return read.get().whenComplete((reply, failure) -> reads.end());
   }
@@ -249,7 +249,7 @@ public final class IndexGroup implements GroupReplica {
             }
           });
     } catch (RejectedExecutionException e) {
-      answer.completeExceptionally(new S3Exception(S3Error.ServiceUnavailable));
+      answer.completeExceptionally(new StoreException(Failure.UNAVAILABLE));
     }
     return answer;
   }

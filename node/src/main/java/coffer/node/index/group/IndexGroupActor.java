@@ -1,7 +1,5 @@
 package coffer.node.index.group;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.call.CallId;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.call.NotLeadingException;
@@ -15,6 +13,8 @@ import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -264,8 +264,7 @@ final class IndexGroupActor {
   }
 
   private void refuse(CompletableFuture<?> answer) {
-    var why =
-        parts.alone() ? new S3Exception(S3Error.ServiceUnavailable) : new NotLeadingException();
+    var why = parts.alone() ? new StoreException(Failure.UNAVAILABLE) : new NotLeadingException();
     parts.answers().execute(() -> answer.completeExceptionally(why));
   }
 

@@ -1,7 +1,7 @@
 package coffer.node.index.record;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.WriteCondition;
 import java.time.Instant;
@@ -21,7 +21,7 @@ public final class Conditions {
   /** For a put, an append or a completed upload: If-Match without an object is NoSuchKey. */
   public static void checkWrite(WriteCondition condition, Optional<ObjectInfo> present) {
     if (present.isEmpty() && condition.ifMatch().isPresent()) {
-      throw new S3Exception(S3Error.NoSuchKey);
+      throw new StoreException(Failure.NO_SUCH_KEY);
     }
     check(condition, present);
   }
@@ -82,10 +82,10 @@ public final class Conditions {
     return instant.truncatedTo(ChronoUnit.SECONDS);
   }
 
-  private static S3Exception failed(String condition) {
-    return new S3Exception(
-        S3Error.PreconditionFailed,
-        S3Error.PreconditionFailed.message(),
+  private static StoreException failed(String condition) {
+    return new StoreException(
+        Failure.CONDITION_FAILED,
+        Failure.CONDITION_FAILED.message(),
         Map.of("Condition", condition));
   }
 }

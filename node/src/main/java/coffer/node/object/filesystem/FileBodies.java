@@ -1,7 +1,7 @@
 package coffer.node.object.filesystem;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.object.Body;
 import coffer.store.object.Body.Digests;
 import coffer.store.object.Plaintext;
@@ -109,8 +109,7 @@ final class FileBodies {
     var bytes = ByteBuffer.allocate(length);
     while (bytes.hasRemaining()) {
       if (channel.read(bytes, from + bytes.position()) < 0) {
-        throw new S3Exception(
-            S3Error.ServiceUnavailable, "The file became shorter while it was read.");
+        throw new StoreException(Failure.UNAVAILABLE, "The file became shorter while it was read.");
       }
     }
     return ByteString.fromArrayUnsafe(bytes.array());

@@ -1,7 +1,7 @@
 package coffer.node.object.filesystem;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -61,8 +61,8 @@ record FileKey(List<String> directories, String name, boolean directory) {
     return of(key)
         .orElseThrow(
             () ->
-                new S3Exception(
-                    S3Error.InvalidArgument,
+                new StoreException(
+                    Failure.INVALID_ARGUMENT,
                     "The key cannot be the path of a file: its parts must have 1 to 255 bytes, and"
                         + " not be '.', '..' or "
                         + OWN

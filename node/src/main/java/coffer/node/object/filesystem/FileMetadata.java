@@ -1,8 +1,8 @@
 package coffer.node.object.filesystem;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.ring.RowCodec;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
 import java.io.IOException;
@@ -54,8 +54,8 @@ final class FileMetadata {
     var value = CODEC.encode(draft.at(attributes.size(), modified(attributes)));
     boolean needed = draft.headers().keySet().stream().anyMatch(name -> name.startsWith(OF_S3));
     if (!write(file, value) && needed) {
-      throw new S3Exception(
-          S3Error.NotImplemented,
+      throw new StoreException(
+          Failure.NOT_SUPPORTED,
           "This file system cannot store metadata and tags: it has no extended attributes, or no"
               + " room for them.");
     }

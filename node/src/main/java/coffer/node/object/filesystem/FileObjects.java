@@ -1,7 +1,7 @@
 package coffer.node.object.filesystem;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.lock.LockChange;
@@ -37,7 +37,7 @@ final class FileObjects implements Objects {
 
   private FileTree tree(Bucket bucket) {
     return Optional.ofNullable(trees.get(bucket.id()))
-        .orElseThrow(() -> new S3Exception(S3Error.NoSuchBucket));
+        .orElseThrow(() -> new StoreException(Failure.NO_SUCH_BUCKET));
   }
 
   @Override
@@ -46,8 +46,9 @@ final class FileObjects implements Objects {
     var key = FileKey.require(put.key());
     if (key.directory()) {
       if (put.body().length().orElse(1) != 0) {
-        throw new S3Exception(
-            S3Error.InvalidArgument, "A key that ends in a slash is a directory, without content.");
+        throw new StoreException(
+            Failure.INVALID_ARGUMENT,
+            "A key that ends in a slash is a directory, without content.");
       }
       return threads.run(() -> tree.createDirectory(put.key(), put.condition()));
     }
@@ -66,9 +67,9 @@ final class FileObjects implements Objects {
     throw unsupported("appends");
   }
 
-  private static S3Exception unsupported(String feature) {
-    return new S3Exception(
-        S3Error.NotImplemented, "Access points of file systems do not support " + feature + ".");
+  private static StoreException unsupported(String feature) {
+    return new StoreException(
+        Failure.NOT_SUPPORTED, "Access points of file systems do not support " + feature + ".");
   }
 
   @Override
@@ -81,7 +82,7 @@ final class FileObjects implements Objects {
 
   private static void requireNoVersion(Optional<String> versionId) {
     if (versionId.isPresent()) {
-      throw new S3Exception(S3Error.NoSuchVersion);
+      throw new StoreException(Failure.NO_SUCH_VERSION);
     }
   }
 
@@ -127,9 +128,9 @@ final class FileObjects implements Objects {
           .orElseThrow(File::changed);
     }
 
-    private static S3Exception changed() {
-      return new S3Exception(
-          S3Error.ServiceUnavailable, "The file was changed during the request. Try again.");
+    private static StoreException changed() {
+      return new StoreException(
+          Failure.UNAVAILABLE, "The file was changed during the request. Try again.");
     }
   }
 

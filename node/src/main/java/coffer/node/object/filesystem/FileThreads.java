@@ -1,7 +1,7 @@
 package coffer.node.object.filesystem;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -38,12 +38,12 @@ final class FileThreads implements AutoCloseable {
     T get() throws IOException;
   }
 
-  /** Makes a call on one of the threads; fails with S3Exception, SlowDown if too many wait. */
+  /** Makes a call on one of the threads; fails with StoreException, SlowDown if too many wait. */
   <T> CompletionStage<T> run(Call<T> call) {
     try {
       return CompletableFuture.supplyAsync(() -> checked(call), threads);
     } catch (RejectedExecutionException full) {
-      return CompletableFuture.failedFuture(new S3Exception(S3Error.SlowDown));
+      return CompletableFuture.failedFuture(new StoreException(Failure.BUSY));
     }
   }
 
@@ -55,15 +55,15 @@ final class FileThreads implements AutoCloseable {
     }
   }
 
-  private static S3Exception refusal(IOException failed) {
+  private static StoreException refusal(IOException failed) {
     if (failed instanceof AccessDeniedException) {
-      return new S3Exception(
-          S3Error.AccessDenied, "Access Denied: the file system does not permit it to this node.");
+      return new StoreException(
+          Failure.FORBIDDEN, "Access Denied: the file system does not permit it to this node.");
     }
     var reason = failed instanceof FileSystemException known ? known.getReason() : null;
     LOG.warn("a file system failed: {}", reason == null ? failed.getClass().getName() : reason);
-    return new S3Exception(
-        S3Error.ServiceUnavailable,
+    return new StoreException(
+        Failure.UNAVAILABLE,
         "The file system failed" + (reason == null ? "." : ": " + reason + "."));
   }
 

@@ -1,8 +1,8 @@
 package coffer.node.object.filesystem;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Conditions;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects.ListQuery;
 import coffer.store.object.Objects.Listing;
@@ -124,7 +124,7 @@ final class FileTree implements AutoCloseable {
       synchronized (lock(key)) {
         Conditions.checkWrite(condition, info(key));
         rename(file, parsed);
-        return info(key).orElseThrow(() -> new S3Exception(S3Error.ConditionalRequestConflict));
+        return info(key).orElseThrow(() -> new StoreException(Failure.CONFLICT));
       }
     } finally {
       Files.deleteIfExists(file);
@@ -152,11 +152,11 @@ final class FileTree implements AutoCloseable {
       Files.move(file, parent.entry(key.name()), StandardCopyOption.ATOMIC_MOVE);
       parent.force();
     } catch (NotDirectoryException blocked) {
-      throw new S3Exception(
-          S3Error.InvalidRequest, "A part of the key is a file, and not a directory.");
+      throw new StoreException(
+          Failure.INVALID_REQUEST, "A part of the key is a file, and not a directory.");
     } catch (AtomicMoveNotSupportedException mounted) {
-      throw new S3Exception(
-          S3Error.InvalidRequest, "Another file system is mounted there; only reads reach it.");
+      throw new StoreException(
+          Failure.INVALID_REQUEST, "Another file system is mounted there; only reads reach it.");
     }
   }
 
@@ -165,8 +165,8 @@ final class FileTree implements AutoCloseable {
       var present =
           Files.readAttributes(entry, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
       if (!present.isRegularFile()) {
-        throw new S3Exception(
-            S3Error.InvalidRequest, "The key is the path of something that is not a file.");
+        throw new StoreException(
+            Failure.INVALID_REQUEST, "The key is the path of something that is not a file.");
       }
     } catch (NoSuchFileException free) {
       // As wanted.
@@ -183,8 +183,8 @@ final class FileTree implements AutoCloseable {
         var attributes = Files.readAttributes(created.itself(), BasicFileAttributes.class);
         return FileMetadata.ofDirectory(key, attributes);
       } catch (NotDirectoryException file) {
-        throw new S3Exception(
-            S3Error.InvalidRequest, "A part of the key is a file, and not a directory.");
+        throw new StoreException(
+            Failure.INVALID_REQUEST, "A part of the key is a file, and not a directory.");
       }
     }
   }

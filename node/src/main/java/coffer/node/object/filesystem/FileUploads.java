@@ -1,8 +1,8 @@
 package coffer.node.object.filesystem;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.policy.Principal;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Body;
 import coffer.store.object.ObjectInfo;
@@ -35,7 +35,7 @@ final class FileUploads implements Uploads {
 
   private FileTree tree(Bucket bucket) {
     return Optional.ofNullable(trees.get(bucket.id()))
-        .orElseThrow(() -> new S3Exception(S3Error.NoSuchBucket));
+        .orElseThrow(() -> new StoreException(Failure.NO_SUCH_BUCKET));
   }
 
   private UploadFolder folder(Bucket bucket) {
@@ -45,8 +45,8 @@ final class FileUploads implements Uploads {
   @Override
   public CompletionStage<Upload> create(Bucket bucket, Upload draft, Principal caller) {
     if (FileKey.require(draft.key()).directory()) {
-      throw new S3Exception(
-          S3Error.InvalidArgument, "A key that ends in a slash is a directory, without content.");
+      throw new StoreException(
+          Failure.INVALID_ARGUMENT, "A key that ends in a slash is a directory, without content.");
     }
     var initiated = clock.instant();
     var upload =
@@ -110,7 +110,7 @@ final class FileUploads implements Uploads {
     var folder = new UploadFolder(tree.own());
     if (folder.find(upload.uploadId()).isEmpty()) {
       // The answer to an earlier attempt may have been lost.
-      return tree.completed(complete).orElseThrow(() -> new S3Exception(S3Error.NoSuchUpload));
+      return tree.completed(complete).orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD));
     }
     var joined = JoinedParts.of(complete, folder.storedParts(upload.uploadId()));
     var record =
@@ -132,7 +132,7 @@ final class FileUploads implements Uploads {
         .thenAccept(
             existed -> {
               if (!existed) {
-                throw new S3Exception(S3Error.NoSuchUpload);
+                throw new StoreException(Failure.NO_SUCH_UPLOAD);
               }
             });
   }

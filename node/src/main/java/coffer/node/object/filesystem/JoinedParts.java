@@ -1,8 +1,8 @@
 package coffer.node.object.filesystem;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.object.filesystem.UploadFolder.StoredPart;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.ChecksumMath;
@@ -29,7 +29,7 @@ record JoinedParts(Complete complete, List<Part> parts, List<PartChecksums> chec
   /** Fails with the errors of CompleteMultipartUpload. */
   static JoinedParts of(Complete complete, List<StoredPart> stored) {
     if (complete.parts().isEmpty()) {
-      throw new S3Exception(S3Error.MalformedXML);
+      throw new StoreException(Failure.MALFORMED_DOCUMENT);
     }
     var byNumber =
         stored.stream()
@@ -39,7 +39,7 @@ record JoinedParts(Complete complete, List<Part> parts, List<PartChecksums> chec
     int before = 0;
     for (var listed : complete.parts()) {
       if (listed.number() <= before) {
-        throw new S3Exception(S3Error.InvalidPartOrder);
+        throw new StoreException(Failure.INVALID_PART_ORDER);
       }
       before = listed.number();
       var found =
@@ -74,10 +74,10 @@ record JoinedParts(Complete complete, List<Part> parts, List<PartChecksums> chec
     return true;
   }
 
-  private static S3Exception missing(ListedPart listed) {
-    return new S3Exception(
-        S3Error.InvalidPart,
-        S3Error.InvalidPart.message(),
+  private static StoreException missing(ListedPart listed) {
+    return new StoreException(
+        Failure.INVALID_PART,
+        Failure.INVALID_PART.message(),
         Map.of("PartNumber", String.valueOf(listed.number())));
   }
 
@@ -86,15 +86,15 @@ record JoinedParts(Complete complete, List<Part> parts, List<PartChecksums> chec
     for (var part : parts) {
       size += part.size();
       if (part != parts.getLast() && part.size() < PART_BYTES_MIN) {
-        throw new S3Exception(
-            S3Error.EntityTooSmall,
-            S3Error.EntityTooSmall.message(),
+        throw new StoreException(
+            Failure.PART_TOO_SMALL,
+            Failure.PART_TOO_SMALL.message(),
             Map.of("PartNumber", String.valueOf(part.number())));
       }
     }
     if (complete.size().orElse(size) != size) {
-      throw new S3Exception(
-          S3Error.InvalidRequest, "The object has " + size + " bytes, not x-amz-mp-object-size.");
+      throw new StoreException(
+          Failure.INVALID_REQUEST, "The object has " + size + " bytes, not x-amz-mp-object-size.");
     }
   }
 

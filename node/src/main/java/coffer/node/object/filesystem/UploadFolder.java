@@ -1,8 +1,8 @@
 package coffer.node.object.filesystem;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.ring.RowCodec;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.encryption.ObjectEncryption;
@@ -170,7 +170,7 @@ final class UploadFolder {
       }
       return part(row);
     } catch (NoSuchFileException aborted) {
-      throw new S3Exception(S3Error.NoSuchUpload);
+      throw new StoreException(Failure.NO_SUCH_UPLOAD);
     } finally {
       Files.deleteIfExists(written);
     }
@@ -210,7 +210,7 @@ final class UploadFolder {
             new StoredPart(part(row), new PartChecksums(row.size(), row.record().sum(), others)));
       }
     } catch (NoSuchFileException aborted) {
-      throw new S3Exception(S3Error.NoSuchUpload);
+      throw new StoreException(Failure.NO_SUCH_UPLOAD);
     }
     parts.sort(Comparator.comparingInt(stored -> stored.part().number()));
     return parts;
@@ -224,7 +224,8 @@ final class UploadFolder {
             FileChannel.open(joined, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       for (var part : parts) {
         var row =
-            row(folder, part.number()).orElseThrow(() -> new S3Exception(S3Error.NoSuchUpload));
+            row(folder, part.number())
+                .orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD));
         try (var in = FileChannel.open(folder.entry(row.file()), StandardOpenOption.READ)) {
           for (long at = 0; at < row.size(); ) {
             at += in.transferTo(at, row.size() - at, out);

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** The buckets of accounts, read from the index page by page. */
-record AccountBuckets(ObjectIndex index, Set<String> accounts) {
+public record AccountBuckets(ObjectIndex index, Set<String> accounts) {
   private static final int PAGE = 1000;
 
   /** Passes on each bucket of some kinds. Blocks. */
-  void forEach(List<BucketKind> kinds, Consumer<Bucket> use) {
+  public void forEach(List<BucketKind> kinds, Consumer<Bucket> use) {
     for (var account : accounts) {
       for (var kind : kinds) {
         var after = "";

@@ -2,13 +2,13 @@ package coffer.node.object.lifecycle;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.ObjectRecord;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.BoundedParallel;
 import coffer.store.object.Expiry;
@@ -39,15 +39,15 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
   private static final Logger LOG = LoggerFactory.getLogger(Deletions.class);
 
   /** The refusals for what a client has changed, locked or deleted meanwhile. */
-  private static final Set<S3Error> CHANGED =
+  private static final Set<Failure> CHANGED =
       Set.of(
-          S3Error.PreconditionFailed,
-          S3Error.AccessDenied,
-          S3Error.MethodNotAllowed,
-          S3Error.NoSuchBucket,
-          S3Error.NoSuchKey,
-          S3Error.NoSuchUpload,
-          S3Error.NoSuchVersion);
+          Failure.CONDITION_FAILED,
+          Failure.FORBIDDEN,
+          Failure.DELETE_MARKER,
+          Failure.NO_SUCH_BUCKET,
+          Failure.NO_SUCH_KEY,
+          Failure.NO_SUCH_UPLOAD,
+          Failure.NO_SUCH_VERSION);
 
   /** A deletion with its conditions; its result is empty if nothing was there. */
   private interface Deletion {
@@ -56,8 +56,8 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
 
   /** Whether the index cannot serve now, so that the same call may succeed later. */
   static boolean isOutage(Throwable failure) {
-    return StageFailure.cause(failure) instanceof S3Exception refused
-        && (refused.error() == S3Error.ServiceUnavailable || refused.error() == S3Error.SlowDown);
+    return StageFailure.cause(failure) instanceof StoreException refused
+        && (refused.failure() == Failure.UNAVAILABLE || refused.failure() == Failure.BUSY);
   }
 
   /**
@@ -65,7 +65,7 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
    * for the next pass.
    *
    * @return the number of deleted ones
-   * @throws S3Exception for an {@linkplain #isOutage outage}; some were not tried then
+   * @throws StoreException for an {@linkplain #isOutage outage}; some were not tried then
    */
   int carryOut(List<Due> all) {
     // All reads first, so that each commit is followed at once by the next deletions.
@@ -99,7 +99,7 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
           failures.element().toString());
     }
     if (!outages.isEmpty()) {
-      throw (S3Exception) outages.element();
+      throw (StoreException) outages.element();
     }
     return results.stream().flatMap(Optional::stream).toList();
   }
@@ -111,8 +111,8 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
   }
 
   private static boolean isChanged(Throwable failure) {
-    return StageFailure.cause(failure) instanceof S3Exception refused
-        && CHANGED.contains(refused.error());
+    return StageFailure.cause(failure) instanceof StoreException refused
+        && CHANGED.contains(refused.failure());
   }
 
   /** Whether the bucket's configuration is unchanged. */

@@ -5,19 +5,14 @@ import coffer.kms.ring.KeyRing;
 import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.ObjectIndex;
-import coffer.node.peer.partition.ListedBlob;
-import coffer.node.peer.partition.MemoryBlobList;
-import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.DurationText;
 import coffer.node.runtime.clock.NodeClock;
-import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.store.bucket.Bucket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -103,53 +98,10 @@ public final class Housekeeping implements AutoCloseable {
             new Bookmarks<>(ring, "lifecycle", Position.class),
             new LifecycleProgress(metrics));
     every(rules.pause(), "lifecycle", rules::run);
-    once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts));
-  }
-
-  /**
-   * As the other constructor, with a quarantine and positions that begin anew with the process.
-   *
-   * @param sweep whether to look for unreferenced blobs
-   */
-  public Housekeeping(
-      ObjectIndex index,
-      BlobStore blobs,
-      LocalBlobs local,
-      Set<String> accounts,
-      Predicate<Bucket> ours,
-      BooleanSupplier held,
-      boolean sweep,
-      NodeSettings.Lifecycle settings,
-      NodeClock time) {
-    this(
-        index,
-        blobs,
-        local,
-        accounts,
-        ours,
-        held,
-        sweep ? Optional.of(quarantine(index, local, time)) : Optional.empty(),
-        settings,
-        time,
-        Optional.empty(),
-        new Metrics());
   }
 
   private static String text(Duration day) {
     return day.toMinutes() > 0 ? DurationText.text(day.toMillis()) : day.toMillis() + " ms";
-  }
-
-  @SuppressWarnings("deprecation") // This constructor is given no other way to the blobs.
-  private static Quarantine quarantine(ObjectIndex index, LocalBlobs local, NodeClock time) {
-    var list =
-        new MemoryBlobList(
-            () -> {
-              var blobs = new ArrayList<ListedBlob>();
-              index.forEachBlob(
-                  (group, blob) -> blobs.add(new ListedBlob(Scope.parse(group), blob, 0, false)));
-              return blobs;
-            });
-    return new Quarantine(local, list, SteadyClock.from(time.dates()));
   }
 
   /** Runs a task shortly after the start, and retries it until it succeeds. */

@@ -1,11 +1,11 @@
 package coffer.node.storage.replica;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.peer.PeerException;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.StorageFailures;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.List;
 
 /** The error for a client whose blob has lost its quorum. */
@@ -15,15 +15,15 @@ final class ReplicaFailures {
   /**
    * @param causes of the replicas that failed
    */
-  static S3Exception error(List<Throwable> causes) {
-    var error = new S3Exception(S3Error.ServiceUnavailable);
+  static StoreException error(List<Throwable> causes) {
+    var error = new StoreException(Failure.UNAVAILABLE);
     for (var cause : causes) {
       switch (cause) {
         case PeerException peer when peer.status() == ChunkPaths.BUSY -> {
-          return new S3Exception(S3Error.SlowDown);
+          return new StoreException(Failure.BUSY);
         }
         case ChunkStoreException local when local.kind() == Kind.BUSY -> {
-          return new S3Exception(S3Error.SlowDown);
+          return new StoreException(Failure.BUSY);
         }
         case ChunkStoreException local -> error = StorageFailures.refused(local);
         default -> {}

@@ -1,12 +1,12 @@
 package coffer.node.storage.replica;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Placement.Plan;
 import coffer.node.storage.BlobWriter;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -49,7 +49,7 @@ final class ReplicatedBlob implements BlobWriter {
 
   private @Nullable Piece ending;
   private int appended;
-  private @Nullable S3Exception failure;
+  private @Nullable StoreException failure;
 
   /** One replica; guarded by the blob. */
   private static final class Copy {
@@ -149,7 +149,7 @@ final class ReplicatedBlob implements BlobWriter {
   @Override
   public void abandon() {
     synchronized (this) {
-      failAll(new S3Exception(S3Error.ServiceUnavailable));
+      failAll(new StoreException(Failure.UNAVAILABLE));
     }
     carryOut();
   }
@@ -304,7 +304,7 @@ final class ReplicatedBlob implements BlobWriter {
     }
   }
 
-  private void failAll(S3Exception reason) {
+  private void failAll(StoreException reason) {
     if (failure == null) {
       failure = reason;
     }

@@ -1,7 +1,5 @@
 package coffer.node.storage.replica;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.placement.Placement;
@@ -15,6 +13,8 @@ import coffer.node.storage.disk.ChunkLayout;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.disk.StandaloneBlobStore;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -83,7 +83,7 @@ public final class ReplicatedBlobStore implements BlobStore {
     var plan = Placement.plan(scope, blobId, all);
     if (plan.targets().isEmpty()) {
       LOG.error("no known node can store a blob of {}", scope.id());
-      throw new S3Exception(S3Error.ServiceUnavailable);
+      throw new StoreException(Failure.UNAVAILABLE);
     }
     var spares = new ArrayList<>(plan.spares().stream().filter(this::usable).toList());
     var targets = available(plan, spares);
@@ -151,7 +151,7 @@ public final class ReplicatedBlobStore implements BlobStore {
     var self = members.self();
     var order = new ArrayList<>(Placement.readOrder(scope, blobId, all, self));
     if (order.isEmpty()) {
-      throw new S3Exception(S3Error.ServiceUnavailable);
+      throw new StoreException(Failure.UNAVAILABLE);
     }
     order.sort(Comparator.comparing(member -> !usable(member)));
     var targets = Placement.targets(scope, blobId, all);

@@ -1,7 +1,5 @@
 package coffer.node.storage.replica;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
@@ -12,6 +10,8 @@ import coffer.node.storage.ReadTarget;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -76,32 +76,32 @@ final class ReplicatedReader implements BlobReader {
    * Translates a failure. Missing and damaged replicas are recorded for {@link #proved}; other
    * failures may be temporary.
    */
-  private S3Exception error(int copy, Throwable failed) {
+  private StoreException error(int copy, Throwable failed) {
     return switch (failed) {
       case ChunkStoreException here ->
           switch (here.kind()) {
             case MISSING -> missing(copy);
             case DAMAGED -> damagedOnDisk(copy);
-            case BUSY -> new S3Exception(S3Error.SlowDown);
-            case FULL, CLOSED, FAILED -> new S3Exception(S3Error.ServiceUnavailable);
+            case BUSY -> new StoreException(Failure.BUSY);
+            case FULL, CLOSED, FAILED -> new StoreException(Failure.UNAVAILABLE);
           };
       case PeerException there when there.status() == ChunkPaths.MISSING -> missing(copy);
       case PeerException there when there.status() == ChunkPaths.DAMAGED -> damagedOnDisk(copy);
       case PeerException there when there.status() == ChunkPaths.BUSY ->
-          new S3Exception(S3Error.SlowDown);
-      case PeerException there -> new S3Exception(S3Error.ServiceUnavailable);
-      default -> StorageFailures.toS3(failed);
+          new StoreException(Failure.BUSY);
+      case PeerException there -> new StoreException(Failure.UNAVAILABLE);
+      default -> StorageFailures.of(failed);
     };
   }
 
-  private S3Exception missing(int copy) {
+  private StoreException missing(int copy) {
     if (targets.stream().anyMatch(target -> Placement.same(target, order.get(copy)))) {
       bad.add(copy);
     }
     return StorageFailures.lost();
   }
 
-  private S3Exception damagedOnDisk(int copy) {
+  private StoreException damagedOnDisk(int copy) {
     bad.add(copy);
     return StorageFailures.lost();
   }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.rootkey.RootKey;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
@@ -65,12 +65,12 @@ final class RootUserTest {
 
   @Test
   void nodeOfAnEarlierReleaseHoldsItBackButOneThatIsDownDoesNot() {
-    try (var asked = node(CompletableFuture.failedStage(new S3Exception(S3Error.NotImplemented)))) {
+    try (var asked =
+        node(CompletableFuture.failedStage(new StoreException(Failure.NOT_SUPPORTED)))) {
       assertInstanceOf(Rotation.Failed.class, asked.rotate());
       assertTrue(accepts(asked, OLD.accessKeyId()));
     }
-    try (var asked =
-        node(CompletableFuture.failedStage(new S3Exception(S3Error.ServiceUnavailable)))) {
+    try (var asked = node(CompletableFuture.failedStage(new StoreException(Failure.UNAVAILABLE)))) {
       assertFalse(assertInstanceOf(Rotation.Done.class, asked.rotate()).everywhere());
     }
   }
@@ -107,7 +107,7 @@ final class RootUserTest {
     @Override
     public CompletionStage<Boolean> write(List<Write> writes) {
       if (!quorum) {
-        return CompletableFuture.failedStage(new S3Exception(S3Error.ServiceUnavailable));
+        return CompletableFuture.failedStage(new StoreException(Failure.UNAVAILABLE));
       }
       var write = writes.getFirst();
       row =

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.Announcement;
 import coffer.node.index.FakeCluster;
 import coffer.node.index.decision.MemberDecisions;
 import coffer.node.index.record.Samples;
 import coffer.node.peer.Member;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.WriteCondition;
 import java.nio.file.Path;
@@ -101,7 +101,7 @@ final class IndexClientTest {
           new IndexReply.OneBucket(Optional.of(BUCKET)),
           call(node, new IndexCall.FindBucket("general")));
     }
-    assertRefused(S3Error.NoSuchBucket, send(1, find(Samples.bucket("no", 9), "k")));
+    assertRefused(Failure.NO_SUCH_BUCKET, send(1, find(Samples.bucket("no", 9), "k")));
   }
 
   @Test
@@ -174,14 +174,14 @@ final class IndexClientTest {
   @Test
   void nodeCannotAnnounceOtherNode() {
     var other = FakeCluster.member(2);
-    assertRefused(S3Error.InternalError, send(1, new IndexCall.Announce(other)));
+    assertRefused(Failure.INTERNAL, send(1, new IndexCall.Announce(other)));
   }
 
   @Test
   void callWithoutLeaderFailsAtDeadline() {
     cluster.lead(-1);
     assertRefused(
-        S3Error.ServiceUnavailable,
+        Failure.UNAVAILABLE,
         cluster
             .nodes
             .get(0)
@@ -235,8 +235,8 @@ final class IndexClientTest {
     assertEquals(Optional.<Member>empty(), LeaderHint.parse("leader=x/y/99999999/z"));
   }
 
-  private static void assertRefused(S3Error error, CompletionStage<?> stage) {
+  private static void assertRefused(Failure error, CompletionStage<?> stage) {
     var thrown = assertThrows(CompletionException.class, () -> get(stage));
-    assertEquals(error, assertInstanceOf(S3Exception.class, thrown.getCause()).error());
+    assertEquals(error, assertInstanceOf(StoreException.class, thrown.getCause()).failure());
   }
 }

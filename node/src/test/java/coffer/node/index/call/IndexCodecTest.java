@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.index.call.IndexCodec.MalformedCallException;
 import coffer.node.index.log.VoterTerm;
@@ -17,6 +15,8 @@ import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.Sighting;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Versioning;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
@@ -315,15 +315,15 @@ final class IndexCodecTest {
 
   @Test
   void errorsRoundTrip() {
-    var refusal = new S3Exception(S3Error.InvalidPart, "part", Map.of("PartNumber", "3"));
+    var refusal = new StoreException(Failure.INVALID_PART, "part", Map.of("PartNumber", "3"));
     var reply =
         (IndexReply.Refused)
             IndexCodec.decodeReply(IndexCodec.encode(IndexReply.Refused.of(refusal)));
-    assertEquals(S3Error.InvalidPart, reply.exception().error());
+    assertEquals(Failure.INVALID_PART, reply.exception().failure());
     assertEquals("part", reply.exception().getMessage());
     assertEquals(Map.of("PartNumber", "3"), reply.exception().details());
     assertEquals(
-        S3Error.InternalError,
-        new IndexReply.Refused("FromTheFuture", "", Map.of()).exception().error());
+        Failure.INTERNAL,
+        new IndexReply.Refused("FromTheFuture", "", Map.of()).exception().failure());
   }
 }

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.WriteCondition;
 import java.util.List;
@@ -37,7 +37,7 @@ final class BucketDecisionsTest {
     assertEquals(Optional.empty(), view.apply(BucketDecisions.replace(view, changed)));
     assertEquals(stored, BucketDecisions.find(view, "b"));
     assertRefused(
-        S3Error.NoSuchBucket, () -> BucketDecisions.replace(view, Samples.bucket("b", 9)));
+        Failure.NO_SUCH_BUCKET, () -> BucketDecisions.replace(view, Samples.bucket("b", 9)));
   }
 
   @Test
@@ -46,10 +46,11 @@ final class BucketDecisionsTest {
     view.apply(
         ObjectDecisions.put(
             view, bucket, Samples.object("k", "e"), WriteCondition.NONE, Samples.NOW));
-    assertRefused(S3Error.BucketNotEmpty, () -> BucketDecisions.delete(view, bucket, Samples.NOW));
+    assertRefused(
+        Failure.BUCKET_NOT_EMPTY, () -> BucketDecisions.delete(view, bucket, Samples.NOW));
     view.apply(ObjectDecisions.delete(view, bucket, "k", WriteCondition.NONE, Samples.NOW));
     assertRefused(
-        S3Error.NoSuchBucket,
+        Failure.NO_SUCH_BUCKET,
         () -> BucketDecisions.delete(view, Samples.bucket("b", 2), Samples.NOW));
     view.apply(BucketDecisions.delete(view, bucket, Samples.NOW));
     assertEquals(Optional.empty(), BucketDecisions.find(view, "b"));

@@ -8,12 +8,12 @@ import static coffer.store.checksum.ChecksumAlgorithm.SHA256;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.Samples;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumMath;
@@ -56,14 +56,14 @@ final class CompleteDecisionTest {
     }
 
     assertEquals(made, complete(NONE, listed(1), listed(2)));
-    refused(S3Error.NoSuchUpload, NONE, listed(1));
-    refused(S3Error.NoSuchUpload, NONE, listed(2));
-    refused(S3Error.NoSuchUpload, NONE, listed(1), listed(3));
-    refused(S3Error.NoSuchUpload, NONE, listed(1), listed(2), listed(3));
-    refused(S3Error.NoSuchUpload, NONE, listed(1), new ListedPart(2, "other", NONE));
-    refused(S3Error.NoSuchUpload, NONE, listed(1), listed(2, checksum(CRC64NVME, "other")));
+    refused(Failure.NO_SUCH_UPLOAD, NONE, listed(1));
+    refused(Failure.NO_SUCH_UPLOAD, NONE, listed(2));
+    refused(Failure.NO_SUCH_UPLOAD, NONE, listed(1), listed(3));
+    refused(Failure.NO_SUCH_UPLOAD, NONE, listed(1), listed(2), listed(3));
+    refused(Failure.NO_SUCH_UPLOAD, NONE, listed(1), new ListedPart(2, "other", NONE));
+    refused(Failure.NO_SUCH_UPLOAD, NONE, listed(1), listed(2, checksum(CRC64NVME, "other")));
     refused(
-        byEarlierRelease ? S3Error.BadDigest : S3Error.NoSuchUpload,
+        byEarlierRelease ? Failure.CHECKSUM_MISMATCH : Failure.NO_SUCH_UPLOAD,
         Optional.of(checksum(CRC64NVME, "other")),
         listed(1),
         listed(2));
@@ -76,14 +76,14 @@ final class CompleteDecisionTest {
     view.apply(ObjectDecisions.delete(view, BUCKET, "k", WriteCondition.NONE, Samples.NOW));
 
     assertEquals(made, complete(NONE, part));
-    refused(S3Error.NoSuchUpload, NONE, listed(2, checksum(CRC32, "other")));
+    refused(Failure.NO_SUCH_UPLOAD, NONE, listed(2, checksum(CRC32, "other")));
   }
 
   @Test
   void listedChecksumsMustBeThoseOfTheParts() {
-    refused(S3Error.InvalidPart, NONE, listed(2, checksum(CRC32, "other")));
-    refused(S3Error.InvalidPart, NONE, listed(2, checksum(SHA256, "other")));
-    refused(S3Error.InvalidPart, NONE, listed(2, checksum(SHA1, "never sent")));
+    refused(Failure.INVALID_PART, NONE, listed(2, checksum(CRC32, "other")));
+    refused(Failure.INVALID_PART, NONE, listed(2, checksum(SHA256, "other")));
+    refused(Failure.INVALID_PART, NONE, listed(2, checksum(SHA1, "never sent")));
 
     complete(NONE, listed(1, checksum(SHA256, FIRST)), listed(2, checksum(CRC32, SECOND)));
     assertEquals(0, view.count(RowKeys.TOKEN));
@@ -106,9 +106,9 @@ final class CompleteDecisionTest {
             checksum(CRC64NVME, "other"),
             composite(checksum(SHA256, "other").value() + "-2"),
             composite(composite.replace("-2", "-3")))) {
-      refused(S3Error.BadDigest, Optional.of(given), listed(1), listed(2));
+      refused(Failure.CHECKSUM_MISMATCH, Optional.of(given), listed(1), listed(2));
     }
-    refused(S3Error.BadDigest, Optional.of(checksum(SHA256, "other")), listed(2));
+    refused(Failure.CHECKSUM_MISMATCH, Optional.of(checksum(SHA256, "other")), listed(2));
   }
 
   @ParameterizedTest
@@ -185,7 +185,7 @@ final class CompleteDecisionTest {
         .size();
   }
 
-  private void refused(S3Error error, Optional<Checksum> whole, ListedPart... parts) {
-    assertEquals(error, assertThrows(S3Exception.class, () -> complete(whole, parts)).error());
+  private void refused(Failure error, Optional<Checksum> whole, ListedPart... parts) {
+    assertEquals(error, assertThrows(StoreException.class, () -> complete(whole, parts)).failure());
   }
 }

@@ -2,9 +2,9 @@ package coffer.node.index.decision;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import coffer.http.error.S3Error;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.Samples;
+import coffer.store.Failure;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.WriteCondition;
 import java.time.Instant;
@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ConditionsTest {
   private static final Optional<ObjectInfo> NONE = Optional.empty();
   private static final Optional<ObjectInfo> SOME = Optional.of(Samples.info("k", 5, "e1"));
-  private static final Optional<S3Error> HOLDS = Optional.empty();
-  private static final Optional<S3Error> FAILS = Optional.of(S3Error.PreconditionFailed);
-  private static final Optional<S3Error> MISSING = Optional.of(S3Error.NoSuchKey);
+  private static final Optional<Failure> HOLDS = Optional.empty();
+  private static final Optional<Failure> FAILS = Optional.of(Failure.CONDITION_FAILED);
+  private static final Optional<Failure> MISSING = Optional.of(Failure.NO_SUCH_KEY);
 
   static Stream<Arguments> writes() {
     return Stream.of(
@@ -52,7 +52,7 @@ final class ConditionsTest {
   @ParameterizedTest
   @MethodSource("writes")
   void writesAndDeletesShareConditions(
-      WriteCondition condition, Optional<ObjectInfo> present, Optional<S3Error> refusal) {
+      WriteCondition condition, Optional<ObjectInfo> present, Optional<Failure> refusal) {
     check(refusal, () -> Conditions.checkWrite(condition, present));
     check(refusal, () -> Conditions.checkDelete(condition, present));
   }
@@ -60,13 +60,13 @@ final class ConditionsTest {
   @ParameterizedTest
   @MethodSource("writes")
   void missingRenameDestinationFailsCondition(
-      WriteCondition condition, Optional<ObjectInfo> present, Optional<S3Error> refusal) {
+      WriteCondition condition, Optional<ObjectInfo> present, Optional<Failure> refusal) {
     check(
-        refusal.map(error -> S3Error.PreconditionFailed),
+        refusal.map(error -> Failure.CONDITION_FAILED),
         () -> Conditions.checkDestination(condition, present));
   }
 
-  private static void check(Optional<S3Error> refusal, Runnable decision) {
+  private static void check(Optional<Failure> refusal, Runnable decision) {
     if (refusal.isPresent()) {
       MapView.assertRefused(refusal.get(), decision);
     } else {

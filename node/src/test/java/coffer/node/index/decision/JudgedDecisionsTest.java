@@ -3,10 +3,10 @@ package coffer.node.index.decision;
 import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.error.S3Error;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.Samples;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Versioning;
 import coffer.store.object.WriteCondition;
@@ -61,7 +61,7 @@ final class JudgedDecisionsTest {
   void rewrittenObjectIsNotExpired() {
     put(BUCKET, 1);
     put(BUCKET, 2);
-    assertRefused(S3Error.PreconditionFailed, () -> delete(judged(1, "", "")));
+    assertRefused(Failure.CONDITION_FAILED, () -> delete(judged(1, "", "")));
     assertEquals(true, isThere());
     delete(judged(2, "", ""));
     assertEquals(false, isThere());
@@ -72,7 +72,7 @@ final class JudgedDecisionsTest {
   void retaggedObjectIsNotExpired() {
     put(BUCKET, 1);
     view.apply(VersionDecisions.tag(view, BUCKET, "k", Optional.empty(), "keep=yes"));
-    assertRefused(S3Error.PreconditionFailed, () -> delete(judged(1, "", "")));
+    assertRefused(Failure.CONDITION_FAILED, () -> delete(judged(1, "", "")));
     delete(judged(1, "keep=yes", ""));
     assertEquals(false, isThere());
   }
@@ -81,7 +81,7 @@ final class JudgedDecisionsTest {
   void replacedRulesHaveNoEffect() {
     put(BUCKET, 1);
     view.apply(BucketDecisions.replace(view, BUCKET));
-    assertRefused(S3Error.PreconditionFailed, () -> delete(judged(1, "", "")));
+    assertRefused(Failure.CONDITION_FAILED, () -> delete(judged(1, "", "")));
     assertEquals(true, isThere());
   }
 
@@ -93,7 +93,7 @@ final class JudgedDecisionsTest {
     view.apply(
         VersionDecisions.remove(
             view, VERSIONED, "k", newer.orElseThrow(), ALWAYS, false, NOW, Optional::empty));
-    assertRefused(S3Error.PreconditionFailed, () -> deleteVersion(old, judged));
+    assertRefused(Failure.CONDITION_FAILED, () -> deleteVersion(old, judged));
     assertEquals(true, isThere());
     var third = put(VERSIONED, 3);
     deleteVersion(old, judged(1, "", Judged.latest(third.orElseThrow(), NOW)));
@@ -117,8 +117,7 @@ final class JudgedDecisionsTest {
     var latest = Judged.latest(put(VERSIONED, 2).orElseThrow(), NOW);
     put(BUCKET.withVersioning(Versioning.SUSPENDED), 3);
     assertRefused(
-        S3Error.PreconditionFailed,
-        () -> deleteVersion(Optional.of("null"), judged(3, "", latest)));
+        Failure.CONDITION_FAILED, () -> deleteVersion(Optional.of("null"), judged(3, "", latest)));
   }
 
   @Test
@@ -126,7 +125,7 @@ final class JudgedDecisionsTest {
     put(VERSIONED, 1);
     put(VERSIONED, 2);
     assertRefused(
-        S3Error.PreconditionFailed, () -> deleteVersion(Optional.empty(), judged(1, "", "")));
+        Failure.CONDITION_FAILED, () -> deleteVersion(Optional.empty(), judged(1, "", "")));
     deleteVersion(Optional.empty(), judged(2, "", ""));
     assertEquals(false, isThere());
   }
@@ -140,6 +139,6 @@ final class JudgedDecisionsTest {
     var judged = new Judged(BUCKET.version(), NOW, "", "", name);
     put(VERSIONED, 2);
     var id = Optional.of(marker.version().id());
-    assertRefused(S3Error.PreconditionFailed, () -> deleteVersion(id, judged));
+    assertRefused(Failure.CONDITION_FAILED, () -> deleteVersion(id, judged));
   }
 }

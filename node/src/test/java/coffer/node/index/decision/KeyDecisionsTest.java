@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Versioning;
 import coffer.store.encryption.ObjectEncryption;
@@ -88,8 +88,8 @@ final class KeyDecisionsTest {
   void changeOfAnotherObjectIsRefused() {
     var id = put(object(1, 1));
     change(id, keys(find(id)), 42);
-    assertRefused(S3Error.ConditionalRequestConflict, () -> change(id, keys(object(1, 1)), 43));
-    assertRefused(S3Error.ConditionalRequestConflict, () -> change(id, List.of(), 43));
+    assertRefused(Failure.CONFLICT, () -> change(id, keys(object(1, 1)), 43));
+    assertRefused(Failure.CONFLICT, () -> change(id, List.of(), 43));
   }
 
   @Test
@@ -97,7 +97,7 @@ final class KeyDecisionsTest {
     var plain = object(1, 1);
     var held = ObjectLock.NONE.withLegalHold(true).in(plain.info().headers());
     var id = put(new ObjectRecord(plain.info().withHeaders(held), plain.extents()));
-    assertRefused(S3Error.AccessDenied, () -> change(id, keys(find(id)), 42));
+    assertRefused(Failure.FORBIDDEN, () -> change(id, keys(find(id)), 42));
   }
 
   @Test

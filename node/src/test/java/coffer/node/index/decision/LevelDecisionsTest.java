@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Exception;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.level.Sighting;
+import coffer.store.StoreException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,7 +86,7 @@ final class LevelDecisionsTest {
 
     // A new node, one in place of a, and a itself.
     for (var node : List.of("b", "a2", "a")) {
-      var refused = assertThrows(S3Exception.class, () -> announce(node, UNSTATED));
+      var refused = assertThrows(StoreException.class, () -> announce(node, UNSTATED));
       assertTrue(String.valueOf(refused.getMessage()).contains("has feature level 3"));
     }
     assertEquals(List.of(member("a")), MemberDecisions.all(view));
@@ -96,7 +96,7 @@ final class LevelDecisionsTest {
   void thisReleaseIsRefusedByTheClusterOfALaterOne() {
     announce("a", 4);
 
-    assertThrows(S3Exception.class, () -> announce("b", 3));
+    assertThrows(StoreException.class, () -> announce("b", 3));
   }
 
   @Test

@@ -4,11 +4,11 @@ import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Versioning;
 import coffer.store.lock.DefaultRetention;
@@ -83,7 +83,7 @@ final class LockDecisionsTest {
   }
 
   private void refuseChange(LockChange change, Supplier<Optional<Instant>> trusted) {
-    assertRefused(S3Error.AccessDenied, () -> change(change, trusted));
+    assertRefused(Failure.FORBIDDEN, () -> change(change, trusted));
   }
 
   private static LockChange to(Mode mode, Instant until, boolean bypass) {
@@ -93,8 +93,8 @@ final class LockDecisionsTest {
   @Test
   void retentionEndsByTheTrustedTime() {
     var id = put(LOCKING, 1, retained(Mode.COMPLIANCE));
-    assertRefused(S3Error.AccessDenied, () -> delete(id, false, IN_TIME));
-    assertRefused(S3Error.AccessDenied, () -> delete(id, false, UNTRUSTED));
+    assertRefused(Failure.FORBIDDEN, () -> delete(id, false, IN_TIME));
+    assertRefused(Failure.FORBIDDEN, () -> delete(id, false, UNTRUSTED));
     delete(id, false, AFTERWARDS);
     assertEquals(Optional.empty(), ObjectDecisions.find(view, LOCKING, "k", id));
   }
@@ -104,9 +104,9 @@ final class LockDecisionsTest {
     var compliance = put(LOCKING, 1, retained(Mode.COMPLIANCE));
     var governance = put(LOCKING, 2, retained(Mode.GOVERNANCE));
     var held = put(LOCKING, 3, ObjectLock.NONE.withLegalHold(true));
-    assertRefused(S3Error.AccessDenied, () -> delete(compliance, true, IN_TIME));
-    assertRefused(S3Error.AccessDenied, () -> delete(held, true, AFTERWARDS));
-    assertRefused(S3Error.AccessDenied, () -> delete(governance, false, IN_TIME));
+    assertRefused(Failure.FORBIDDEN, () -> delete(compliance, true, IN_TIME));
+    assertRefused(Failure.FORBIDDEN, () -> delete(held, true, AFTERWARDS));
+    assertRefused(Failure.FORBIDDEN, () -> delete(governance, false, IN_TIME));
     delete(governance, true, UNTRUSTED);
   }
 
@@ -116,7 +116,7 @@ final class LockDecisionsTest {
     put(LOCKING, 2, ObjectLock.NONE);
     view.apply(VersionDecisions.hide(view, LOCKING, "k", WriteCondition.NONE, 7, NOW));
     assertEquals(retained(Mode.COMPLIANCE), lock(id));
-    assertRefused(S3Error.AccessDenied, () -> delete(id, false, IN_TIME));
+    assertRefused(Failure.FORBIDDEN, () -> delete(id, false, IN_TIME));
   }
 
   /** A write or deletion that began before its bucket had versioning. */
@@ -124,17 +124,17 @@ final class LockDecisionsTest {
   void outdatedRequestsReplaceNoLockedObject() {
     var id = put(LOCKING, 1, retained(Mode.GOVERNANCE));
     var suspended = PLAIN.withVersioning(Versioning.SUSPENDED);
-    assertRefused(S3Error.AccessDenied, () -> put(PLAIN, 2, ObjectLock.NONE));
+    assertRefused(Failure.FORBIDDEN, () -> put(PLAIN, 2, ObjectLock.NONE));
     assertRefused(
-        S3Error.AccessDenied,
+        Failure.FORBIDDEN,
         () -> ObjectDecisions.delete(view, PLAIN, "k", WriteCondition.NONE, NOW));
     put(suspended, 3, ObjectLock.NONE.withLegalHold(true));
-    assertRefused(S3Error.AccessDenied, () -> put(suspended, 4, ObjectLock.NONE));
+    assertRefused(Failure.FORBIDDEN, () -> put(suspended, 4, ObjectLock.NONE));
     assertRefused(
-        S3Error.AccessDenied,
+        Failure.FORBIDDEN,
         () -> VersionDecisions.hide(view, suspended, "k", WriteCondition.NONE, 7, NOW));
     put(LOCKING, 5, ObjectLock.NONE);
-    assertRefused(S3Error.AccessDenied, () -> put(suspended, 6, ObjectLock.NONE));
+    assertRefused(Failure.FORBIDDEN, () -> put(suspended, 6, ObjectLock.NONE));
     assertEquals(retained(Mode.GOVERNANCE), lock(id));
   }
 
@@ -188,18 +188,18 @@ final class LockDecisionsTest {
   @Test
   void objectLockStaysOnWithVersioning() {
     assertRefused(
-        S3Error.InvalidBucketState,
+        Failure.INVALID_BUCKET_STATE,
         () ->
             BucketDecisions.replace(
                 view, LOCKING.withDocument(ObjectLockConfiguration.NAME, Optional.empty())));
     assertRefused(
-        S3Error.InvalidBucketState,
+        Failure.INVALID_BUCKET_STATE,
         () -> BucketDecisions.replace(view, LOCKING.withVersioning(Versioning.SUSPENDED)));
     var other = Samples.bucket("other", 2);
     view.apply(BucketDecisions.create(view, other));
     var xml = Optional.of(ObjectLockConfiguration.ENABLED.xml());
     assertRefused(
-        S3Error.InvalidBucketState,
+        Failure.INVALID_BUCKET_STATE,
         () -> BucketDecisions.replace(view, other.withDocument(ObjectLockConfiguration.NAME, xml)));
   }
 

@@ -1,10 +1,10 @@
 package coffer.node.index.decision;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowCursor;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +30,9 @@ public final class MapView implements IndexView {
   }
 
   /** Asserts that a decision throws the error. */
-  public static void assertRefused(S3Error error, Runnable decision) {
-    var thrown = Assertions.assertThrows(S3Exception.class, decision::run);
-    Assertions.assertEquals(error, thrown.error());
+  public static void assertRefused(Failure error, Runnable decision) {
+    var thrown = Assertions.assertThrows(StoreException.class, decision::run);
+    Assertions.assertEquals(error, thrown.failure());
   }
 
   /** The number of rows of a type. */

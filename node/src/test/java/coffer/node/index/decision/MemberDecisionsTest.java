@@ -3,9 +3,9 @@ package coffer.node.index.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
 import coffer.node.peer.Member;
 import coffer.node.peer.Member.State;
+import coffer.store.Failure;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -89,8 +89,8 @@ final class MemberDecisionsTest {
   @Test
   void zoneChangeAndInvalidDescriptionsAreRejected() {
     announce("a", "zone1-az1", 1);
-    MapView.assertRefused(S3Error.InvalidRequest, () -> announce("a", "zone2-az1", 1));
-    MapView.assertRefused(S3Error.InvalidRequest, () -> announce("b", "zone1-az1", 65_534));
-    MapView.assertRefused(S3Error.InvalidRequest, () -> announce("b/c", "zone1-az1", 5));
+    MapView.assertRefused(Failure.INVALID_REQUEST, () -> announce("a", "zone2-az1", 1));
+    MapView.assertRefused(Failure.INVALID_REQUEST, () -> announce("b", "zone1-az1", 65_534));
+    MapView.assertRefused(Failure.INVALID_REQUEST, () -> announce("b/c", "zone1-az1", 5));
   }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
@@ -15,6 +14,7 @@ import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
@@ -139,14 +139,14 @@ final class ObjectDecisionsTest {
   void conditionsAreEvaluatedOnCurrentObject() {
     put("k", "e1", Samples.extent(1, 11, 3, Samples.run(21)));
     assertRefused(
-        S3Error.PreconditionFailed,
+        Failure.CONDITION_FAILED,
         () -> put("k", "e2", Samples.ifNoneMatchAny(), Samples.extent(1, 12, 1, Samples.run(2))));
-    assertRefused(S3Error.NoSuchKey, () -> put("other", "e2", Samples.ifMatch("e1")));
+    assertRefused(Failure.NO_SUCH_KEY, () -> put("other", "e2", Samples.ifMatch("e1")));
     assertRefused(
-        S3Error.PreconditionFailed,
+        Failure.CONDITION_FAILED,
         () -> ObjectDecisions.delete(view, BUCKET, "k", Samples.ifMatch("e9"), NOW));
     assertRefused(
-        S3Error.NoSuchKey,
+        Failure.NO_SUCH_KEY,
         () -> ObjectDecisions.delete(view, BUCKET, "none", Samples.ifMatch("e9"), NOW));
     assertEquals("e1", find("k").info().etag());
   }
@@ -155,11 +155,11 @@ final class ObjectDecisionsTest {
   void callsRequireMatchingBucketId() {
     var other = Samples.bucket(BUCKET.name(), 2);
     assertRefused(
-        S3Error.NoSuchBucket, () -> ObjectDecisions.find(view, other, "k", Optional.empty()));
+        Failure.NO_SUCH_BUCKET, () -> ObjectDecisions.find(view, other, "k", Optional.empty()));
     assertRefused(
-        S3Error.NoSuchBucket, () -> ObjectDecisions.delete(view, other, "k", ALWAYS, NOW));
+        Failure.NO_SUCH_BUCKET, () -> ObjectDecisions.delete(view, other, "k", ALWAYS, NOW));
     assertRefused(
-        S3Error.NoSuchBucket,
+        Failure.NO_SUCH_BUCKET,
         () -> ObjectDecisions.put(view, other, Samples.object("k", "e"), ALWAYS, NOW));
   }
 
@@ -203,10 +203,10 @@ final class ObjectDecisionsTest {
 
   @Test
   void appendsAreConsecutive() {
-    assertRefused(S3Error.InvalidWriteOffset, () -> append(1, 1, "x"));
+    assertRefused(Failure.INVALID_WRITE_OFFSET, () -> append(1, 1, "x"));
     append(0, 1, "abc");
-    assertRefused(S3Error.InvalidWriteOffset, () -> append(0, 2, "x"));
-    assertRefused(S3Error.InvalidWriteOffset, () -> append(2, 2, "x"));
+    assertRefused(Failure.INVALID_WRITE_OFFSET, () -> append(0, 2, "x"));
+    assertRefused(Failure.INVALID_WRITE_OFFSET, () -> append(2, 2, "x"));
     var told = append(3, 2, "de").info();
     assertEquals(5, told.size());
     assertEquals("e2", told.etag());
@@ -235,7 +235,7 @@ final class ObjectDecisionsTest {
     assertEquals(
         Optional.of(new Checksum(ChecksumAlgorithm.SHA256, Checksum.Type.COMPOSITE, composed)),
         find("log").info().checksum());
-    assertRefused(S3Error.InvalidRequest, () -> append(5, 3, "x", ChecksumAlgorithm.CRC32));
+    assertRefused(Failure.INVALID_REQUEST, () -> append(5, 3, "x", ChecksumAlgorithm.CRC32));
   }
 
   @Test
@@ -254,7 +254,7 @@ final class ObjectDecisionsTest {
             List.of());
     var draft = new ObjectRecord(info, List.of(Samples.extent(1, 9, 1, Samples.inline("x"))));
     assertRefused(
-        S3Error.EncryptionTypeMismatch,
+        Failure.ENCRYPTION_MISMATCH,
         () -> ObjectDecisions.append(view, BUCKET, draft, 3, ALWAYS, NOW));
   }
 
@@ -272,7 +272,7 @@ final class ObjectDecisionsTest {
     view.apply(
         BucketDecisions.done(
             new RowChanges().put(RowKeys.object(BUCKET.id(), "log"), row.encode())));
-    assertRefused(S3Error.TooManyParts, () -> append(3, 2, "x"));
+    assertRefused(Failure.TOO_MANY_PARTS, () -> append(3, 2, "x"));
   }
 
   private void rename(String from, String to, String token) {
@@ -314,13 +314,12 @@ final class ObjectDecisionsTest {
   void renameEvaluatesConditions() {
     put("a", "e1");
     put("b", "e2");
-    assertRefused(S3Error.NoSuchKey, () -> rename("none", "b", "t"));
+    assertRefused(Failure.NO_SUCH_KEY, () -> rename("none", "b", "t"));
     assertRefused(
-        S3Error.PreconditionFailed,
+        Failure.CONDITION_FAILED,
         () -> rename("a", "b", "t", ALWAYS, Samples.ifNoneMatchAny(), NOW));
     assertRefused(
-        S3Error.PreconditionFailed,
-        () -> rename("a", "b", "t", Samples.ifMatch("e2"), ALWAYS, NOW));
+        Failure.CONDITION_FAILED, () -> rename("a", "b", "t", Samples.ifMatch("e2"), ALWAYS, NOW));
     assertEquals("e1", find("a").info().etag());
   }
 
@@ -329,11 +328,11 @@ final class ObjectDecisionsTest {
     put("a", "e1");
     rename("a", "b", "t");
     rename("a", "b", "t");
-    assertRefused(S3Error.IdempotencyParameterMismatch, () -> rename("a", "c", "t"));
+    assertRefused(Failure.TOKEN_REUSED, () -> rename("a", "c", "t"));
     var later = NOW.plus(Duration.ofMinutes(15));
     rename("a", "b", "t", ALWAYS, ALWAYS, later);
     view.apply(GarbageDecisions.expired(view, later, 100));
-    assertRefused(S3Error.NoSuchKey, () -> rename("a", "b", "t", ALWAYS, ALWAYS, later));
+    assertRefused(Failure.NO_SUCH_KEY, () -> rename("a", "b", "t", ALWAYS, ALWAYS, later));
     rename("b", "a", "t", ALWAYS, ALWAYS, later);
     view.apply(GarbageDecisions.expired(view, later, 100));
     assertEquals(1, view.count(RowKeys.TOKEN), "the token was used again since");

@@ -10,7 +10,6 @@ import static coffer.node.index.record.RestorePlacement.UNVERSIONED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import coffer.http.error.S3Error;
 import coffer.node.index.record.RestorePlacement;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.ExtentCodec;
@@ -19,6 +18,7 @@ import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Versioning;
 import coffer.store.lock.ObjectLock;
@@ -181,6 +181,7 @@ final class ObjectRestoreDecisionTest {
   void bucketThatWasMadeAgainIsRefused() {
     view.apply(BucketDecisions.create(view, Samples.bucket("b", 2)));
     var call = new RestoredObjects("b", bucket.id(), false, Samples.NOW, current("a", version(5)));
-    MapView.assertRefused(S3Error.NoSuchBucket, () -> RestoreDecision.restore(view, call.encode()));
+    MapView.assertRefused(
+        Failure.NO_SUCH_BUCKET, () -> RestoreDecision.restore(view, call.encode()));
   }
 }

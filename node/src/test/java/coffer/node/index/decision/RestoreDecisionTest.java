@@ -4,11 +4,11 @@ import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.error.S3Error;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ final class RestoreDecisionTest {
     assertArrayEquals(replaced, view.get(key).orElseThrow());
 
     view.apply(UploadDecisions.abort(view, bucket, "k", "u", Samples.NOW));
-    assertRefused(S3Error.InvalidRequest, () -> RestoreDecision.restore(view, saved));
+    assertRefused(Failure.INVALID_REQUEST, () -> RestoreDecision.restore(view, saved));
   }
 
   private void putPart(int blob) {
@@ -62,6 +62,6 @@ final class RestoreDecisionTest {
   void bucketOfClientIsNotReplaced() {
     view.apply(BucketDecisions.create(view, Samples.bucket("b", 2)));
     assertRefused(
-        S3Error.BucketAlreadyExists, () -> RestoreDecision.restore(view, backup(bucket, (byte) 1)));
+        Failure.BUCKET_EXISTS, () -> RestoreDecision.restore(view, backup(bucket, (byte) 1)));
   }
 }

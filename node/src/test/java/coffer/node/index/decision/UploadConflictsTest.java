@@ -4,10 +4,10 @@ import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import coffer.http.error.S3Error;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.ObjectRow;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Uploads.Complete;
 import coffer.store.object.Uploads.ListedPart;
@@ -56,7 +56,7 @@ final class UploadConflictsTest {
   void completesWhileTheObjectStays() {
     put("a", 1);
     begin();
-    assertRefused(S3Error.PreconditionFailed, () -> complete(Samples.ifNoneMatchAny()));
+    assertRefused(Failure.CONDITION_FAILED, () -> complete(Samples.ifNoneMatchAny()));
     view.apply(complete(Samples.ifMatch("a")));
     var made = ObjectDecisions.find(view, BUCKET, "k", Optional.empty()).orElseThrow();
     assertEquals("opaque", made.info().etag());
@@ -68,8 +68,8 @@ final class UploadConflictsTest {
     put("a", 1);
     begin();
     put("a", 2);
-    assertRefused(S3Error.ConditionalRequestConflict, () -> complete(Samples.ifMatch("a")));
-    assertRefused(S3Error.PreconditionFailed, () -> complete(Samples.ifMatch("b")));
+    assertRefused(Failure.CONFLICT, () -> complete(Samples.ifMatch("a")));
+    assertRefused(Failure.CONDITION_FAILED, () -> complete(Samples.ifMatch("b")));
     view.apply(complete(WriteCondition.NONE));
   }
 
@@ -78,8 +78,8 @@ final class UploadConflictsTest {
     put("a", 1);
     begin();
     delete();
-    assertRefused(S3Error.ConditionalRequestConflict, () -> complete(Samples.ifNoneMatchAny()));
-    assertRefused(S3Error.NoSuchKey, () -> complete(Samples.ifMatch("a")));
+    assertRefused(Failure.CONFLICT, () -> complete(Samples.ifNoneMatchAny()));
+    assertRefused(Failure.NO_SUCH_KEY, () -> complete(Samples.ifMatch("a")));
   }
 
   @Test

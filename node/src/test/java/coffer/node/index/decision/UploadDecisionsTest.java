@@ -4,12 +4,12 @@ import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
@@ -77,7 +77,7 @@ final class UploadDecisionsTest {
     return view.apply(CompleteDecision.complete(view, complete, "opaque", NOW, NOW));
   }
 
-  private void refused(S3Error error, Complete complete) {
+  private void refused(Failure error, Complete complete) {
     assertRefused(error, () -> CompleteDecision.complete(view, complete, "opaque", NOW, NOW));
   }
 
@@ -120,7 +120,7 @@ final class UploadDecisionsTest {
     long last = CompleteDecision.OBJECT_BYTES_MAX - each * (parts.length - 1);
     parts[parts.length - 1] = listed(parts.length, parts.length);
     part(parts.length, parts.length, last + 1);
-    refused(S3Error.EntityTooLarge, complete(false, parts));
+    refused(Failure.OBJECT_TOO_LARGE, complete(false, parts));
 
     int again = 2 * parts.length;
     parts[parts.length - 1] = listed(parts.length, again);
@@ -147,7 +147,7 @@ final class UploadDecisionsTest {
         made.info().etag(),
         CompleteDecision.complete(view, call, "", later, later).result().info().etag());
     view.apply(GarbageDecisions.expired(view, later, 10));
-    assertRefused(S3Error.NoSuchUpload, () -> make(call));
+    assertRefused(Failure.NO_SUCH_UPLOAD, () -> make(call));
     assertEquals(0, view.count(RowKeys.COMPLETED));
   }
 
@@ -156,19 +156,19 @@ final class UploadDecisionsTest {
     part(1, 11, BIG);
     part(2, 12, 4);
     part(3, 13, 5);
-    refused(S3Error.MalformedXML, complete(false));
-    refused(S3Error.InvalidPartOrder, complete(false, listed(2, 12), listed(1, 11)));
-    refused(S3Error.InvalidPartOrder, complete(false, listed(1, 11), listed(1, 11)));
-    refused(S3Error.InvalidPartOrder, complete(true, listed(1, 11), listed(3, 13)));
-    refused(S3Error.InvalidPartOrder, complete(true, listed(2, 12)));
-    refused(S3Error.InvalidPart, complete(false, listed(1, 12)));
-    refused(S3Error.InvalidPart, complete(false, listed(1, 11), listed(4, 14)));
-    refused(S3Error.EntityTooSmall, complete(false, listed(2, 12), listed(3, 13)));
+    refused(Failure.MALFORMED_DOCUMENT, complete(false));
+    refused(Failure.INVALID_PART_ORDER, complete(false, listed(2, 12), listed(1, 11)));
+    refused(Failure.INVALID_PART_ORDER, complete(false, listed(1, 11), listed(1, 11)));
+    refused(Failure.INVALID_PART_ORDER, complete(true, listed(1, 11), listed(3, 13)));
+    refused(Failure.INVALID_PART_ORDER, complete(true, listed(2, 12)));
+    refused(Failure.INVALID_PART, complete(false, listed(1, 12)));
+    refused(Failure.INVALID_PART, complete(false, listed(1, 11), listed(4, 14)));
+    refused(Failure.PART_TOO_SMALL, complete(false, listed(2, 12), listed(3, 13)));
     refused(
-        S3Error.InvalidRequest,
+        Failure.INVALID_REQUEST,
         complete(false, Optional.empty(), OptionalLong.of(1), listed(1, 11)));
     refused(
-        S3Error.PreconditionFailed,
+        Failure.CONDITION_FAILED,
         new Complete(
             BUCKET,
             conflicting(),
@@ -207,7 +207,7 @@ final class UploadDecisionsTest {
     begin(EtagRule.OPAQUE, Optional.empty());
     part(Samples.extent(1, 11, 1, Samples.run(11), Optional.of(stored)));
     var etag = listed(1, 11).etag();
-    refused(S3Error.InvalidPart, complete(true, new ListedPart(1, etag, Optional.of(wrong))));
+    refused(Failure.INVALID_PART, complete(true, new ListedPart(1, etag, Optional.of(wrong))));
     make(complete(true, new ListedPart(1, etag, Optional.of(sent))));
   }
 
@@ -231,9 +231,11 @@ final class UploadDecisionsTest {
       var whole = new Checksum(algorithm, type, expected);
       var wrong = new Checksum(algorithm, type, sums.get(0).value());
       var parts = new ListedPart[] {listed(1, 11), listed(2, 12)};
-      refused(S3Error.BadDigest, complete(true, Optional.of(wrong), OptionalLong.empty(), parts));
       refused(
-          S3Error.InvalidPart,
+          Failure.CHECKSUM_MISMATCH,
+          complete(true, Optional.of(wrong), OptionalLong.empty(), parts));
+      refused(
+          Failure.INVALID_PART,
           complete(
               true, listed(1, 11), new ListedPart(2, listed(2, 12).etag(), Optional.of(wrong))));
       var bare = new Checksum(algorithm, type, expected.split("-")[0]);
@@ -293,10 +295,11 @@ final class UploadDecisionsTest {
     part(2, 12, 5);
     view.apply(UploadDecisions.abort(view, BUCKET, "k", "u1", NOW));
     assertEquals(List.of(11, 12), view.garbage());
-    assertRefused(S3Error.NoSuchUpload, () -> UploadDecisions.abort(view, BUCKET, "k", "u1", NOW));
-    assertRefused(S3Error.NoSuchUpload, () -> part(3, 13, 5));
-    assertRefused(S3Error.NoSuchUpload, () -> numbers(0, 1));
-    refused(S3Error.NoSuchUpload, complete(true, listed(1, 11)));
+    assertRefused(
+        Failure.NO_SUCH_UPLOAD, () -> UploadDecisions.abort(view, BUCKET, "k", "u1", NOW));
+    assertRefused(Failure.NO_SUCH_UPLOAD, () -> part(3, 13, 5));
+    assertRefused(Failure.NO_SUCH_UPLOAD, () -> numbers(0, 1));
+    refused(Failure.NO_SUCH_UPLOAD, complete(true, listed(1, 11)));
   }
 
   @Test
@@ -304,10 +307,10 @@ final class UploadDecisionsTest {
     var directory = Samples.bucket("d--zone1-az1--x-s3", 2);
     view.apply(BucketDecisions.create(view, directory));
     view.apply(UploadDecisions.create(view, directory, upload));
-    assertRefused(S3Error.BucketNotEmpty, () -> BucketDecisions.delete(view, directory, NOW));
+    assertRefused(Failure.BUCKET_NOT_EMPTY, () -> BucketDecisions.delete(view, directory, NOW));
     view.apply(UploadDecisions.abort(view, directory, "k", "u1", NOW));
     view.apply(BucketDecisions.delete(view, directory, NOW));
-    assertRefused(S3Error.NoSuchBucket, () -> BucketDecisions.delete(view, directory, NOW));
+    assertRefused(Failure.NO_SUCH_BUCKET, () -> BucketDecisions.delete(view, directory, NOW));
   }
 
   @Test
@@ -317,6 +320,6 @@ final class UploadDecisionsTest {
     view.apply(BucketDecisions.delete(view, BUCKET, NOW));
     assertEquals(List.of(11, 12), view.garbage());
     assertEquals(Optional.empty(), view.get(RowKeys.upload(BUCKET.id(), "k", "u1")));
-    assertRefused(S3Error.NoSuchBucket, () -> BucketDecisions.delete(view, BUCKET, NOW));
+    assertRefused(Failure.NO_SUCH_BUCKET, () -> BucketDecisions.delete(view, BUCKET, NOW));
   }
 }

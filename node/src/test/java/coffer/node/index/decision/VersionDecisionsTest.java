@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.acl.BucketAcl;
 import coffer.store.acl.ObjectOwnership;
@@ -130,13 +130,13 @@ final class VersionDecisionsTest {
     var marker = hide(ENABLED, "k");
     assertTrue(marker.marker());
     assertTrue(marker.existed());
-    var hidden = assertThrows(S3Exception.class, () -> etag("k"));
-    assertEquals(S3Error.NoSuchKey, hidden.error());
+    var hidden = assertThrows(StoreException.class, () -> etag("k"));
+    assertEquals(Failure.NO_SUCH_KEY, hidden.failure());
     assertEquals(marker.versionId().orElseThrow(), hidden.details().get("x-amz-version-id"));
-    assertRefused(S3Error.MethodNotAllowed, () -> etag("k", marker.versionId()));
+    assertRefused(Failure.DELETE_MARKER, () -> etag("k", marker.versionId()));
     assertEquals(Optional.of("e1"), etag("k", object));
     assertEquals(List.of("k-!", "ke1"), listed());
-    assertRefused(S3Error.BucketNotEmpty, () -> BucketDecisions.delete(view, ENABLED, NOW));
+    assertRefused(Failure.BUCKET_NOT_EMPTY, () -> BucketDecisions.delete(view, ENABLED, NOW));
 
     assertEquals(new Deletion(true, marker.versionId(), true), remove("k", marker.versionId()));
     assertEquals(Optional.of("e1"), etag("k"));
@@ -281,7 +281,8 @@ final class VersionDecisionsTest {
     assertEquals(Optional.of("c=3"), tags("k", second));
     assertEquals(List.of("k-!", "ke2", "ke1"), listed());
     assertRefused(
-        S3Error.NoSuchKey, () -> VersionDecisions.tag(view, ENABLED, "k", Optional.empty(), "d=4"));
+        Failure.NO_SUCH_KEY,
+        () -> VersionDecisions.tag(view, ENABLED, "k", Optional.empty(), "d=4"));
     assertEquals(
         Optional.empty(),
         view.apply(VersionDecisions.tag(view, ENABLED, "none", Optional.empty(), "d=4")));
@@ -299,8 +300,7 @@ final class VersionDecisionsTest {
     assertEquals(Optional.of(open), acl(older));
     assertEquals(Optional.empty(), acl(Optional.empty()));
     assertRefused(
-        S3Error.ConditionalRequestConflict,
-        () -> VersionDecisions.setAcl(view, bucket, "k", older, "other"));
+        Failure.CONFLICT, () -> VersionDecisions.setAcl(view, bucket, "k", older, "other"));
     view.apply(VersionDecisions.setAcl(view, bucket, "k", older, Acl.ofOwner(owner).text()));
     assertEquals(Optional.empty(), acl(older));
   }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketKind;
@@ -112,11 +112,11 @@ final class FileTreeTest {
       assertEquals(Optional.empty(), read(key), key);
       assertFalse(tree.delete(key, WriteCondition.NONE), key);
       assertEquals(
-          S3Error.InvalidRequest,
+          Failure.INVALID_REQUEST,
           assertThrows(
-                  S3Exception.class,
+                  StoreException.class,
                   () -> put(key.endsWith("/") ? key + "new" : key, "overwritten"))
-              .error(),
+              .failure(),
           key);
     }
     assertEquals("outside", Files.readString(folder.resolve("secret")));
@@ -135,7 +135,7 @@ final class FileTreeTest {
           assertEquals(Optional.empty(), tree.info("pipe/x"));
           assertEquals(Optional.empty(), tree.info("pipe/"));
           assertEquals(List.of(), keys("", "", 10));
-          assertThrows(S3Exception.class, () -> put("pipe", "x"));
+          assertThrows(StoreException.class, () -> put("pipe", "x"));
         });
   }
 
@@ -157,7 +157,8 @@ final class FileTreeTest {
   void keysThatAreNoPathsHaveNoObjects(String key) throws IOException {
     assertEquals(Optional.empty(), tree.info(key));
     assertEquals(
-        S3Error.InvalidArgument, assertThrows(S3Exception.class, () -> put(key, "x")).error());
+        Failure.INVALID_ARGUMENT,
+        assertThrows(StoreException.class, () -> put(key, "x")).failure());
     assertEquals(0, shared.toFile().list().length - 1);
   }
 
@@ -188,8 +189,8 @@ final class FileTreeTest {
             Optional.empty());
     put("a", "one", absent);
     assertEquals(
-        S3Error.PreconditionFailed,
-        assertThrows(S3Exception.class, () -> put("a", "two", absent)).error());
+        Failure.CONDITION_FAILED,
+        assertThrows(StoreException.class, () -> put("a", "two", absent)).failure());
     assertEquals(Optional.of("one"), read("a"));
     assertFalse(Files.exists(tree.own().entry("tmp-test")));
   }

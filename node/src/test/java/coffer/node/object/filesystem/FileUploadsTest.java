@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.http.s3.operation.GeneratedBody;
 import coffer.kms.stage.StageFailure;
 import coffer.policy.Principal;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketKind;
@@ -122,9 +122,9 @@ final class FileUploadsTest {
         false);
   }
 
-  private static S3Error refusal(Runnable call) {
+  private static Failure refusal(Runnable call) {
     var failed = assertThrows(CompletionException.class, call::run);
-    return ((S3Exception) StageFailure.cause(failed)).error();
+    return ((StoreException) StageFailure.cause(failed)).failure();
   }
 
   @Test
@@ -137,7 +137,7 @@ final class FileUploadsTest {
     assertEquals("content", Files.readString(folder.resolve("a")));
     assertEquals(first.etag(), complete(upload, part.etag()).etag());
     Files.delete(folder.resolve("a"));
-    assertEquals(S3Error.NoSuchUpload, refusal(() -> complete(upload, part.etag())));
+    assertEquals(Failure.NO_SUCH_UPLOAD, refusal(() -> complete(upload, part.etag())));
   }
 
   /** A client may send any text, also a path out of the folder for uploads. */
@@ -147,8 +147,8 @@ final class FileUploadsTest {
     var id = create("a").uploadId();
     for (var other : List.of(id + "/../..", "/..", "..", "", "0".repeat(300))) {
       assertEquals(Optional.empty(), get(uploads.find(BUCKET, "a", other)));
-      assertEquals(S3Error.NoSuchUpload, refusal(() -> complete(upload("a", other), "x")), other);
-      assertEquals(S3Error.NoSuchUpload, refusal(() -> get(uploads.abort(BUCKET, "a", other))));
+      assertEquals(Failure.NO_SUCH_UPLOAD, refusal(() -> complete(upload("a", other), "x")), other);
+      assertEquals(Failure.NO_SUCH_UPLOAD, refusal(() -> get(uploads.abort(BUCKET, "a", other))));
     }
     assertEquals("x", Files.readString(folder.resolve("part-1")));
   }
@@ -174,7 +174,7 @@ final class FileUploadsTest {
         upload,
         get(uploads.putPart(BUCKET, upload, 1, GeneratedBody.of(new byte[1]), anybody)).etag());
 
-    assertEquals(S3Error.NoSuchUpload, refusal(() -> complete(upload, "0".repeat(32))));
+    assertEquals(Failure.NO_SUCH_UPLOAD, refusal(() -> complete(upload, "0".repeat(32))));
   }
 
   @Test
@@ -205,7 +205,7 @@ final class FileUploadsTest {
             0);
 
     assertEquals(
-        S3Error.InvalidPart,
+        Failure.INVALID_PART,
         refusal(() -> get(uploads.complete(completion(upload, etag, Optional.of(other))))));
     assertEquals(0, get(uploads.complete(completion(upload, etag, Optional.of(crc32)))).size());
   }

@@ -3,8 +3,6 @@ package coffer.node.object.lifecycle;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.kms.ring.Bookmarks;
 import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
@@ -13,6 +11,8 @@ import coffer.node.index.ObjectIndex;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.record.Samples;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Versioning;
 import coffer.store.object.Objects;
@@ -297,21 +297,21 @@ final class LifecycleRunTest {
   @Test
   void outageRepeatsItsPageAndAnotherFailureSkipsOneObject() {
     var bucket = bucket("large", DUE, 2_000);
-    hook = call -> failing(call, key(1_500), S3Error.ServiceUnavailable);
+    hook = call -> failing(call, key(1_500), Failure.UNAVAILABLE);
     var run = start();
     run.run();
     assertEquals(500, left(bucket).size());
     pages.clear();
-    hook = call -> failing(call, key(1_500), S3Error.InternalError);
+    hook = call -> failing(call, key(1_500), Failure.INTERNAL);
     run.run();
     assertEquals(List.of("large " + key(999)), pages);
     assertEquals(1, left(bucket).size());
     assertMetric("coffer_lifecycle_failed_total 1");
   }
 
-  private static CompletionStage<?> failing(IndexCall call, String key, S3Error error) {
+  private static CompletionStage<?> failing(IndexCall call, String key, Failure error) {
     return call instanceof IndexCall.Delete delete && delete.key().equals(key)
-        ? CompletableFuture.failedStage(new S3Exception(error))
+        ? CompletableFuture.failedStage(new StoreException(error))
         : GO;
   }
 
@@ -363,7 +363,7 @@ final class LifecycleRunTest {
   }
 
   private static CompletionStage<?> outage() {
-    return CompletableFuture.failedStage(new S3Exception(S3Error.SlowDown));
+    return CompletableFuture.failedStage(new StoreException(Failure.BUSY));
   }
 
   @Test

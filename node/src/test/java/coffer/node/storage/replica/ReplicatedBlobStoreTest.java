@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ReadTarget;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.time.Clock;
 import java.util.List;
 import java.util.OptionalLong;
@@ -102,8 +102,8 @@ final class ReplicatedBlobStoreTest {
   void writeFailsWithoutQuorumOfZones() {
     cluster.nodes.subList(2, 6).forEach(node -> node.down = true);
     var blob = gateway.blobs.begin(REGION, OptionalLong.of(100));
-    assertEquals(S3Error.ServiceUnavailable, refused(blob.append(new byte[100], 100)));
-    assertEquals(S3Error.ServiceUnavailable, refused(blob.finish()));
+    assertEquals(Failure.UNAVAILABLE, refused(blob.append(new byte[100], 100)));
+    assertEquals(Failure.UNAVAILABLE, refused(blob.finish()));
     cluster.nodes.forEach(node -> assertEquals(0, node.disk.blobs.size()));
   }
 
@@ -130,7 +130,7 @@ final class ReplicatedBlobStoreTest {
     get(blob.append(new byte[100], 100));
     blob.abandon();
     assertEquals(List.of(), holders(blob.blobId()));
-    assertEquals(S3Error.ServiceUnavailable, refused(blob.append(new byte[1], 1)));
+    assertEquals(Failure.UNAVAILABLE, refused(blob.append(new byte[1], 1)));
   }
 
   @Test
@@ -153,7 +153,7 @@ final class ReplicatedBlobStoreTest {
         assertArrayEquals(bytes(100, 7), get(reader.read(0, copy, NEW_ARRAY)));
         found++;
       } else {
-        assertEquals(S3Error.InternalError, refused(reader.read(0, copy, NEW_ARRAY)));
+        assertEquals(Failure.INTERNAL, refused(reader.read(0, copy, NEW_ARRAY)));
       }
     }
     assertEquals(3, found);
@@ -205,9 +205,9 @@ final class ReplicatedBlobStoreTest {
     return bytes;
   }
 
-  private static S3Error refused(CompletionStage<?> stage) {
+  private static Failure refused(CompletionStage<?> stage) {
     var failed = assertThrows(CompletionException.class, () -> stage.toCompletableFuture().join());
-    return assertInstanceOf(S3Exception.class, failed.getCause()).error();
+    return assertInstanceOf(StoreException.class, failed.getCause()).failure();
   }
 
   private static <T> T get(CompletionStage<T> stage) {

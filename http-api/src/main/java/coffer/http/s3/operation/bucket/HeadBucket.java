@@ -2,11 +2,11 @@ package coffer.http.s3.operation.bucket;
 
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.StageFailure;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -54,7 +54,7 @@ public final class HeadBucket implements S3Operation {
               return answer;
             })
         .exceptionallyCompose(
-            failure -> CompletableFuture.failedFuture(withRegion(StageFailure.cause(failure))));
+            failure -> CompletableFuture.failedFuture(withRegion(S3Errors.cause(failure))));
   }
 
   private Throwable withRegion(Throwable failure) {

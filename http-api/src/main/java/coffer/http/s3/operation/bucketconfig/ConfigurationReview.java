@@ -4,6 +4,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.s3.configuration.CorsConfiguration;
 import coffer.http.s3.configuration.LifecycleRequest;
 import coffer.http.s3.website.WebsiteConfiguration;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public final class ConfigurationReview {
     try {
       part.judgement.check(bucket, text.getBytes(StandardCharsets.UTF_8));
       return Optional.empty();
-    } catch (S3Exception refused) {
+    } catch (S3Exception | StoreException refused) {
       return Optional.of(String.valueOf(refused.getMessage()));
     }
   }

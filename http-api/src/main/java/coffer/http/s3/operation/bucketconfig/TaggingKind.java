@@ -4,6 +4,7 @@ import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Response;
+import coffer.http.wire.Tagging;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketAbac;
 import coffer.store.object.TagSet;
@@ -25,7 +26,7 @@ public final class TaggingKind implements ConfigurationKind {
 
   @Override
   public Change put(S3Call call, Bucket bucket, byte[] body) {
-    var tags = TagSet.parse(body, TagSet.OF_BUCKET_MAX).tags();
+    var tags = Tagging.parse(body, TagSet.OF_BUCKET_MAX).tags();
     return Change.of(now -> replaced(now, tags), S3Response.empty(204));
   }
 

@@ -1,8 +1,8 @@
 package coffer.http.s3.operation.listing;
 
 import coffer.http.s3.header.NumberParameters;
-import coffer.http.wire.PercentCoding;
 import coffer.http.wire.Query;
+import coffer.store.text.PercentCoding;
 import java.util.Optional;
 
 /**

@@ -6,6 +6,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.s3.operation.bucketconfig.ConfigurationKind;
 import coffer.http.s3.operation.object.DeleteObjects;
 import coffer.http.wire.S3Response;
+import coffer.http.wire.XmlBodies;
 import coffer.store.bucket.Bucket;
 import coffer.store.lock.ObjectLockConfiguration;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ public final class ObjectLockKind implements ConfigurationKind {
   @Override
   public Change put(S3Call call, Bucket bucket, byte[] body) {
     DeleteObjects.requireChecksum(call.request().headers());
-    var xml = ObjectLockConfiguration.parse(body).xml();
+    var xml = ObjectLockConfiguration.parse(XmlBodies.OBJECT_LOCK.read(body)).xml();
     return Change.of(
         now -> now.withDocument(ObjectLockConfiguration.NAME, Optional.of(xml)),
         S3Response.empty(200));

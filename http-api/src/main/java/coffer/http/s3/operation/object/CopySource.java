@@ -6,7 +6,7 @@ import coffer.http.s3.header.NumberParameters;
 import coffer.http.s3.header.ObjectKeys;
 import coffer.http.s3.header.VersionIds;
 import coffer.http.wire.Headers;
-import coffer.http.wire.PercentCoding;
+import coffer.store.text.PercentCoding;
 import java.util.Optional;
 
 /**
@@ -59,11 +59,7 @@ public record CopySource(String bucket, String key, Optional<String> versionId) 
    * invalid UTF-8.
    */
   static String percentDecoded(String text, String header) {
-    try {
-      return PercentCoding.decode(text, false);
-    } catch (S3Exception notAnEncoding) {
-      throw invalidEncoding(text, header);
-    }
+    return PercentCoding.decode(text, false).orElseThrow(() -> invalidEncoding(text, header));
   }
 
   private static S3Exception invalidEncoding(String text, String header) {

@@ -2,6 +2,7 @@ package coffer.http.s3.operation.object;
 
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.access.Access.Need;
@@ -16,7 +17,6 @@ import coffer.http.wire.RequestFacts;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.checksum.DeclaredChecksums;
 import coffer.kms.stage.RequestScope;
-import coffer.kms.stage.StageFailure;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.BoundedParallel;
 import coffer.store.object.Objects;
@@ -151,7 +151,7 @@ public final class DeleteObjects implements S3Operation {
   }
 
   private static S3Exception refusal(Throwable failure) {
-    var cause = StageFailure.cause(failure);
+    var cause = S3Errors.cause(failure);
     if (cause instanceof S3Exception refusal) {
       return refusal;
     }

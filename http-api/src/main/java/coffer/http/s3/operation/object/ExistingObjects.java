@@ -1,11 +1,11 @@
 package coffer.http.s3.operation.object;
 
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.access.ObjectLookup;
 import coffer.http.s3.header.VersionIds;
-import coffer.kms.stage.StageFailure;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
@@ -30,7 +30,7 @@ public record ExistingObjects(Objects objects) implements ObjectLookup {
         .exceptionallyCompose(
             failure ->
                 // A delete marker has neither tags nor an ACL; the operation itself will report it.
-                StageFailure.cause(failure) instanceof S3Exception refused
+                S3Errors.cause(failure) instanceof S3Exception refused
                         && MARKERS.contains(refused.error())
                     ? CompletableFuture.completedStage(Optional.empty())
                     : CompletableFuture.failedStage(failure));

@@ -2,9 +2,9 @@ package coffer.http.s3.operation.object;
 
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
-import coffer.kms.stage.StageFailure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import java.util.Map;
@@ -38,7 +38,7 @@ public final class NotFound {
         : found.exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(
-                    StageFailure.cause(failure) instanceof S3Exception refused
+                    S3Errors.cause(failure) instanceof S3Exception refused
                             && DeleteMarkers.isCauseOf(refused)
                         ? marked(access, call, bucket, refused)
                         : failure));
@@ -59,7 +59,7 @@ public final class NotFound {
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(
-                    StageFailure.cause(failure) instanceof S3Exception refused
+                    S3Errors.cause(failure) instanceof S3Exception refused
                             && refused.error() == S3Error.NoSuchKey
                             && DeleteMarkers.isCauseOf(refused)
                         ? DeleteMarkers.notAllowed(call.request(), refused)

@@ -8,6 +8,7 @@ import coffer.http.s3.header.VersionIds;
 import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.S3Response;
+import coffer.http.wire.Tagging;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Objects;
 import coffer.store.object.TagSet;
@@ -39,7 +40,7 @@ public final class PutObjectTagging implements S3Operation {
     return access
         .authorizeKeysLater(call, Need.WRITE)
         .thenCompose(unsure -> RequestBodies.collect(call, BODY_BYTES_MAX))
-        .thenApply(body -> TagSet.parse(body, TagSet.OF_OBJECT_MAX))
+        .thenApply(body -> Tagging.parse(body, TagSet.OF_OBJECT_MAX))
         .thenCompose(
             tags ->
                 access

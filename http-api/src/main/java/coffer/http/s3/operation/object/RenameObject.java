@@ -2,6 +2,7 @@ package coffer.http.s3.operation.object;
 
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.access.Access.Need;
@@ -10,14 +11,13 @@ import coffer.http.s3.header.ObjectKeys;
 import coffer.http.s3.header.WriteConditions;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.Headers;
-import coffer.http.wire.PercentCoding;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.StageFailure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import coffer.store.object.Objects;
 import coffer.store.text.Ascii;
+import coffer.store.text.PercentCoding;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +47,7 @@ public final class RenameObject implements S3Operation {
     return rename(call)
         .exceptionallyCompose(
             failure ->
-                withoutBucket(call, StageFailure.cause(failure))
+                withoutBucket(call, S3Errors.cause(failure))
                     .map(this::rename)
                     .orElseGet(() -> CompletableFuture.failedStage(failure)));
   }

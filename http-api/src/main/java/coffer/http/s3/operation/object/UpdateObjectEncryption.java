@@ -127,7 +127,7 @@ public final class UpdateObjectEncryption implements S3Operation {
     return require(call, bucket, key, version, objects.info(bucket, key, version))
         .thenCompose(
             present -> {
-              requireSupported(present.encryption());
+              present.encryption().requireUpdatable();
               return encryption.forUpdate(
                   bucket,
                   key,
@@ -157,20 +157,6 @@ public final class UpdateObjectEncryption implements S3Operation {
       Optional<String> version,
       CompletionStage<Optional<ObjectInfo>> looking) {
     return NotFound.requireObject(access, call, bucket, key, version, looking);
-  }
-
-  /**
-   * Fails with InvalidRequest for an object whose data key Coffer cannot wrap under another key.
-   */
-  public static void requireSupported(ObjectEncryption present) {
-    switch (present.algorithm()) {
-      case AES256, AWS_KMS -> {}
-      case AWS_KMS_DSSE, CUSTOMER ->
-          throw invalid(
-              "The UpdateObjectEncryption operation doesn't support source objects with the"
-                  + " encryption type DSSE-KMS or SSE-C. Only source objects encrypted with SSE-S3"
-                  + " or SSE-KMS are supported.");
-    }
   }
 
   private static S3Response.Audited audited(String key, ObjectEncryption now) {

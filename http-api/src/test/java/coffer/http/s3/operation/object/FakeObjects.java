@@ -1,7 +1,7 @@
 package coffer.http.s3.operation.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.lock.LockChange;
@@ -62,7 +62,7 @@ public final class FakeObjects implements Objects {
   private ObjectInfo store(Put put, ByteString bytes, Body.Digests digests) {
     var name = name(put.bucket(), put.key());
     if (put.condition().ifNoneMatchAny() && stored.containsKey(name)) {
-      throw new S3Exception(S3Error.PreconditionFailed);
+      throw new StoreException(Failure.CONDITION_FAILED);
     }
     var info =
         new ObjectInfo(
@@ -83,7 +83,7 @@ public final class FakeObjects implements Objects {
     var before = stored.get(name(put.bucket(), put.key()));
     var prefix = before == null ? ByteString.emptyByteString() : before.bytes();
     if (prefix.size() != offset) {
-      return CompletableFuture.failedStage(new S3Exception(S3Error.InvalidWriteOffset));
+      return CompletableFuture.failedStage(new StoreException(Failure.INVALID_WRITE_OFFSET));
     }
     return drain(put.body())
         .thenCombine(
@@ -151,7 +151,7 @@ public final class FakeObjects implements Objects {
   public CompletionStage<Void> rename(Rename rename) {
     var moved = stored.remove(name(rename.bucket(), rename.sourceKey()));
     if (moved == null) {
-      return CompletableFuture.failedStage(new S3Exception(S3Error.NoSuchKey));
+      return CompletableFuture.failedStage(new StoreException(Failure.NO_SUCH_KEY));
     }
     stored.put(name(rename.bucket(), rename.key()), moved);
     return CompletableFuture.completedStage(null);

@@ -1,8 +1,8 @@
 package coffer.http.s3.operation.object;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.policy.Principal;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Body;
 import coffer.store.object.ObjectInfo;
@@ -83,7 +83,7 @@ public final class FakeUploads implements Uploads {
       return CompletableFuture.completedStage(before);
     }
     if (uploads.remove(id) == null) {
-      return CompletableFuture.failedStage(new S3Exception(S3Error.NoSuchUpload));
+      return CompletableFuture.failedStage(new StoreException(Failure.NO_SUCH_UPLOAD));
     }
     var size = of(id).values().stream().mapToLong(Part::size).sum();
     var info = Fixtures.object(complete.upload().key(), size, complete.upload().headers());
@@ -94,7 +94,7 @@ public final class FakeUploads implements Uploads {
   @Override
   public CompletionStage<Void> abort(Bucket bucket, String key, String uploadId) {
     return uploads.remove(uploadId) == null
-        ? CompletableFuture.failedStage(new S3Exception(S3Error.NoSuchUpload))
+        ? CompletableFuture.failedStage(new StoreException(Failure.NO_SUCH_UPLOAD))
         : CompletableFuture.completedStage(null);
   }
 

@@ -1,7 +1,7 @@
 package coffer.http.s3.operation.object;
 
+import static coffer.http.fakes.Refusals.refusalOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
@@ -66,7 +66,7 @@ public final class Fixtures {
   }
 
   public static S3Exception assertRefused(S3Error expected, Executable action) {
-    var refusal = assertThrows(S3Exception.class, action);
+    var refusal = refusalOf(action);
     assertEquals(expected, refusal.error(), refusal.getMessage());
     return refusal;
   }

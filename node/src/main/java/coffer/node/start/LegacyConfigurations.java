@@ -1,7 +1,8 @@
-package coffer.node.object.lifecycle;
+package coffer.node.start;
 
 import coffer.http.s3.operation.bucketconfig.ConfigurationReview;
 import coffer.node.index.ObjectIndex;
+import coffer.node.object.lifecycle.AccountBuckets;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * The report of configurations in force that an earlier version accepted and this one would refuse.
  * They are logged at each start with the reason, and not changed.
  */
-public final class LegacyConfigurations {
+final class LegacyConfigurations {
   private static final Logger LOG = LoggerFactory.getLogger(LegacyConfigurations.class);
 
   private LegacyConfigurations() {}
@@ -24,7 +25,7 @@ public final class LegacyConfigurations {
    * @param what for example {@code the policy of bucket photos}
    * @param refusal the message for a client that sets it now
    */
-  public static void report(String what, String refusal) {
+  static void report(String what, String refusal) {
     LOG.warn(
         "{} was accepted by an earlier version and stays in force, but would now be"
             + " refused; correct it: {}",

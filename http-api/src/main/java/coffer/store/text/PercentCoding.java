@@ -1,12 +1,10 @@
-package coffer.http.wire;
+package coffer.store.text;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
-import coffer.store.text.Ascii;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** Percent-encoding (RFC 3986) of UTF-8 text, with the rules of SigV4 and S3. */
 public final class PercentCoding {
@@ -15,13 +13,13 @@ public final class PercentCoding {
   private PercentCoding() {}
 
   /**
-   * Decodes text once; fails with InvalidURI for invalid escapes or invalid UTF-8.
+   * Decodes text once; empty for invalid escapes or invalid UTF-8.
    *
    * @param plusIsSpace whether {@code +} means a space, as in query strings but not in paths
    */
-  public static String decode(String raw, boolean plusIsSpace) {
+  public static Optional<String> decode(String raw, boolean plusIsSpace) {
     if (raw.indexOf('%') < 0 && raw.indexOf('+') < 0 && isAscii(raw)) {
-      return raw;
+      return Optional.of(raw);
     }
     try {
       var source = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(raw));
@@ -29,17 +27,18 @@ public final class PercentCoding {
       while (source.hasRemaining()) {
         byte next = source.get();
         if (next == '%') {
-          if (source.remaining() < 2) {
-            throw invalid();
+          int value = source.remaining() < 2 ? -1 : digit(source.get()) << 4 | digit(source.get());
+          if (value < 0) {
+            return Optional.empty();
           }
-          bytes.put((byte) (digit(source.get()) << 4 | digit(source.get())));
+          bytes.put((byte) value);
         } else {
           bytes.put(next == '+' && plusIsSpace ? (byte) ' ' : next);
         }
       }
-      return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
+      return Optional.of(StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString());
     } catch (CharacterCodingException e) {
-      throw invalid();
+      return Optional.empty();
     }
   }
 
@@ -74,15 +73,8 @@ public final class PercentCoding {
     return Ascii.only(raw, c -> c < 0x80);
   }
 
+  /** The value of a hex digit, or -1. */
   private static int digit(byte c) {
-    int value = c < 0 ? -1 : Character.digit((char) c, 16);
-    if (value < 0) {
-      throw invalid();
-    }
-    return value;
-  }
-
-  private static S3Exception invalid() {
-    return new S3Exception(S3Error.InvalidURI);
+    return c < 0 ? -1 : Character.digit((char) c, 16);
   }
 }
