@@ -1,5 +1,6 @@
 package coffer.http;
 
+import coffer.audit.Audit;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
@@ -8,7 +9,6 @@ import coffer.http.control.ControlEndpoint;
 import coffer.http.control.ControlOperations;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
-import coffer.http.observe.audit.Audit;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.access.Permissions;

@@ -1,13 +1,13 @@
 package coffer.http;
 
+import coffer.audit.Audit;
+import coffer.audit.AuditTrail;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.observe.audit.Audit;
 import coffer.http.observe.audit.AuditRecords;
-import coffer.http.observe.audit.AuditTrail;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.operation.IamService;

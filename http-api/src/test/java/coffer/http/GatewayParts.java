@@ -1,11 +1,11 @@
 package coffer.http;
 
+import coffer.audit.Audit;
+import coffer.audit.AuditTrail;
 import coffer.http.auth.SessionTickets;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
-import coffer.http.observe.audit.Audit;
-import coffer.http.observe.audit.AuditTrail;
 import coffer.metrics.Metrics;
 import coffer.store.bucket.Buckets;
 import coffer.store.identity.ConfiguredIdentities;

@@ -1,6 +1,6 @@
 package coffer.node.config;
 
-import coffer.http.observe.logfile.Rotation;
+import coffer.logfile.Rotation;
 import java.nio.file.Path;
 
 /**

@@ -1,7 +1,7 @@
 package coffer.node.config;
 
-import coffer.http.observe.logfile.Rotation;
 import coffer.kms.rootkey.RootKeySource;
+import coffer.logfile.Rotation;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.store.acl.ObjectOwnership;

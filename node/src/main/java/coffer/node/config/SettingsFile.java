@@ -1,7 +1,7 @@
 package coffer.node.config;
 
-import coffer.http.observe.logfile.Rotation;
 import coffer.kms.rootkey.OutsideSeal;
+import coffer.logfile.Rotation;
 import coffer.node.config.NodeSettings.Lifecycle;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.identity.ConfiguredIdentities.Account;

@@ -1,8 +1,8 @@
 package coffer.node.start;
 
-import coffer.http.observe.audit.AuditQuery;
-import coffer.http.observe.audit.AuditSource;
-import coffer.http.observe.audit.AuditStep;
+import coffer.audit.AuditQuery;
+import coffer.audit.AuditSource;
+import coffer.audit.AuditStep;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;

@@ -1,12 +1,12 @@
 package coffer.node.start;
 
-import coffer.http.observe.audit.AuditHistory;
-import coffer.http.observe.audit.AuditLog;
-import coffer.http.observe.audit.AuditVerification;
-import coffer.http.observe.audit.AuditVerification.Report;
-import coffer.http.observe.logfile.Rotation;
+import coffer.audit.AuditHistory;
+import coffer.audit.AuditLog;
+import coffer.audit.AuditVerification;
+import coffer.audit.AuditVerification.Report;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeys;
+import coffer.logfile.Rotation;
 import coffer.node.cluster.rotation.AuditKeys;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;

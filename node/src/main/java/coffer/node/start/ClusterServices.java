@@ -1,6 +1,6 @@
 package coffer.node.start;
 
-import coffer.http.observe.audit.AuditSource;
+import coffer.audit.AuditSource;
 import coffer.node.backup.service.BackupService;
 import coffer.node.cluster.IndexCatchUp;
 import coffer.node.cluster.MembershipHandler;

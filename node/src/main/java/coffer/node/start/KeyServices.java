@@ -1,12 +1,12 @@
 package coffer.node.start;
 
+import coffer.audit.AuditLog;
+import coffer.audit.AuditSource;
+import coffer.audit.AuditTrail;
 import coffer.http.Gateway;
 import coffer.http.KeyServiceGateway;
 import coffer.http.auth.SessionTickets;
 import coffer.http.observe.accesslog.AccessLog;
-import coffer.http.observe.audit.AuditLog;
-import coffer.http.observe.audit.AuditSource;
-import coffer.http.observe.audit.AuditTrail;
 import coffer.http.s3.access.UserPolicies;
 import coffer.http.server.ExchangeListener;
 import coffer.http.server.HttpServer;

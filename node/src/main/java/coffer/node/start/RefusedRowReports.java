@@ -1,6 +1,6 @@
 package coffer.node.start;
 
-import coffer.http.observe.audit.Audit;
+import coffer.audit.Audit;
 import coffer.metrics.Metrics;
 import coffer.node.index.RefusedRow;
 import java.time.Clock;

@@ -2,14 +2,14 @@ package coffer.node.start;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.observe.audit.AuditEvent;
-import coffer.http.observe.audit.AuditHistory;
-import coffer.http.observe.audit.AuditLog;
-import coffer.http.observe.audit.AuditQuery;
-import coffer.http.observe.audit.AuditQuery.Attribute;
-import coffer.http.observe.audit.AuditQuery.AttributeKey;
-import coffer.http.observe.audit.AuditTrail;
-import coffer.http.observe.logfile.Rotation;
+import coffer.audit.AuditEvent;
+import coffer.audit.AuditHistory;
+import coffer.audit.AuditLog;
+import coffer.audit.AuditQuery;
+import coffer.audit.AuditQuery.Attribute;
+import coffer.audit.AuditQuery.AttributeKey;
+import coffer.audit.AuditTrail;
+import coffer.logfile.Rotation;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;

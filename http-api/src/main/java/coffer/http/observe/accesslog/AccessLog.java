@@ -1,10 +1,10 @@
 package coffer.http.observe.accesslog;
 
-import coffer.http.observe.logfile.LogQueue;
-import coffer.http.observe.logfile.RotatingFile;
-import coffer.http.observe.logfile.Rotation;
 import coffer.http.server.CompletedExchange;
 import coffer.http.server.ExchangeListener;
+import coffer.logfile.LogQueue;
+import coffer.logfile.RotatingFile;
+import coffer.logfile.Rotation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

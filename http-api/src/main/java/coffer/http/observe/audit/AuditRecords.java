@@ -1,5 +1,6 @@
 package coffer.http.observe.audit;
 
+import coffer.audit.Audit;
 import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.sigv2.SigV2Request;

@@ -1,4 +1,4 @@
-/** The audit log: its records, their chain of hashes, and the search in them. */
+/** The audit records of requests: who asked for what, and with which result. */
 @NullMarked
 package coffer.http.observe.audit;
 

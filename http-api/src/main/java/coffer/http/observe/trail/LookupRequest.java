@@ -1,8 +1,8 @@
 package coffer.http.observe.trail;
 
-import coffer.http.observe.audit.AuditQuery;
-import coffer.http.observe.audit.AuditQuery.Attribute;
-import coffer.http.observe.audit.AuditQuery.AttributeKey;
+import coffer.audit.AuditQuery;
+import coffer.audit.AuditQuery.Attribute;
+import coffer.audit.AuditQuery.AttributeKey;
 import coffer.http.observe.trail.TrailException.Code;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -1,18 +1,18 @@
 package coffer.http.observe.trail;
 
+import coffer.audit.AuditBusyException;
+import coffer.audit.AuditEvent;
+import coffer.audit.AuditTrail;
+import coffer.audit.AuditTrail.Page;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.kms.JsonResponse;
 import coffer.http.kms.KmsEndpoint;
-import coffer.http.observe.audit.AuditBusyException;
-import coffer.http.observe.audit.AuditEvent;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.observe.audit.AuditRecords.ErrorDetails;
 import coffer.http.observe.audit.AuditRecords.ServiceCall;
-import coffer.http.observe.audit.AuditTrail;
-import coffer.http.observe.audit.AuditTrail.Page;
 import coffer.http.observe.trail.TrailException.Code;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;

@@ -3,8 +3,8 @@ package coffer.http.observe.trail;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.observe.audit.AuditQuery.Attribute;
-import coffer.http.observe.audit.AuditQuery.AttributeKey;
+import coffer.audit.AuditQuery.Attribute;
+import coffer.audit.AuditQuery.AttributeKey;
 import coffer.http.observe.trail.TrailException.Code;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,6 @@
 package coffer.node.cluster.rotation;
 
-import coffer.http.observe.audit.AuditRekey;
+import coffer.audit.AuditRekey;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyRotation;
 import coffer.kms.rootkey.Rotation.Stage;

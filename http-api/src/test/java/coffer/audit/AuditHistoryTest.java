@@ -1,11 +1,11 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.observe.audit.AuditQuery.Attribute;
-import coffer.http.observe.audit.AuditQuery.AttributeKey;
-import coffer.http.observe.logfile.Rotation;
+import coffer.audit.AuditQuery.Attribute;
+import coffer.audit.AuditQuery.AttributeKey;
+import coffer.logfile.Rotation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;

@@ -1,10 +1,10 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.observe.audit.AuditStep.Found;
+import coffer.audit.AuditStep.Found;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

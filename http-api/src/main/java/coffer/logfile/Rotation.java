@@ -1,4 +1,4 @@
-package coffer.http.observe.logfile;
+package coffer.logfile;
 
 import java.time.Duration;
 

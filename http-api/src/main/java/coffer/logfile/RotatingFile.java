@@ -1,4 +1,4 @@
-package coffer.http.observe.logfile;
+package coffer.logfile;
 
 import coffer.kms.durable.DurableFile;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
 import coffer.policy.Principal;
 import com.fasterxml.jackson.databind.JsonNode;

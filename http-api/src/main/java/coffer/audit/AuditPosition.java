@@ -1,4 +1,4 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
 /**
  * A place in an audit log, before which a search goes on.

@@ -1,7 +1,7 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
-import coffer.http.observe.logfile.LogQueue;
-import coffer.http.observe.logfile.Rotation;
+import coffer.logfile.LogQueue;
+import coffer.logfile.Rotation;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;

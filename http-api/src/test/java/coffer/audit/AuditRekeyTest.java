@@ -1,9 +1,9 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import coffer.http.observe.logfile.Rotation;
+import coffer.logfile.Rotation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

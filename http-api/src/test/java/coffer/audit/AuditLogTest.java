@@ -1,10 +1,10 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.observe.logfile.Rotation;
+import coffer.logfile.Rotation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;

@@ -1,4 +1,4 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
 import java.util.concurrent.CompletionStage;
 

@@ -1,8 +1,8 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
-import coffer.http.observe.audit.AuditChain.Link;
-import coffer.http.observe.logfile.RotatingFile;
-import coffer.http.observe.logfile.Rotation;
+import coffer.audit.AuditChain.Link;
+import coffer.logfile.RotatingFile;
+import coffer.logfile.Rotation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

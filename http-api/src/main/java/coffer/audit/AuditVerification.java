@@ -1,6 +1,6 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
-import coffer.http.observe.audit.AuditChain.Link;
+import coffer.audit.AuditChain.Link;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,4 +1,4 @@
-package coffer.http.observe.audit;
+package coffer.audit;
 
 /** Too many searches of the audit log wait for their turn. */
 public final class AuditBusyException extends RuntimeException {
