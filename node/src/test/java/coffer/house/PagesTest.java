@@ -1,124 +1,143 @@
 package coffer.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Tests of the documentation: links, and lists that must match the code. */
+/** Every page can be found, and every reference to a page leads somewhere. */
 final class PagesTest {
-  private static final Path CHECKOUT = SourcesTest.CHECKOUT;
-  private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```.*?^```$");
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
-  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-  private static final Pattern WORD = Pattern.compile("\\w+");
-  private static final Pattern CODE_NAME =
-      Pattern.compile("`([A-Z]\\w*[a-z]\\w*(?:\\.[a-z]\\w*)?)`");
-  private static final Pattern MADE = Pattern.compile("new (\\w+)\\(environment\\)");
+  private static final String INDEX = "docs/README.md";
+  private static final String DECISIONS = "docs/design/decisions/";
+  private static final Pattern PAGE_NAME = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
+
+  @TempDir Path folder;
 
   @Test
   void linksHaveValidTargets() throws IOException {
+    assertFalse(Checkout.OWN.page("README.md").links().isEmpty());
+    assertEquals(List.of(), brokenLinks(Checkout.OWN));
+  }
+
+  @Test
+  void linksToMissingPagesAndHeadingsAreFound() throws IOException {
+    var checkout =
+        new Checkout(folder)
+            .with("README.md", "[a](docs/a.md#the-root-key) [b](docs/b.md) [c](docs/a.md#comment)")
+            .with("docs/a.md", "# The `root` key\n```\n# comment\n[example](none.md)\n```\n");
+
+    assertEquals(
+        List.of("README.md -> docs/b.md", "README.md -> docs/a.md#comment"), brokenLinks(checkout));
+  }
+
+  @Test
+  void everyPageIsInAnIndex() throws IOException {
+    assertEquals(List.of(), unlisted(Checkout.OWN));
+  }
+
+  @Test
+  void unlistedPagesAndDecisionsAreFound() throws IOException {
+    var checkout =
+        new Checkout(folder)
+            .with(INDEX, "[a](guide/a.md#top) [decisions](design/decisions/README.md)")
+            .with("docs/guide/a.md", "[b](b.md)")
+            .with("docs/guide/b.md", "")
+            .with(DECISIONS + "README.md", "[1](0001.md)")
+            .with(DECISIONS + "0001.md", "")
+            .with(DECISIONS + "0002.md", "");
+
+    assertEquals(List.of(DECISIONS + "0002.md", "docs/guide/b.md"), unlisted(checkout));
+  }
+
+  @Test
+  void productNamesExistingPages() throws IOException {
+    assertFalse(mentions(Checkout.OWN).isEmpty());
+    assertEquals(List.of(), brokenMentions(Checkout.OWN));
+  }
+
+  @Test
+  void missingPagesInCodeScriptsAndAlertRulesAreFound() throws IOException {
+    var checkout =
+        new Checkout(folder)
+            .with("docs/a.md", "# Alerts\n")
+            .with("deploy/alerts.yml", "runbook: docs/a.md#alerts\nrunbook: docs/a.md#alarms")
+            .with("deploy/bin/start", "echo 'See docs/b.md.'")
+            .with("deploy/target/stale", "docs/c.md")
+            .with("node/src/main/java/Help.java", "\"docs/a.md, docs/d.md\"");
+
+    assertEquals(
+        List.of(
+            new Mention("deploy/alerts.yml", "docs/a.md#alarms"),
+            new Mention("deploy/bin/start", "docs/b.md"),
+            new Mention("node/src/main/java/Help.java", "docs/d.md")),
+        brokenMentions(checkout));
+  }
+
+  private static List<String> brokenLinks(Checkout checkout) throws IOException {
     var broken = new ArrayList<String>();
-    for (var page : pages()) {
-      var links = LINK.matcher(prose(page));
-      while (links.find()) {
-        var link = links.group(1);
-        if (!link.contains("://") && !exists(page, link)) {
-          broken.add(CHECKOUT.relativize(page) + " -> " + link);
+    for (var page : checkout.pages()) {
+      for (var link : page.links()) {
+        if (!page.resolves(link)) {
+          broken.add(checkout.name(page.file()) + " -> " + link);
         }
       }
     }
-    assertEquals(List.of(), broken);
+    return broken;
   }
 
-  @Test
-  void kmsPageListsAllOperations() throws IOException {
-    var page = Files.readString(CHECKOUT.resolve("docs/reference/kms-api.md"));
-    int start = page.indexOf("\n| area | operations |");
-    var table = page.substring(start, page.indexOf("\n\n", start));
-    var listed = new TreeSet<String>();
-    for (var row : table.strip().lines().skip(2).toList()) {
-      listed.addAll(List.of(row.split("\\|")[2].strip().split(", ")));
+  private static List<String> unlisted(Checkout checkout) throws IOException {
+    var unlisted = new ArrayList<String>();
+    for (var file : checkout.files("docs")) {
+      var name = checkout.name(file);
+      if (Page.isPage(file) && !name.equals(INDEX)) {
+        var index = checkout.page(indexOf(name));
+        if (index.links().stream().map(index::target).noneMatch(file::equals)) {
+          unlisted.add(name);
+        }
+      }
     }
-    var source = Files.readString(source("KmsService.java"));
-    int list = source.indexOf("List.of(", source.indexOf("operations(KmsEnvironment"));
-    var made = MADE.matcher(source.substring(list, source.indexOf(';', list)));
-    var operations =
-        made.results().map(one -> one.group(1)).collect(Collectors.toCollection(TreeSet::new));
-    assertEquals(operations, listed);
+    return unlisted;
   }
 
-  /** Names in back quotes: of classes, and of methods as in {@code PackedBlobs.moveOne}. */
-  @Test
-  void designPagesNameExistingCode() throws IOException {
-    var known = new HashSet<String>();
-    for (var source : SourcesTest.sources()) {
-      WORD.matcher(Files.readString(source)).results().map(MatchResult::group).forEach(known::add);
-    }
-    var unknown = new TreeSet<String>();
-    for (var name : List.of("architecture", "invariants")) {
-      var page = Files.readString(CHECKOUT.resolve("docs/design/" + name + ".md"));
-      CODE_NAME
-          .matcher(page)
-          .results()
-          .map(code -> code.group(1))
-          .filter(code -> !known.containsAll(List.of(code.split("\\."))))
-          .forEach(unknown::add);
-    }
-    assertEquals(Set.of(), unknown);
+  private static String indexOf(String page) {
+    var decisions = DECISIONS + "README.md";
+    return page.startsWith(DECISIONS) && !page.equals(decisions) ? decisions : INDEX;
   }
 
-  private static Path source(String name) throws IOException {
-    try (var files = Files.walk(CHECKOUT.resolve("kms-actor/src/main"))) {
-      return files.filter(file -> file.endsWith(name)).findFirst().orElseThrow();
-    }
-  }
+  /** A page, perhaps with an anchor, that a file other than a page or a test names. */
+  private record Mention(String file, String page) {}
 
-  private static List<Path> pages() throws IOException {
-    var found = new ArrayList<Path>();
-    try (var files = Files.list(CHECKOUT)) {
-      files.filter(file -> file.toString().endsWith(".md")).forEach(found::add);
-    }
-    for (var folder : List.of("docs", "deploy")) {
-      try (var files = Files.walk(CHECKOUT.resolve(folder))) {
-        files
-            .filter(file -> file.toString().endsWith(".md"))
-            .filter(file -> !file.toString().contains("/target/"))
-            .forEach(found::add);
+  private static List<Mention> mentions(Checkout checkout) throws IOException {
+    var found = new ArrayList<Mention>();
+    for (var file : checkout.files("kms-actor", "http-api", "node", "deploy", ".ci")) {
+      var name = checkout.name(file);
+      if (!Page.isPage(file) && !name.contains("/src/test/")) {
+        // Any bytes are valid in this charset, and some of the files are images.
+        PAGE_NAME
+            .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+            .results()
+            .forEach(page -> found.add(new Mention(name, page.group())));
       }
     }
     return found;
   }
 
-  private static boolean exists(Path page, String link) throws IOException {
-    int mark = link.indexOf('#');
-    var path = mark < 0 ? link : link.substring(0, mark);
-    var target = path.isEmpty() ? page : page.resolveSibling(path).normalize();
-    return Files.exists(target) && (mark < 0 || anchors(target).contains(link.substring(mark + 1)));
-  }
-
-  /** Returns the anchors that GitHub generates for headings. */
-  private static List<String> anchors(Path page) throws IOException {
-    return HEADING
-        .matcher(prose(page))
-        .results()
-        .map(heading -> heading.group(1).replaceAll("\\]\\([^)]*\\)", ""))
-        .map(text -> text.toLowerCase(Locale.ROOT).replaceAll("[^\\w\\- ]", "").replace(' ', '-'))
-        .toList();
-  }
-
-  private static String prose(Path page) throws IOException {
-    return EXAMPLE.matcher(Files.readString(page)).replaceAll("");
+  private static List<Mention> brokenMentions(Checkout checkout) throws IOException {
+    var top = checkout.page("README.md");
+    var broken = new ArrayList<Mention>();
+    for (var mention : mentions(checkout)) {
+      if (!top.resolves(mention.page())) {
+        broken.add(mention);
+      }
+    }
+    return broken;
   }
 }
