@@ -3,11 +3,11 @@ package coffer.http.auth;
 import coffer.http.auth.sigv4.PayloadSigning;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.s3.configuration.LoggingConfiguration;
 import coffer.http.wire.RequestFacts;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.sse.CustomerKeyHeaders;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketConfiguration;
 import coffer.store.encryption.SseAlgorithm;
 import coffer.store.object.Requester;
 import java.util.Map;
@@ -48,7 +48,7 @@ public record S3Call(
         : bucket -> {
           if (bucket.name().equals(request.bucket().orElse(""))) {
             facts.bucket(
-                bucket.name(), bucket.account(), bucket.document(LoggingConfiguration.NAME));
+                bucket.name(), bucket.account(), bucket.document(BucketConfiguration.LOGGING));
           }
         };
   }

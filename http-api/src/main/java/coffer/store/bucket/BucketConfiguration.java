@@ -24,6 +24,8 @@ public record BucketConfiguration(
     Optional<PublicAccessBlock> publicAccessBlock,
     Optional<String> cors,
     Map<String, String> documents) {
+  /** The name of the document that says where access logs are delivered. */
+  public static final String LOGGING = "logging";
 
   public BucketConfiguration {
     // Messages of earlier releases have none.

@@ -1,6 +1,7 @@
 package coffer.http.s3.configuration;
 
 import coffer.http.wire.XmlBodies;
+import coffer.store.bucket.BucketConfiguration;
 import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.Optional;
 public record LoggingConfiguration(
     String bucket, String prefix, KeyFormat format, List<XmlElement> grants) {
   /** The subresource, and the name under which the bucket keeps the document. */
-  public static final String NAME = "logging";
+  public static final String NAME = BucketConfiguration.LOGGING;
 
   /** The keys of log objects, after the prefix. */
   public enum KeyFormat {

@@ -7,6 +7,8 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.configuration.LoggingConfiguration;
+import coffer.http.s3.configuration.Redirect;
+import coffer.http.s3.configuration.WebsiteConfiguration;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.Headers;
 import coffer.http.wire.RawTarget;

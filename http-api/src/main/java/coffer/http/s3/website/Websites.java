@@ -1,5 +1,6 @@
 package coffer.http.s3.website;
 
+import coffer.http.s3.configuration.WebsiteConfiguration;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;

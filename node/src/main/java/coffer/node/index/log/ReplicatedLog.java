@@ -1,6 +1,5 @@
 package coffer.node.index.log;
 
-import coffer.node.index.log.raft.LeadershipCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ public interface ReplicatedLog {
   /**
    * Completes when the applied state includes every entry that any replica acknowledged before the
    * call. Immediate for a single voter; otherwise a majority confirms that there is no later leader
-   * ({@link LeadershipCheck}), or an entry is committed; the read index of Ratis is never used.
+   * ({@code LeadershipCheck}), or an entry is committed; the read index of Ratis is never used.
    */
   CompletionStage<Void> readBarrier();
 

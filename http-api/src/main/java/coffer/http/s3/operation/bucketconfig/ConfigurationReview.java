@@ -3,7 +3,7 @@ package coffer.http.s3.operation.bucketconfig;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.configuration.CorsConfiguration;
 import coffer.http.s3.configuration.LifecycleRequest;
-import coffer.http.s3.website.WebsiteConfiguration;
+import coffer.http.s3.configuration.WebsiteConfiguration;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package coffer.http.s3.operation.bucketconfig;
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.s3.website.WebsiteConfiguration;
+import coffer.http.s3.configuration.WebsiteConfiguration;
 import coffer.http.wire.S3Response;
 import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package coffer.http.s3.website;
+package coffer.http.s3.configuration;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
@@ -41,14 +41,14 @@ public record WebsiteConfiguration(
    * @param prefix of the keys it is about; may be empty
    * @param error the status it is about; empty for requests that have not been looked at yet
    */
-  record Rule(String prefix, OptionalInt error, Redirect redirect) {
+  public record Rule(String prefix, OptionalInt error, Redirect redirect) {
     private boolean matches(String key, OptionalInt status) {
       return error.equals(status) && key.startsWith(prefix);
     }
   }
 
   /** Finds the first rule for a key, and for a status if the request has failed. */
-  Optional<Rule> rule(String key, OptionalInt status) {
+  public Optional<Rule> rule(String key, OptionalInt status) {
     return rules.stream().filter(rule -> rule.matches(key, status)).findFirst();
   }
 
@@ -59,7 +59,7 @@ public record WebsiteConfiguration(
   }
 
   /** Parses a stored configuration; fails with the same errors. */
-  static WebsiteConfiguration parse(String xml) {
+  public static WebsiteConfiguration parse(String xml) {
     var root = XmlElement.parse(xml.getBytes(StandardCharsets.UTF_8), "WebsiteConfiguration");
     var all = root.child("RedirectAllRequestsTo");
     if (all.isPresent()) {

@@ -1,4 +1,4 @@
-package coffer.http.s3.website;
+package coffer.http.s3.configuration;
 
 import static coffer.http.fakes.Refusals.refusalOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package coffer.http.s3.website;
+package coffer.http.s3.configuration;
 
 import coffer.store.text.Ascii;
 import coffer.store.text.PercentCoding;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param key the new key
  * @param prefix replaces the prefix of the rule; excludes {@code key}
  */
-record Redirect(
+public record Redirect(
     Optional<String> protocol,
     Optional<String> host,
     Optional<String> key,
@@ -29,7 +29,7 @@ record Redirect(
    * @param asked the key of the request
    * @param matched the prefix of the rule
    */
-  String location(Origin origin, String asked, String matched) {
+  public String location(Origin origin, String asked, String matched) {
     var target =
         key.map(Redirect::url)
             .or(
@@ -51,13 +51,13 @@ record Redirect(
    *
    * @param host with the port
    */
-  record Origin(String protocol, String host) {}
+  public record Origin(String protocol, String host) {}
 
   /**
    * Encodes what cannot stand in a URL. Replacements may have a query of their own, for example
    * {@code resize?key=}.
    */
-  static String url(String text) {
+  public static String url(String text) {
     var url = new StringBuilder(text.length());
     for (byte next : text.getBytes(StandardCharsets.UTF_8)) {
       char c = (char) (next & 0xFF);
