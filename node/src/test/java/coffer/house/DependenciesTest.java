@@ -1,15 +1,26 @@
 package coffer.house;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.house.FloorPlan.Use;
+import coffer.kms.stage.StageFailure;
+import coffer.store.Failure;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -18,32 +29,98 @@ import org.junit.jupiter.api.Test;
  * which depends on {@code kms-actor}.
  */
 final class DependenciesTest {
+  private static final String PREFIX = "coffer.";
   private static final int CLASSES_MAX = 37;
+  private static final int PACKAGES_MAX = 12;
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+          .withImportOption(location -> !location.contains("-tests.jar"))
           .importPackages("coffer");
 
+  private static final Set<String> PACKAGES =
+      CLASSES.stream().map(DependenciesTest::packageOf).collect(Collectors.toSet());
+
+  private static String packageOf(JavaClass type) {
+    return type.getPackageName().substring(PREFIX.length());
+  }
+
   @Test
-  void keyServiceIsIndependent() {
+  void packagesAreAsInTheDiagram() throws IOException {
+    var page = Files.readString(SourcesTest.CHECKOUT.resolve("docs/design/architecture.md"));
+    var uses =
+        CLASSES.stream()
+            .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+            .filter(use -> use.getTargetClass().getPackageName().startsWith(PREFIX))
+            .map(use -> new Use(packageOf(use.getOriginClass()), packageOf(use.getTargetClass())))
+            .collect(Collectors.toSet());
+    // Key policies name users, and IAM keeps its rows in the key ring. Both are public API.
+    var known = Set.of("kms uses iam, which is not below it");
+    assertEquals(known, FloorPlan.of(page).differences(PACKAGES, uses));
+  }
+
+  /**
+   * One listing should explain a level. That of the key service is public API, and has one more.
+   */
+  @Test
+  void eachLevelHasAboutTenPackages() {
+    assertEquals(Set.of("kms"), FloorPlan.crowded(PACKAGES, PACKAGES_MAX));
+    assertEquals(Set.of(), FloorPlan.crowded(PACKAGES, PACKAGES_MAX + 1));
+  }
+
+  /** A package with all below it counts as one, and so do the parent's own classes. */
+  @Test
+  void siblingPackagesHaveNoCycles() {
+    for (var parent : FloorPlan.crowded(PACKAGES, 0)) {
+      slices().assignedFrom(new Children(PREFIX + parent)).should().beFreeOfCycles().check(CLASSES);
+    }
+  }
+
+  private record Children(String parent) implements SliceAssignment {
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      return FloorPlan.child(parent, type.getPackageName())
+          .map(SliceIdentifier::of)
+          .orElseGet(SliceIdentifier::ignore);
+    }
+
+    @Override
+    public String getDescription() {
+      return "the packages of " + parent;
+    }
+  }
+
+  @Test
+  void onlyAssemblyAndItsSettingsKnowHttp() {
     noClasses()
         .that()
-        .resideInAPackage("coffer.kms..")
+        .resideOutsideOfPackages(
+            "coffer.http..", "coffer.node.cli..", "coffer.node.start..", "coffer.node.config..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("coffer.http..", "coffer.node..")
+        .resideInAnyPackage("coffer.http..", "org.apache.pekko.http..")
+        .check(CLASSES);
+  }
+
+  /** A failure that is unwrapped in another way would escape a handler that looks for S3 errors. */
+  @Test
+  void frontEndTranslatesFailuresInOnePlace() {
+    noClasses()
+        .that(resideInAPackage("coffer.http..").and(not(resideInAPackage("coffer.http.error"))))
+        .should()
+        .dependOnClassesThat(belongToAnyOf(Failure.class, StageFailure.class))
         .check(CLASSES);
   }
 
   @Test
-  void httpApiIsIndependentOfNode() {
+  void onlyNodeUsesDatabaseAndRaft() {
     noClasses()
         .that()
-        .resideInAPackage("coffer.http..")
+        .resideOutsideOfPackage("coffer.node..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("coffer.node..", "org.rocksdb..", "org.apache.ratis..")
+        .resideInAnyPackage("org.rocksdb..", "org.apache.ratis..")
         .check(CLASSES);
   }
 
@@ -91,22 +168,6 @@ final class DependenciesTest {
         .dependOnClassesThat()
         .resideInAPackage("org.apache.pekko.actor..")
         .check(CLASSES);
-  }
-
-  @Test
-  void policyLanguageIsIndependentOfServices() {
-    noClasses()
-        .that()
-        .resideInAPackage("coffer.policy..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("coffer.kms..", "coffer.http..", "coffer.node..")
-        .check(CLASSES);
-  }
-
-  @Test
-  void nodePackagesHaveNoCycles() {
-    slices().matching("coffer.node.(*)..").should().beFreeOfCycles().check(CLASSES);
   }
 
   @Test
