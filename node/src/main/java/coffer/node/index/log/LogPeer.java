@@ -1,6 +1,5 @@
 package coffer.node.index.log;
 
-
 /**
  * A replica of a log.
  *
