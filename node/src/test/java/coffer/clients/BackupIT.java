@@ -32,7 +32,7 @@ final class BackupIT {
       assertDone(second);
       assertTrue(second.contains(" 0 new blobs"), second);
       var full = StoredData.coffer("restore", "--from", place, "--data", data.toString());
-      assertTrue(full.contains("has buckets, keys or users already"), full);
+      assertTrue(full.contains("already has buckets, keys or users"), full);
     }
     assertDone(StoredData.coffer("backup", "verify", "--to", place));
     var first = first(Path.of(place, "backups"));

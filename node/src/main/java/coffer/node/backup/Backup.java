@@ -126,7 +126,7 @@ public final class Backup {
           made.neverCopied(files),
           name -> progress.accept("unreadable, not in the backup: " + name));
     } catch (IOException | UncheckedIOException failed) {
-      progress.accept("cannot name the objects that are not in the backup: " + failed.getMessage());
+      progress.accept("cannot list the objects that are missing from the backup: " + failed.getMessage());
     }
   }
 
@@ -202,7 +202,7 @@ public final class Backup {
     var key = frozen.rootKey();
     if (key != null && !about.has(key)) {
       throw new IOException(
-          "the rows of %s are under root key %s, which this node lacks: back up through a node that is rotated already"
+          "the rows of %s are under root key %s, which this node does not have: back up through a node that is already rotated"
               .formatted(group, RootKey.fingerprint(key)));
     }
     return frozen;
@@ -254,7 +254,7 @@ public final class Backup {
     for (var file : frozen.files()) {
       heartbeat.offer(
           () ->
-              "%,d of %,d files of the index of %s copied so far"
+              "index files copied so far: %,d of %,d (%s)"
                   .formatted(copies.size(), frozen.files().size(), group));
       var known = Optional.ofNullable(before.get(group + " " + file.source()));
       var copy =

@@ -1,5 +1,6 @@
 package coffer.node.backup;
 
+import coffer.node.runtime.Count;
 import coffer.node.backup.format.BlobIds;
 import coffer.node.backup.format.PackDirectory;
 import coffer.node.backup.format.PackWriter;
@@ -68,8 +69,7 @@ final class BlobCopy implements AutoCloseable {
     long lost = damaged.without(known).size();
     if (lost > 0) {
       progress.accept(
-          "%,d blobs are in packs that are missing or damaged: copying again those that are needed"
-              .formatted(lost));
+          "missing or damaged packs held %s: copying those that are still needed again".formatted(Count.of(lost, "blob")));
     }
     packs = new PackWriter(files.place(), files::add);
   }
@@ -142,11 +142,9 @@ final class BlobCopy implements AutoCloseable {
   private void tell() {
     heartbeat.offer(
         () ->
-            "%,d blobs, %,d MiB copied so far%s"
-                .formatted(
-                    count,
+            "%s, %,d MiB copied so far%s".formatted(Count.of(count, "blob"),
                     packs.bytes() >> 20,
-                    unread() == 0 ? "" : "; %,d blobs cannot be read".formatted(unread())));
+                    unread() == 0 ? "" : "; %s cannot be read".formatted(Count.of(unread(), "blob"))));
   }
 
   /** Copies the blobs; returns when all that can be read are durable and listed. */
@@ -156,7 +154,7 @@ final class BlobCopy implements AutoCloseable {
       if (unread() == 0) {
         return;
       }
-      progress.accept("%,d blobs cannot be read from any node: trying again".formatted(unread()));
+      progress.accept(Count.of(unread(), "blob") + " cannot be read from any node: retrying");
       sleep(pause);
       copyLacking();
     }

@@ -65,7 +65,7 @@ public final class HeldGarbage implements AutoCloseable {
   /** Checks that no garbage can have been deleted since the hold began. */
   public void requireHeld() throws IOException {
     if (isOverdue() || lapsed) {
-      throw new IOException("the node was not reached for too long: start the command again");
+      throw new IOException("the node was unreachable for too long: run the command again");
     }
   }
 

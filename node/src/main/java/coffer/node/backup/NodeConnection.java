@@ -55,7 +55,7 @@ public final class NodeConnection implements BackupKeys {
                 new StartException(
                     "no node serves "
                         + data
-                        + ": start it, or name the folder of one that runs with --data"));
+                        + ": start it, or pass the folder of a running node with --data"));
   }
 
   /** Another connection to the same node. */

@@ -176,7 +176,7 @@ public final class Prune {
             file,
             (blob, storedBytes) -> {
               if (!packs.hasSound(blob) && !unread.contains(blob)) {
-                throw refusal(newest, "it lacks blobs");
+                throw refusal(newest, "blobs are missing");
               }
             });
       }
@@ -185,7 +185,7 @@ public final class Prune {
 
   private static IOException refusal(Manifest damaged, String why) {
     return new IOException(
-        "nothing was deleted, since backup %s would stay and is damaged: %s. Make a new backup, and prune with a rule under which the damaged one goes"
+        "nothing was deleted, because backup %s would be kept and is damaged: %s. Make a new backup, and prune with a rule that deletes the damaged one"
             .formatted(damaged.id(), why));
   }
 

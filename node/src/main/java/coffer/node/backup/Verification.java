@@ -1,5 +1,6 @@
 package coffer.node.backup;
 
+import coffer.node.runtime.Count;
 import coffer.node.backup.format.BlobIds;
 import coffer.node.backup.format.BlobList;
 import coffer.node.backup.format.Manifest;
@@ -95,8 +96,7 @@ public final class Verification {
       var check = new Verification(new PlaceFiles(place, scratch), clock, report);
       if (check.earlier.count() > 0) {
         report.accept(
-            "going on with a verify that was interrupted: %,d files are not read again"
-                .formatted(check.earlier.count()));
+            "resuming an interrupted verification: skipping %s".formatted(Count.of(check.earlier.count(), "file")));
       }
       var readable = new ArrayList<String>();
       for (var id : ids) {
@@ -141,7 +141,7 @@ public final class Verification {
         var list = table.blobs();
         if (list != null) {
           verify(list)
-              .ifPresent(why -> problem("backup " + id + " cannot be verified whole: " + why));
+              .ifPresent(why -> problem("backup " + id + " cannot be verified completely: " + why));
         }
       }
     }
@@ -186,7 +186,7 @@ public final class Verification {
           }
         });
     bytes += reader.bytes();
-    var harm = found.size() == wanted.size() ? ", but all that is needed has another copy" : "";
+    var harm = found.size() == wanted.size() ? ", but everything that is needed has another copy" : "";
     damage.forEach("", (why, none) -> report.accept(why + harm));
   }
 
@@ -224,11 +224,8 @@ public final class Verification {
     var backup = "backup " + manifest.id();
     long never = lost.size() - lost.without(manifest.neverCopied(files)).size();
     problem(
-        "%s lacks %,d blobs of objects%s"
-            .formatted(
-                backup,
-                lost.size(),
-                never == 0 ? "" : ", %,d of which no node had when it was made".formatted(never)));
+        "%s is missing %s%s".formatted(backup, Count.of(lost.size(), "blob"),
+                never == 0 ? "" : ", %,d of which no node had at the time of the backup".formatted(never)));
     var opened = keys.apply(manifest);
     if (opened.isPresent()) {
       var readable =

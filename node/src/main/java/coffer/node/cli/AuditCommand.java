@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.node.runtime.Count;
 import coffer.node.config.StartException;
 import coffer.node.start.AuditFolder;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +30,13 @@ final class AuditCommand implements Runnable {
     var report = AuditFolder.verify(folder.settings());
     if (report.unchained() > 0) {
       System.out.println(
-          report.unchained() + " records by an earlier release, which cannot be checked");
+          Count.of(report.unchained(), "record") + " of an earlier release cannot be verified");
     }
     report.notes().forEach(System.out::println);
     report.findings().forEach(System.out::println);
     if (!report.findings().isEmpty()) {
-      throw new StartException("the audit log is not as it was written");
+      throw new StartException("the audit log failed verification");
     }
-    System.out.println("coffer: " + report.records() + " audit records are as they were written");
+    System.out.println("coffer: " + Count.of(report.records(), "audit record") + " verified");
   }
 }

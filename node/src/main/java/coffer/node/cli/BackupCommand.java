@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.node.runtime.Count;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.backup.Backup;
@@ -35,9 +36,8 @@ import picocli.CommandLine.Parameters;
       "       coffer backup (list|verify|prune) --to PLACE [OPTIONS]"
     },
     description = {
-      "Copies a running node with its whole cluster, while it serves. Only what changed since the"
-          + " last backup is copied.",
-      "The root key is not in a backup: keep a copy of it elsewhere."
+      "Backs up a running node, or the whole cluster that it belongs to. Backups are incremental.",
+      "A backup does not contain the root key: keep a copy of it elsewhere."
     },
     sortOptions = false,
     usageHelpWidth = 100)
@@ -47,22 +47,20 @@ final class BackupCommand implements Runnable {
       paramLabel = "list|verify|prune",
       hideParamSyntax = true,
       description =
-          "shows the backups; reads them whole and compares them with their digests; deletes old"
-              + " ones")
+          "list shows the backups, verify reads them and checks their checksums, prune deletes old ones")
   private @Nullable String action;
 
   @Option(
       names = {"--to", "--from"},
       paramLabel = "PLACE",
       description =
-          "a folder, or s3://BUCKET/PREFIX with credentials, region and endpoint where the AWS CLI"
-              + " finds them")
+          "a folder or s3://BUCKET/PREFIX; credentials, region and endpoint are configured as for the AWS CLI")
   private @Nullable String place;
 
   @Option(
       names = "--limit",
       paramLabel = "SIZE",
-      description = "most bytes read from the node per second (default: 100MiB)")
+      description = "maximum bytes per second to read from the node (default: 100MiB)")
   private String limit = "100MiB";
 
   @Option(
@@ -74,7 +72,7 @@ final class BackupCommand implements Runnable {
   @Option(
       names = "--root-key",
       paramLabel = "FILE",
-      description = "verify: names damaged objects with this copy of the root key, if no node runs")
+      description = "verify: copy of the root key, to list damaged objects by name if no node is running")
   private @Nullable String rootKey;
 
   @Option(names = "--keep", paramLabel = "N", description = "prune: keep the newest N backups")
@@ -83,7 +81,7 @@ final class BackupCommand implements Runnable {
   @Option(
       names = "--older-than",
       paramLabel = "AGE",
-      description = "prune: delete backups that are older, for example 30d")
+      description = "prune: delete backups older than AGE, for example 30d")
   private @Nullable String olderThan;
 
   @Mixin private FolderOptions folder = new FolderOptions();
@@ -97,7 +95,7 @@ final class BackupCommand implements Runnable {
         case "verify" -> verify(named);
         case "prune" -> prune(named);
         default ->
-            throw new StartException("coffer backup knows list, verify and prune, not " + action);
+            throw new StartException("coffer backup needs list, verify or prune, not " + action);
       }
     } catch (IOException failed) {
       throw FileFailure.of(failed);
@@ -116,16 +114,15 @@ final class BackupCommand implements Runnable {
             Clock.systemUTC(),
             BackupCommand::tell);
     System.out.println(
-        "coffer: backup %s in %s: %,d new blobs, %s written"
-            .formatted(made.id(), named, made.blobs(), size(made.bytes())));
+        "coffer: backup %s in %s: %s, %s written".formatted(made.id(), named, Count.of(made.blobs(), "new blob"), size(made.bytes())));
     tell("it needs root key " + made.fingerprint());
     tell(rootKeyAdvice(settings));
     if (!made.missing().isEmpty()) {
       throw new StartException(
-          ("the backup is incomplete: no node can read %,d blobs. All other objects are in it."
+          ("the backup is incomplete: no node can read %s. All other objects were backed up."
                   + " Start the nodes that are down and back up again; coffer check shows what is"
                   + " lost")
-              .formatted(made.unreadable()));
+              .formatted(Count.of(made.unreadable(), "blob")));
     }
   }
 
@@ -139,8 +136,7 @@ final class BackupCommand implements Runnable {
           case RootKeySource.Outside outside -> rootKeyIn(settings.data());
         };
     if (Files.exists(settings.data().resolve(RootKeys.WRAPPED_FILE))) {
-      return "the root key is in the backup as it is sealed outside: the backup cannot be read"
-          + " without the key of root-key-seal";
+      return "the backup contains the sealed root key, and cannot be read without the external key of root-key-seal";
     }
     return "the root key is not in the backup, which cannot be read without it: keep a copy of "
         + kept
@@ -162,16 +158,16 @@ final class BackupCommand implements Runnable {
       try {
         var manifest = Manifest.of(named, each);
         System.out.println(
-            "%s  %s  root key %s  %,d new blobs, %s written%s"
+            "%s  %s  root key %s  %s, %s written%s"
                 .formatted(
                     each,
                     manifest.created(),
                     manifest.fingerprint(),
-                    manifest.blobs(),
+                    Count.of(manifest.blobs(), "new blob"),
                     size(manifest.bytes()),
                     manifest.missing().isEmpty()
                         ? ""
-                        : ", without %,d unreadable blobs".formatted(manifest.unreadable())));
+                        : ", without " + Count.of(manifest.unreadable(), "unreadable blob")));
       } catch (IOException damaged) {
         System.out.println(each + "  " + damaged.getMessage());
       }
@@ -194,11 +190,10 @@ final class BackupCommand implements Runnable {
       throw new StartException(
           "the backups in "
               + named
-              + " are damaged: the next backup copies again what the cluster still has");
+              + " are damaged: the next backup copies the affected data again if the cluster still has it");
     }
     System.out.println(
-        "coffer: %d backups are whole: %,d blobs, %s read"
-            .formatted(found.backups(), found.blobs(), size(found.bytes())));
+        "coffer: %s verified: %s, %s read".formatted(Count.of(found.backups(), "backup"), Count.of(found.blobs(), "blob"), size(found.bytes())));
     tellKeys(named, ids);
   }
 
@@ -212,8 +207,7 @@ final class BackupCommand implements Runnable {
     byKey.forEach(
         (key, its) ->
             tell(
-                "root key %s is needed by %d of them, the newest of which is %s"
-                    .formatted(key, its.size(), its.getLast())));
+                "root key %s is needed by %s (newest: %s)".formatted(key, Count.of(its.size(), "backup"), its.getLast())));
   }
 
   private void prune(BackupPlace named) throws IOException {
@@ -229,7 +223,7 @@ final class BackupCommand implements Runnable {
             Clock.systemUTC());
     gone.backups().forEach(each -> System.out.println("coffer: deleted backup " + each));
     System.out.println(
-        "coffer: %d backups left, %s freed".formatted(gone.left(), size(gone.bytes())));
+        "coffer: %s left, %s freed".formatted(Count.of(gone.left(), "backup"), size(gone.bytes())));
   }
 
   private static void tell(String text) {

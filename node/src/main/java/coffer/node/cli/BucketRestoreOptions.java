@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.node.runtime.Count;
 import coffer.node.backup.restore.BucketRestore.Request;
 import coffer.node.backup.restore.BucketRestore.Result;
 import coffer.node.config.StartException;
@@ -21,23 +22,23 @@ final class BucketRestoreOptions {
   @Option(
       names = "--prefix",
       paramLabel = "PREFIX",
-      description = "with --bucket: only the keys that begin so")
+      description = "with --bucket: only objects whose keys have this prefix")
   private @Nullable String prefix;
 
   @Option(
       names = "--as",
       paramLabel = "NAME",
-      description = "with --bucket: into the bucket of this name, created if there is none")
+      description = "with --bucket: restores into this bucket, which is created if necessary")
   private @Nullable String as;
 
   @Option(
       names = "--overwrite",
-      description = "with --bucket: replaces objects that exist (default: they stay)")
+      description = "with --bucket: overwrites existing objects (default: keeps them)")
   private boolean overwrite;
 
   @Option(
       names = "--with-keys",
-      description = "with --bucket: also restores the objects' KMS keys that the cluster lacks")
+      description = "with --bucket: also restores the objects' KMS keys if the cluster does not have them")
   private boolean withKeys;
 
   /** Empty for a whole backup. */
@@ -68,19 +69,15 @@ final class BucketRestoreOptions {
               + (same ? "" : ", without policy and lifecycle rules"));
     }
     lines.add(
-        "restored %,d objects and versions of %s from backup %s into %s; %,d were there already"
-            .formatted(result.restored(), request.bucket(), backup, request.as(), result.there()));
+        "restored %s of %s from backup %s into %s; %,d already present".formatted(Count.of(result.restored(), "object or version", "objects and versions"), request.bucket(), backup, request.as(), result.there()));
     if (result.kept() > 0) {
       lines.add(
-          "%,d have other content now, which stays%s"
-              .formatted(
-                  result.kept(),
-                  request.overwrite() ? "" : ": --overwrite replaces it, --as restores beside it"));
+          "kept %s whose content differs from the backup%s".formatted(Count.of(result.kept(), "object"),
+                  request.overwrite() ? "" : ": use --overwrite to replace the content, or --as to restore into another bucket"));
     }
     if (result.unversioned() > 0) {
       lines.add(
-          "%,d older versions were not restored, since %s has no versioning"
-              .formatted(result.unversioned(), request.as()));
+          "%s not restored, because %s has no versioning".formatted(Count.of(result.unversioned(), "older version was", "older versions were"), request.as()));
     }
     if (result.expiring() && result.restored() > 0) {
       lines.add("the objects keep their dates: the bucket's lifecycle rules may delete them soon");

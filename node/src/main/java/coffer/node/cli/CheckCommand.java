@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** The command {@code coffer check}. */
 @Command(
     name = "check",
-    description = "Lists the objects that cannot be read; exits with 1 if there is one.",
+    description = "Lists the objects that cannot be read, and exits with 1 if there are any.",
     sortOptions = false,
     usageHelpWidth = 100)
 final class CheckCommand implements Runnable {
@@ -28,7 +28,7 @@ final class CheckCommand implements Runnable {
 
   @Option(
       names = "--deep",
-      description = "reads every copy of all data, instead of asking the nodes what they know")
+      description = "reads every copy of all data, instead of relying on the nodes' records")
   private boolean deep;
 
   @Option(names = "--json", description = "prints JSON")
@@ -57,7 +57,6 @@ final class CheckCommand implements Runnable {
     return new StartException(
         "no node serves "
             + data
-            + ", so nothing was checked: start it, or name the folder of one that runs with"
-            + " --data, as the user that runs it");
+            + ", so nothing was checked: start it, or pass the folder of a running node with --data, and run this as the node's user");
   }
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "clock",
     customSynopsis = "coffer clock confirm [OPTIONS]",
-    description = "Confirms that the clock of a running node is right, so that expiry resumes.",
+    description = "Confirms that the clock of a running node is correct, so that expiry resumes.",
     sortOptions = false,
     usageHelpWidth = 100)
 final class ClockCommand implements Runnable {

@@ -28,20 +28,20 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  COFFER_ROOT_ACCESS_KEY_ID, COFFER_ROOT_SECRET_ACCESS_KEY",
       "                       credentials of the root user (default: generated at the first start)",
       "  COFFER_ROOT_PASSPHRASE",
-      "                       protects the root key (default: a key file in the data folder)",
+      "                       passphrase that protects the root key (default: a key file in the data folder)",
       "  COFFER_SEAL_PIN, COFFER_SEAL_TOKEN",
-      "                       secrets of the setting root-key-seal, if no file has them",
+      "                       PIN or token for the setting root-key-seal, if it is not in a file",
       "  COFFER_REGION        the region (default: us-east-1)",
       "  COFFER_JOIN_TOKEN    same as --token, but not visible in the process list",
       "  COFFER_LOG_LEVEL     ERROR, WARN, INFO or DEBUG (default: INFO)",
       "  COFFER_LOG_FORMAT    text, or json: one object per line (default: text)",
-      "  COFFER_MEMORY        the memory that the node may take (default: by the machine)",
+      "  COFFER_MEMORY        the node's memory budget (default: depends on the machine)",
       "  COFFER_JAVA_OPTS, COFFER_JAVA_HOME",
-      "                       JVM options, and the path of the JDK 25, for bin/coffer",
+      "                       JVM options, and the path of JDK 25, for bin/coffer",
       "  COFFER_BUILD         never: bin/coffer runs the existing build even if sources have"
           + " changed",
       "",
-      "coffer COMMAND --help lists the options of a command; coffer --version is coffer version.",
+      "coffer COMMAND --help lists the options of a command; coffer --version prints the version.",
       "All settings: docs/reference/configuration.md"
     })
 public final class CofferCommand {

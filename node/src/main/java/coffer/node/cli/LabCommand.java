@@ -11,8 +11,7 @@ import picocli.CommandLine.Command;
     name = "lab",
     customSynopsis = "coffer lab COMMAND [OPTIONS]",
     description =
-        "Runs a cluster on this machine whose nodes, zones, disks and keys fail on purpose; coffer"
-            + " lab --help tells more.",
+        "Runs a local cluster and injects faults into its nodes, zones, disks and keys; see coffer lab --help.",
     usageHelpWidth = 100)
 final class LabCommand implements Runnable {
   @Override

@@ -20,38 +20,38 @@ import picocli.CommandLine.Option;
 /** The command {@code coffer pace}. */
 @Command(
     name = "pace",
-    description = "Shows the rates of repair and scrub, and changes their limits until a restart.",
+    description = "Shows the rates of repair and scrub, and changes their limits until the next restart.",
     sortOptions = false,
     usageHelpWidth = 100)
 final class PaceCommand implements Runnable {
   @Option(
       names = "--repair-floor",
       paramLabel = "SIZE",
-      description = "bytes a second that repair gets whatever clients suffer, for example 64MiB")
+      description = "minimum repair rate in bytes per second, regardless of client latency, for example 64MiB")
   private @Nullable String repairFloor;
 
   @Option(
       names = "--repair-cap",
       paramLabel = "SIZE",
-      description = "bytes a second that repair gets at most")
+      description = "maximum repair rate in bytes per second")
   private @Nullable String repairCap;
 
-  @Option(names = "--scrub-floor", paramLabel = "SIZE", description = "the floor of the scrub")
+  @Option(names = "--scrub-floor", paramLabel = "SIZE", description = "minimum scrub rate in bytes per second")
   private @Nullable String scrubFloor;
 
-  @Option(names = "--scrub-cap", paramLabel = "SIZE", description = "the cap of the scrub")
+  @Option(names = "--scrub-cap", paramLabel = "SIZE", description = "maximum scrub rate in bytes per second")
   private @Nullable String scrubCap;
 
   @Option(
       names = "--scrub-period",
       paramLabel = "AGE",
-      description = "time in which the scrub aims to read everything once, for example 30d")
+      description = "target duration of one full scrub, for example 30d")
   private @Nullable String scrubPeriod;
 
-  @Option(names = "--reset", description = "returns to the limits that the node started with")
+  @Option(names = "--reset", description = "restores the limits that the node started with")
   private boolean reset;
 
-  @Option(names = "--all", description = "shows and changes all nodes of the cluster")
+  @Option(names = "--all", description = "applies to all nodes of the cluster")
   private boolean all;
 
   @Mixin private FolderOptions folder = new FolderOptions();
@@ -108,7 +108,7 @@ final class PaceCommand implements Runnable {
                     new StartException(
                         "no node is running in "
                             + data
-                            + ", or this user may not enter that folder"))) {
+                            + ", or this user may not access that folder"))) {
       return node.pace(question).nodes();
     } catch (IOException failed) {
       throw new StartException(

@@ -19,7 +19,7 @@ final class Places {
       return new S3Place(named);
     }
     if (named.contains("://")) {
-      throw new StartException(option + " " + named + ": only s3:// is known");
+      throw new StartException(option + " " + named + ": only s3:// is supported");
     }
     return new FolderPlace(UserPath.of(named).toAbsolutePath());
   }

@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.node.runtime.Count;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "quarantine",
     customSynopsis = "coffer quarantine (list | resume) [OPTIONS]",
     description = {
-      "Lists the blobs of a node that no row names, or lets its paused sweep go on.",
+      "Lists a node's blobs that the index does not reference, or resumes its paused sweep.",
       "After resume, these blobs are deleted at the end of their quarantine."
     },
     sortOptions = false,
@@ -40,7 +41,7 @@ final class QuarantineCommand implements Runnable {
 
   @Mixin private FolderOptions folder = new FolderOptions();
 
-  @Option(names = "--json", description = "for list: prints all listed blobs, as JSON")
+  @Option(names = "--json", description = "list: prints all listed blobs as JSON")
   private boolean json;
 
   /** The JSON of {@code list}. */
@@ -82,7 +83,7 @@ final class QuarantineCommand implements Runnable {
       throw new StartException("no node is running in " + data + ": start it, then resume");
     }
     return list.paused()
-        ? "coffer: the sweep goes on; " + list.count() + " blobs are deleted after their quarantine"
+        ? "coffer: the sweep has resumed; " + Count.of(list.count(), "blob") + " will be deleted after the quarantine period"
         : "coffer: the sweep is not paused";
   }
 
@@ -108,7 +109,7 @@ final class QuarantineCommand implements Runnable {
   private static String text(Listing listing, Path data) {
     var blobs = listing.blobs();
     if (blobs.isEmpty()) {
-      return listing.count() + " blobs in quarantine\n" + advice(listing, data);
+      return Count.of(listing.count(), "blob") + " in quarantine\n" + advice(listing, data);
     }
     var row = "%-32s  %-20s  %-20s  %s\n";
     var text = new StringBuilder(row.formatted("BLOB", "WRITTEN", "IN QUARANTINE SINCE", "SERVED"));
@@ -121,9 +122,7 @@ final class QuarantineCommand implements Runnable {
       text.append("... --json prints %s\n".formatted(sample ? blobs.size() : "all"));
     }
     text.append(
-        "%d blobs in quarantine%s written from %s to %s\n"
-            .formatted(
-                listing.count(),
+        "%s in quarantine%s written from %s to %s\n".formatted(Count.of(listing.count(), "blob"),
                 sample ? "; a sample of %d was".formatted(blobs.size()) : ",",
                 blobs.getFirst().written(),
                 blobs.getLast().written()));
@@ -133,9 +132,9 @@ final class QuarantineCommand implements Runnable {
   private static String advice(Listing listing, Path data) {
     return listing.paused()
         ? """
-        The sweep is PAUSED: these are more than interrupted writes explain, and none is deleted.
-        If objects are missing, stop the node and put the right raft/ and index/ back.
-        If none are: coffer quarantine resume --data %s
+        The sweep is PAUSED: interrupted writes cannot explain this many blobs, so none is deleted.
+        If objects are missing, stop the node and restore the correct raft/ and index/ folders.
+        If no objects are missing: coffer quarantine resume --data %s
         """
             .formatted(data)
         : "";

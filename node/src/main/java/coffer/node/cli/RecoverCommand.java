@@ -13,10 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "recover",
     description = {
-      "Forms a new quorum after most voters of a group were lost for good.",
-      "Start all nodes that are left, and run it with the folder of one. With the folder of a node"
-          + " that refuses to start, it gives up the parts that are missing. It shows what may be"
-          + " lost, and asks first."
+      "Forms a new quorum after most voters of a group were permanently lost.",
+      "Start all surviving nodes, then run this on the data folder of one of them. On the folder of a node that refuses to start, it abandons the missing parts. It shows what may be lost and asks for confirmation."
     },
     sortOptions = false,
     usageHelpWidth = 100)
@@ -29,7 +27,7 @@ final class RecoverCommand implements Runnable, Operator {
   @Option(
       names = "--wait",
       paramLabel = "DURATION",
-      description = "how long a node must be silent to count as lost (default: 30s)")
+      description = "how long a node must be unreachable to count as lost (default: 30s)")
   private @Nullable String wait;
 
   @Option(names = "--yes", description = "does not ask for confirmation")
@@ -51,9 +49,9 @@ final class RecoverCommand implements Runnable, Operator {
     if (yes) {
       return;
     }
-    var answer = IO.readln("Type yes to go on: ");
+    var answer = IO.readln("Type yes to continue: ");
     if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
-      throw new StartException("not confirmed; nothing was changed. --yes confirms in a script");
+      throw new StartException("not confirmed; nothing was changed. In a script, use --yes");
     }
   }
 }

@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.node.runtime.Count;
 import coffer.node.backup.format.Manifest;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.restore.BucketRestore;
@@ -35,7 +36,7 @@ final class RestoreCommand implements Runnable {
   @Option(
       names = "--from",
       paramLabel = "PLACE",
-      description = "a folder or s3://BUCKET/PREFIX, as coffer backup --to had it")
+      description = "a folder or s3://BUCKET/PREFIX, as given to coffer backup --to")
   private @Nullable String place;
 
   @Option(
@@ -65,12 +66,12 @@ final class RestoreCommand implements Runnable {
   @Option(
       names = "--keys-only",
       description =
-          "makes the empty folder of a new cluster's first node, with the root key and credentials")
+          "creates the folder of a new cluster's first node with only the root key and credentials")
   private boolean keysOnly;
 
   @Option(
       names = "--skip-damaged",
-      description = "goes on without the objects whose data the backup has lost, and lists them")
+      description = "skips and lists the objects whose data is missing or damaged in the backup")
   private boolean skipDamaged;
 
   @Mixin private BucketRestoreOptions part = new BucketRestoreOptions();
@@ -107,8 +108,7 @@ final class RestoreCommand implements Runnable {
       }
       var restored = restore(named, chosen);
       System.out.println(
-          "coffer: restored backup %s: %,d buckets, %,d objects, %,d blobs"
-              .formatted(chosen, restored.buckets(), restored.objects(), restored.blobs()));
+          "coffer: restored backup %s: %s, %s, %s".formatted(chosen, Count.of(restored.buckets(), "bucket"), Count.of(restored.objects(), "object"), Count.of(restored.blobs(), "blob")));
       requireComplete(restored.leftOut(), restored.refused());
     } catch (IOException failed) {
       throw FileFailure.of(failed);
@@ -120,11 +120,10 @@ final class RestoreCommand implements Runnable {
   private static void requireComplete(long leftOut, long refused) {
     if (leftOut + refused > 0) {
       throw new StartException(
-          "the restore is incomplete: %,d were left out as listed".formatted(leftOut)
+          "the restore is incomplete: %s left out as listed".formatted(Count.of(leftOut, "item was", "items were"))
               + (refused == 0
                   ? ""
-                  : ", and so were %,d rows of the index that had been changed on a disk"
-                      .formatted(refused)));
+                  : ", as well as %s that had been modified on disk".formatted(Count.of(refused, "index row"))));
     }
   }
 

@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
     name = "root-credentials",
     customSynopsis = "coffer root-credentials rotate [OPTIONS]",
     description = {
-      "Replaces the generated root credentials on all nodes, and ends their sessions.",
-      "The node must be running. The new credentials are in root-credentials of each data folder."
+      "Replaces the generated root credentials on all nodes, and revokes their sessions.",
+      "The node must be running. The new credentials are in the file root-credentials in each data folder."
     },
     sortOptions = false,
     usageHelpWidth = 100)
@@ -36,7 +36,7 @@ final class RootCredentialsCommand implements Runnable {
     switch (rotate(data)) {
       case Rotation.Failed(var reason) -> throw new StartException(reason);
       case Rotation.Done(var accessKeyId, var everywhere) -> {
-        System.out.println("coffer: the old root credentials and their sessions have ended");
+        System.out.println("coffer: the old root credentials and their sessions are revoked");
         if (!everywhere) {
           System.out.println(
               "coffer: a node does not answer, and accepts them until it has caught up: see coffer"

@@ -20,12 +20,11 @@ import picocli.CommandLine.Parameters;
     name = "root-key",
     customSynopsis = "coffer root-key (move|passphrase|rotate|status) [OPTIONS]",
     description = {
-      "Looks after the root key. All but status need a stopped node.",
-      "  move        changes where it is: in a file, under a passphrase, or sealed by a key"
-          + " outside",
+      "Manages the root key. All actions except status need a stopped node.",
+      "  move        moves it to a file, under a passphrase, or under an external key",
       "  passphrase  changes its passphrase",
-      "  rotate      replaces it by a new one, and rewraps what lies under it",
-      "  status      shows its fingerprint, and how far a rotation is on each node"
+      "  rotate      replaces it with a new one, and rewraps the keys that it protects",
+      "  status      shows its fingerprint, and the progress of a rotation on each node"
     },
     sortOptions = false,
     usageHelpWidth = 100)
@@ -39,15 +38,14 @@ final class RootKeyCommand implements Runnable {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "configuration file of the node; move: the one that it will have")
+      description = "configuration file of the node; for move, the new one")
   private @Nullable String config;
 
   @Option(
       names = "--from",
       paramLabel = "FILE",
       description =
-          "move: configuration file that it had, if that has root-key-file or root-key-seal"
-              + " (default: the key that lies in the data folder)")
+          "move: the previous configuration file, if it sets root-key-file or root-key-seal (default: the key in the data folder)")
   private @Nullable String from;
 
   @Option(
@@ -61,7 +59,7 @@ final class RootKeyCommand implements Runnable {
   @Option(
       names = "--new-passphrase-file",
       paramLabel = "FILE",
-      description = "has the new passphrase; COFFER_ROOT_PASSPHRASE is the one until now")
+      description = "file with the new passphrase; COFFER_ROOT_PASSPHRASE holds the current one")
   private @Nullable Path newPassphrase;
 
   @Override

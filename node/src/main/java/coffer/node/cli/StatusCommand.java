@@ -37,7 +37,7 @@ final class StatusCommand implements Runnable {
 
   @Option(
       names = "--ready",
-      description = "prints no status, and exits with 1 unless this node can serve a bucket")
+      description = "prints no status; exits with 1 unless this node can serve a bucket")
   private boolean ready;
 
   @Option(

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 /** The command {@code coffer version}. */
 @Command(
     name = "version",
-    description = "Prints version, commit and the format versions of data folders.",
+    description = "Prints the version, the commit and the format versions of data folders.",
     sortOptions = false,
     usageHelpWidth = 100)
 final class VersionCommand implements Runnable {

@@ -31,7 +31,7 @@ public final class ClusterIdFile {
   Optional<String> read(Path data) {
     if (file.startsWith(data.normalize())) {
       throw new StartException(
-          "--cluster-id-file %s is in the data folder, and would be missing with it: choose another disk"
+          "--cluster-id-file %s is in the data folder, and would be missing with it: choose a file on another disk"
               .formatted(file));
     }
     try (var in = Files.newInputStream(file)) {

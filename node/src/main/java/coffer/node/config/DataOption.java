@@ -18,7 +18,7 @@ public final class DataOption {
         > 1) {
       throw new StartException(
           "--data is given more than once, but a node has one data folder: for several disks, run"
-              + " a node on each, or join them to one volume");
+              + " a node on each, or combine them into one volume");
     }
   }
 }

@@ -48,7 +48,7 @@ public final class NodeOptions {
 
   @Option(
       names = "--tls",
-      description = "serves HTTPS with a certificate from the cluster's own authority")
+      description = "serves HTTPS with a certificate from the cluster's built-in certificate authority")
   private boolean tls;
 
   @Option(
@@ -57,14 +57,14 @@ public final class NodeOptions {
       description = "serves HTTPS with this certificate chain in PEM, reloaded when it changes")
   private @Nullable String certificateFile;
 
-  @Option(names = "--tls-key-file", paramLabel = "FILE", description = "its private key in PEM")
+  @Option(names = "--tls-key-file", paramLabel = "FILE", description = "private key of that certificate in PEM")
   private @Nullable String keyFile;
 
   @Option(
       names = "--trusted-proxy",
       paramLabel = "CIDR",
       description =
-          "addresses of reverse proxies whose headers name the client and its protocol; may be"
+          "addresses of reverse proxies whose forwarding headers are trusted; may be"
               + " repeated")
   private List<String> trustedProxies = new ArrayList<>();
 
@@ -98,7 +98,7 @@ public final class NodeOptions {
       names = "--cluster-id-file",
       paramLabel = "FILE",
       description =
-          "file apart from the data in which the first start records that id for later ones")
+          "file outside the data folder in which the first start records that id, so that later starts can check it")
   private @Nullable String clusterIdFile;
 
   @Option(

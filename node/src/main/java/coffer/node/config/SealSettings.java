@@ -111,7 +111,7 @@ final class SealSettings {
 
   private static String text(Setting setting) {
     if (setting.text().isBlank()) {
-      throw setting.invalid("a text");
+      throw setting.invalid("a string");
     }
     return setting.text();
   }

@@ -80,7 +80,7 @@ record Setting(String name, ConfigValue value) {
   }
 
   String text() {
-    return text("a text");
+    return text("a string");
   }
 
   private String text(String expected) {

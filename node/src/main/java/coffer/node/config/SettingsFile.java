@@ -257,7 +257,7 @@ final class SettingsFile {
       }
       var folder = section.require("folder").path().toAbsolutePath();
       if (folders.put(name.text(), folder) != null) {
-        throw name.invalid("a name of its own for each file system");
+        throw name.invalid("a unique name for each file system");
       }
     }
     return folders;

@@ -28,7 +28,7 @@ public final class UserPath {
     try {
       return written.startsWith("~") ? expanded(written, home, user) : Path.of(written);
     } catch (InvalidPathException wrong) {
-      throw new StartException("a path has a character that this system allows in none");
+      throw new StartException("a path contains a character that this system does not allow");
     }
   }
 

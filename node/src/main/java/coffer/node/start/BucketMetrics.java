@@ -36,7 +36,7 @@ final class BucketMetrics {
         byKind(usages, zone, BucketUsage::objects));
     metrics.gauge(
         "coffer_objects_bytes",
-        "Bytes of objects and older versions, as clients stored them.",
+        "Bytes of objects and older versions, before encryption and replication.",
         "kind",
         "zone",
         byKind(usages, zone, BucketUsage::bytes));

@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.node.runtime.Count;
 import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.cluster.status.ClusterStatus;
@@ -116,16 +117,15 @@ public final class Decommissioning {
       if (lost(status) > reportedLost) {
         reportedLost = lost(status);
         out.accept(
-            ("coffer: %d blobs have no sound copy on any node; \"coffer check\" lists their"
-                    + " objects. If %s holds damaged remains of one, it leaves once that object is"
+            ("coffer: %s no intact copy on any node; \"coffer check\" lists the affected objects. If %s holds a damaged copy, it leaves once that object is"
                     + " deleted")
-                .formatted(reportedLost, nodeId));
+                .formatted(Count.of(reportedLost, "blob has", "blobs have"), nodeId));
       }
       if (left == 0) {
         return;
       }
       if (left != reported) {
-        out.accept("coffer: " + left + " blobs or roles left to move");
+        out.accept("coffer: " + Count.of(left, "blob or role", "blobs or roles") + " left to move");
         reported = left;
       }
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());

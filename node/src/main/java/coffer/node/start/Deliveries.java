@@ -53,11 +53,11 @@ record Deliveries(
     var logs = new LogDelivery(buckets, delivered, settings.region(), LOG_INTERVAL, clock);
     metrics.counter(
         "coffer_bucket_log_lost_total",
-        "Requests without a line in the access log that their bucket delivers to another.",
+        "Requests that are missing from the server access logs of their bucket.",
         logs::lost);
     metrics.gauge(
         "coffer_bucket_log_undelivered",
-        "Lines of access logs that wait in memory because their delivery has failed.",
+        "Access log lines that are queued in memory because their delivery failed.",
         logs::undelivered);
     stopWith.accept("log delivery", logs);
     return logs;

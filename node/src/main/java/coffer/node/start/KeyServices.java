@@ -247,7 +247,7 @@ final class KeyServices {
       var log = new AccessLog(configured.folder(), configured.rotation(), clock);
       metrics.counter(
           "coffer_access_log_lost_total",
-          "Requests without a line in the access log, since queue or disk were full.",
+          "Requests that are missing from the access log because its queue or the disk was full.",
           log::lost);
       stopWith.accept("access log", log);
       return Optional.of(log);

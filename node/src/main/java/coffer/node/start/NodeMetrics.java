@@ -41,7 +41,7 @@ final class NodeMetrics {
         index::replacements);
     metrics.gauge(
         "coffer_clock_ahead_seconds",
-        "Seconds by which the clock is ahead of the time that this node has witnessed.",
+        "Seconds by which the system clock is ahead of this node's trusted clock.",
         () -> base.time().reading().aheadSeconds());
     metrics.gauge(
         "coffer_expiry_paused",
@@ -53,7 +53,7 @@ final class NodeMetrics {
   /** Registers the cache of KMS keys. */
   static void register(Metrics metrics, OpenedKeys opened) {
     metrics.counter(
-        "coffer_key_cache_hits_total", "Uses of KMS keys that were in memory.", opened::hits);
+        "coffer_key_cache_hits_total", "Uses of KMS keys that were served from the cache.", opened::hits);
     metrics.counter(
         "coffer_key_cache_misses_total",
         "Uses of KMS keys that the key service had to decrypt first.",
@@ -86,11 +86,11 @@ final class NodeMetrics {
         "coffer_root_key_info", "The source of the root key.", "source", () -> Map.of(source, 1L));
     metrics.gauge(
         "coffer_root_key_seal_reachable",
-        "Whether the key outside that seals the root key, if there is one, could open it again.",
+        "Whether the external key that seals the root key, if there is one, can still unseal it.",
         () -> rootKey.isLost() ? 0 : 1);
     metrics.gauge(
         "coffer_certificate_expiry_timestamp_seconds",
-        "When the certificates in use expire, in seconds since 1970.",
+        "Expiry time of the certificates in use, in seconds since the Unix epoch.",
         "certificate",
         () -> {
           var ends = new TreeMap<String, Long>();

@@ -41,7 +41,7 @@ final class PeerEndpoint implements AutoCloseable {
 
   /** What an operator can do when the region's group does not answer. */
   static final String NO_QUORUM =
-      "it has no quorum. Start the nodes that are down; if most are lost for good, run coffer"
+      "it has no quorum. Start the nodes that are down; if most are permanently lost, run coffer"
           + " recover";
 
   private static final String ANY_PORT = ":0";

@@ -86,8 +86,8 @@ final class Refill {
   private static StartException refusal(String why, String obstacle) {
     return new StartException(
         ("%s. It cannot be refilled, since %s; nothing was deleted. Mount its disk or put the right"
-                + " folder back, or start the other nodes. If most are lost for good, run coffer"
-                + " recover on one that is whole")
+                + " folder back, or start the other nodes. If most are permanently lost, run coffer"
+                + " recover on one that is intact")
             .formatted(why, obstacle));
   }
 }

@@ -37,7 +37,7 @@ final class RefusedRowReports implements Consumer<RefusedRow> {
     this.region = region;
     metrics.counter(
         "coffer_index_refused_total",
-        "Index rows refused because they were not the ones written under their keys.",
+        "Index rows that were rejected because they failed authentication.",
         refusals::sum);
   }
 

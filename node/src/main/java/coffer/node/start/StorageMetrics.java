@@ -26,8 +26,7 @@ final class StorageMetrics {
     databases(metrics, base);
     metrics.gauge(
         "coffer_disk_direct_writes",
-        "1 if large objects are written past the page cache, which the node measured at its first"
-            + " start; else 0.",
+        "Whether large objects are written with direct I/O, as chosen by a measurement at the first start.",
         () -> directWrites(base));
     metrics.gauge(
         "coffer_index_cache_bytes",
@@ -89,7 +88,7 @@ final class StorageMetrics {
   private static void databases(Metrics metrics, NodeComponents base) {
     metrics.gauge(
         "coffer_database_table_bytes",
-        "Bytes in table files of RocksDB.",
+        "Bytes in RocksDB's table files.",
         "database",
         databases(base, DatabaseState::tableBytes));
     metrics.gauge(
@@ -99,7 +98,7 @@ final class StorageMetrics {
         databases(base, DatabaseState::memtableBytes));
     metrics.gauge(
         "coffer_database_compaction_pending_bytes",
-        "Estimate of the bytes that RocksDB has yet to compact.",
+        "Estimated bytes pending compaction in RocksDB.",
         "database",
         databases(base, DatabaseState::compactionBytes));
     metrics.counter(

@@ -191,7 +191,7 @@ final class PruneDamageTest {
     assertEquals(List.of("a"), prune(1).backups());
 
     assertEquals(2, Manifest.of(place, "b").unreadable());
-    assertTrue(problems().getFirst().endsWith("2 of which no node had when it was made"));
+    assertTrue(problems().getFirst().endsWith("2 of which no node had at the time of the backup"));
   }
 
   @Test

@@ -97,14 +97,14 @@ public final class PlaceLock implements AutoCloseable {
       if (!other.equals(name) && excludes && isAlive(other)) {
         throw new IOException(
             "another command "
-                + (other.startsWith(FOLDER + "/prune-") ? "deletes backups" : "works")
+                + (other.startsWith(FOLDER + "/prune-") ? "is deleting backups" : "works")
                 + " in "
                 + place
-                + ": wait for its end. If it was killed, "
+                + ": wait until it finishes. If it was killed, the lock "
                 + other
-                + " counts for "
+                + " stays valid for "
                 + DEAD_AFTER.toMinutes()
-                + " minutes after its last sign of life, or until you delete that file");
+                + " minutes after its last update, or until you delete that file");
       }
     }
   }
@@ -162,9 +162,9 @@ public final class PlaceLock implements AutoCloseable {
   public void requireHeld() throws IOException {
     if (lapsed || isOverdue()) {
       throw new IOException(
-          "this command stood still for too long, and files that it needs in "
+          "this command was stalled for too long, and files that it needs in "
               + place
-              + " may be deleted: start it again");
+              + " may have been deleted: run it again");
     }
   }
 

@@ -57,7 +57,7 @@ record S3Access(
         return of(environment, firstFound(), profile);
       }
       if (profile.isEmpty()) {
-        throw new StartException("AWS_PROFILE: the files of AWS have no profile " + named.get());
+        throw new StartException("AWS_PROFILE: the AWS configuration files have no profile " + named.get());
       }
       // Not the chain, which would go on to the machine's role when the profile fails.
       var credentials =
@@ -81,7 +81,7 @@ record S3Access(
     } catch (SdkException none) {
       throw new StartException(
           "a backup in S3 needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile"
-              + " (AWS_PROFILE), or a role of the container or the machine: none gave credentials");
+              + " (AWS_PROFILE), or a container or instance role: no credentials were found");
     }
   }
 

@@ -67,7 +67,7 @@ public final class S3Place implements BackupPlace {
     try {
       client = S3Clients.of(access, patience);
     } catch (SdkException | IllegalArgumentException malformed) {
-      throw new StartException("the settings of AWS are unusable: " + malformed.getMessage());
+      throw new StartException("the AWS settings are invalid: " + malformed.getMessage());
     }
   }
 
@@ -119,7 +119,7 @@ public final class S3Place implements BackupPlace {
           bytes,
           range == null ? bytes.length : Long.parseLong(range.substring(range.indexOf('/') + 1)));
     } catch (IOException broken) {
-      throw RetryableException.create("its answer broke off", broken);
+      throw RetryableException.create("the response was cut off", broken);
     }
   }
 
@@ -202,7 +202,7 @@ public final class S3Place implements BackupPlace {
   private static String reason(SdkException failed) {
     if (failed instanceof AwsServiceException refused && refused.awsErrorDetails() != null) {
       var details = refused.awsErrorDetails();
-      return "the store answers %d %s %s"
+      return "the store returned %d %s %s"
           .formatted(
               refused.statusCode(),
               Objects.toString(details.errorCode(), ""),
@@ -213,7 +213,7 @@ public final class S3Place implements BackupPlace {
       cause = cause.getCause();
     }
     if (UnlessUntrusted.isUntrusted(failed)) {
-      return "its certificate is refused: %s. AWS_CA_BUNDLE may name a PEM file with its authority"
+      return "its certificate is not trusted: %s. Set AWS_CA_BUNDLE to a PEM file with its certificate authority"
           .formatted(cause.getMessage());
     }
     return (cause instanceof UnknownHostException ? "unknown host " : "the store fails: ")

@@ -1,5 +1,6 @@
 package coffer.node.backup.restore;
 
+import coffer.node.runtime.Count;
 import coffer.node.backup.NodeConnection;
 import coffer.node.backup.SavedGroups;
 import coffer.node.backup.format.BlobIds;
@@ -88,7 +89,7 @@ final class BlobRestore {
     var done = again ? present(group, wanted, ids) : new BlobIds(files.scratch());
     if (done.size() > 0) {
       count += done.size();
-      progress.accept("%,d blobs are there from an earlier attempt".formatted(done.size()));
+      progress.accept(Count.of(done.size(), "blob") + " already restored by an earlier attempt");
     }
     if (done.size() < wanted.size()) {
       PackDirectory.forEachBlob(
@@ -155,7 +156,7 @@ final class BlobRestore {
       chunks.clear();
       bytes.reset();
     }
-    heartbeat.offer(() -> "%,d blobs restored so far".formatted(count));
+    heartbeat.offer(() -> Count.of(count, "blob") + " restored so far");
   }
 
   private void tell(String damage) {
@@ -172,8 +173,8 @@ final class BlobRestore {
   /** The end of a restore that was not told to go on past damage. */
   static IOException refusal(Manifest manifest, long objects) {
     return new SavedGroups.DamagedFileException(
-        ("backup %s has lost the data of %,d objects, so none was restored: --skip-damaged restores"
-                + " the others, and --backup takes another backup")
-            .formatted(manifest.id(), objects));
+        ("backup %s has lost the data of %s, so nothing was restored: --skip-damaged restores"
+                + " the others, and --backup selects another backup")
+            .formatted(manifest.id(), Count.of(objects, "object")));
   }
 }

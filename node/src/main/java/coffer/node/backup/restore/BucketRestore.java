@@ -148,7 +148,7 @@ public final class BucketRestore {
       throws IOException {
     if (!BucketNames.valid(request.as)
         || BucketNames.kindOf(request.as) != BucketNames.kindOf(request.bucket)) {
-      throw new IOException(request.as + " is not a name for a bucket of this kind");
+      throw new IOException(request.as + " is not a valid name for this type of bucket");
     }
     var job = "restore-" + UUID.randomUUID();
     try (var node = NodeConnection.open(data);
@@ -162,7 +162,7 @@ public final class BucketRestore {
           var unused =
               UnusedIds.take(
                       FrozenIndexes.isOwn(data) ? data : scratch.folder(), attempt, clock.millis())
-                  .orElseThrow(() -> new IOException("another command restores these objects"))) {
+                  .orElseThrow(() -> new IOException("another command is restoring these objects"))) {
 
         var files = new PlaceFiles(place, scratch);
         try (var groups = new SavedGroups(files, node)) {
@@ -189,11 +189,11 @@ public final class BucketRestore {
   private static void requireReady(NodeConnection node, Description about, Request request)
       throws IOException {
     if (!about.restoresObjects()) {
-      throw new IOException("the node runs an earlier release: start it again with this one");
+      throw new IOException("the node runs an earlier release: restart it with this release");
     }
     node.call(new NodeCall.RequireObjectRestore(false));
     if (node.call(new NodeCall.FindRestore()).length > 0) {
-      throw new IOException("the restore of a whole backup into this cluster has to end first");
+      throw new IOException("a full restore into this cluster has to finish first");
     }
     var zone = BucketNames.zone(request.as).filter(named -> !about.alone());
     if (zone.isPresent() && !about.groups().contains("zone/" + zone.get())) {
@@ -218,7 +218,7 @@ public final class BucketRestore {
     unused.use();
     var bucket = open(about, true);
     if (found.id() != null && !found.id().equals(bucket.id())) {
-      throw new IOException(request.as + " was deleted meanwhile: repeat the restore");
+      throw new IOException(request.as + " was deleted in the meantime: repeat the restore");
     }
     var defaultKey = saved.bucket().encryption().pinnedKeyArn();
     if (bucket.created() && defaultKey.isPresent()) {
@@ -287,7 +287,7 @@ public final class BucketRestore {
       return true;
     }
     leftOut++;
-    report.accept("left out, its KMS key is lacking: " + version.name());
+    report.accept("left out, its KMS key is missing: " + version.name());
     return false;
   }
 
@@ -301,8 +301,8 @@ public final class BucketRestore {
       if (!known) {
         report.accept(
             row.isPresent() && !request.withKeys
-                ? "the cluster lacks the key " + arn + ": --with-keys restores it"
-                : "the backup lacks the key " + arn);
+                ? "the cluster does not have the key " + arn + ": --with-keys restores it"
+                : "the backup does not have the key " + arn);
       }
     }
     return known;

@@ -1,5 +1,6 @@
 package coffer.node.backup.restore;
 
+import coffer.node.runtime.Count;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.HeldGarbage;
 import coffer.node.backup.NodeConnection;
@@ -164,7 +165,7 @@ public final class Restore {
     var manifest = sealed.manifest();
     if (!about.has(manifest.rootKey())) {
       throw new IOException(
-          "backup %s was made with another root key than that of %s: it needs %s, and that has %s; nothing was written"
+          "backup %s was made with a different root key than that of %s: it needs %s, and that has %s; nothing was written"
               .formatted(id, data, manifest.fingerprint(), RootKey.fingerprint(about.rootKey())));
     }
     if (manifest.version() == Manifest.VERSION_ROTATING && !about.rotated()) {
@@ -195,7 +196,7 @@ public final class Restore {
         throw new IOException(
             "the cluster of "
                 + data
-                + " has buckets, keys or users already: restore into an empty one, or one bucket"
+                + " already has buckets, keys or users: restore into an empty one, or one bucket"
                 + " with --bucket; nothing was written");
       }
     }
@@ -265,10 +266,10 @@ public final class Restore {
       if (from.equals(Manifest.REGION) || !skipDamaged) {
         throw new IOException(
             lost.getMessage()
-                + ": --backup takes another backup"
+                + ": --backup selects another backup"
                 + (from.equals(Manifest.REGION)
                     ? ""
-                    : ", and --skip-damaged goes on without that zone"),
+                    : ", and --skip-damaged continues without that zone"),
             lost);
       }
       leftOut++;
@@ -318,7 +319,7 @@ public final class Restore {
       }
       throw damaged;
     }
-    progress.accept(blobs.count() + " blobs restored, now the index");
+    progress.accept(Count.of(blobs.count(), "blob") + " restored; restoring the index");
     if (missing + leftOut == 0) {
       restoreAllRows(begun);
       return;

@@ -31,10 +31,10 @@ final class BackupCalls {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final byte[] NOTHING = {};
   private static final String WAY_OUT =
-      "start the nodes that are down, or use coffer recover if they are gone for good";
+      "start the nodes that are down, or use coffer recover if they are permanently lost";
   private static final String NOT_WRITTEN = "the rows were not written";
   private static final String OVERTAKEN =
-      "another command or a client has written to this cluster meanwhile: this restore has stopped";
+      "another command or a client has written to this cluster in the meantime: this restore has stopped";
 
   private final BackupService.Dependencies node;
   private final GarbageHold hold;
@@ -208,8 +208,8 @@ final class BackupCalls {
   }
 
   private static byte[] changed(CompletionStage<Boolean> mark) throws IOException {
-    if (!done(mark, "the progress of the restore was not noted")) {
-      throw new IOException("another command restores into this cluster");
+    if (!done(mark, "the progress of the restore could not be saved")) {
+      throw new IOException("another command is restoring into this cluster");
     }
     return NOTHING;
   }
@@ -231,7 +231,7 @@ final class BackupCalls {
               throw new IOException(
                   "node "
                       + member.nodeId()
-                      + " does not take part: it runs an earlier release, or is"
+                      + " cannot take part: it runs an earlier release, or is"
                       + " starting",
                   failed);
             }
@@ -284,7 +284,7 @@ final class BackupCalls {
       throw new IOException(otherwise, late);
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
-      throw new IOException("the node stops", stopping);
+      throw new IOException("the node is shutting down", stopping);
     }
   }
 }

@@ -167,7 +167,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       } catch (InterruptedException stopping) {
         return;
       } catch (IOException | RuntimeException failed) {
-        LOG.warn("cannot delete what a backup left: {}", failed.toString());
+        LOG.warn("cannot delete the temporary files of a backup: {}", failed.toString());
       }
     }
   }
@@ -218,7 +218,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       case IOException broken -> String.valueOf(broken.getMessage());
       default -> {
         LOG.error("a call of a backup failed", failed);
-        yield "the node failed: " + failed.getClass().getSimpleName() + ", see its log";
+        yield "an internal error occurred on the node: see its log";
       }
     };
   }
@@ -229,7 +229,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     try {
       return CompletableFuture.supplyAsync(() -> answerTo(call), threads);
     } catch (RejectedExecutionException busy) {
-      return CompletableFuture.completedStage(new Answer.Refused(429, "too many backups"));
+      return CompletableFuture.completedStage(new Answer.Refused(429, "too many backups are running"));
     }
   }
 

@@ -27,11 +27,11 @@ final class DiskChecks {
   private static Finding fileSystem(String type) {
     var subject = "file system";
     if (IN_MEMORY.contains(type)) {
-      return Finding.problem(subject, type + " is memory: everything is lost with the machine");
+      return Finding.problem(subject, type + " is held in memory: all data is lost at a reboot");
     }
     if (REMOTE.contains(type) || type.startsWith("fuse")) {
       return Finding.problem(
-          subject, type + " is remote: use a local disk. Coffer makes the copies itself");
+          subject, type + " is remote: use a local disk. Coffer replicates data itself");
     }
     return type.equals(LAYERED)
         ? Finding.problem(subject, type + " is lost with the container: use a volume")
@@ -44,9 +44,9 @@ final class DiskChecks {
     if (disk.flush().compareTo(FLUSH_MIN) < 0) {
       return Finding.problem(
           subject,
-          "after "
+          "a flush that returns after "
               + time
-              + " nothing can be on a disk: a power failure loses acknowledged writes. Look for"
+              + " cannot have reached a disk: a power failure loses acknowledged writes. Look for"
               + " eatmydata, the mount option nobarrier, or a virtual disk with cache=unsafe");
     }
     return disk.flush().compareTo(FLUSH_MAX) > 0
@@ -57,10 +57,10 @@ final class DiskChecks {
   }
 
   private static Finding space(DiskFacts disk) {
-    var free = "%.1f GiB are free".formatted((double) disk.usableBytes() / (1L << 30));
+    var free = "%.1f GiB free".formatted((double) disk.usableBytes() / (1L << 30));
     return disk.usableBytes() < Math.min(FREE_BYTES, disk.totalBytes() / 2)
         ? Finding.warning(
-            "space", free + ": writes are refused when the last 1 GiB, or quarter, is reached")
+            "space", free + ": writes are refused when only 1 GiB is left, or a quarter of a small disk")
         : Finding.ok("space", free);
   }
 }

@@ -30,7 +30,7 @@ final class FolderChecks {
     var findings = new ArrayList<Finding>();
     findings.add(access(data, user));
     if (isEmpty(data)) {
-      findings.add(Finding.ok(SUBJECT, "empty, filled at the first start"));
+      findings.add(Finding.ok(SUBJECT, "empty, initialized at the first start"));
       return findings;
     }
     try {
@@ -63,7 +63,7 @@ final class FolderChecks {
           "it belongs to " + owner + ", not to " + user + ": run this, and the node, as " + owner);
     }
     if (PrivateFile.isOwnerOnly(data)) {
-      return Finding.ok(SUBJECT, "closed to other users");
+      return Finding.ok(SUBJECT, "not accessible to other users");
     }
     var mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(data));
     return Finding.warning(SUBJECT, "other users may read it (" + mode + "): chmod 700 " + data);
@@ -79,9 +79,8 @@ final class FolderChecks {
       return Files.exists(settings.data().resolve(RootKeys.GENERATED_FILE))
           ? Finding.warning(
               subject,
-              "it lies in the data folder: whoever copies that can read everything. coffer"
-                  + " root-key move puts it elsewhere")
-          : Finding.ok(subject, "the right one");
+              "it is in the data folder, so anyone with a copy of the folder can decrypt it. Use coffer root-key move to store it elsewhere")
+          : Finding.ok(subject, "matches the data folder");
     } catch (RootKeyException refused) {
       return Finding.problem(subject, String.valueOf(refused.getMessage()));
     }

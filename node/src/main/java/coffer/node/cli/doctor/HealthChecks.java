@@ -15,7 +15,7 @@ final class HealthChecks {
   static List<Finding> of(Path data) {
     var serving = ServingNode.of(data);
     if (serving.isEmpty()) {
-      return List.of(Finding.ok(SUBJECT, "unknown, since no node serves the folder now"));
+      return List.of(Finding.ok(SUBJECT, "unknown, because no node is running on this folder"));
     }
     try (var node = serving.get()) {
       return of(node.status().conditions());

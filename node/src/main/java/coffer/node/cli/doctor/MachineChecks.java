@@ -25,7 +25,7 @@ final class MachineChecks {
 
   private static Finding clock(MachineFacts machine) {
     if (machine.clockSynchronized().isEmpty()) {
-      return Finding.warning("clock", "the kernel does not tell whether it is synchronized");
+      return Finding.warning("clock", "the kernel does not report whether it is synchronized");
     }
     return machine.clockSynchronized().get()
         ? Finding.ok("clock", "synchronized")
@@ -56,7 +56,7 @@ final class MachineChecks {
         : Finding.warning(
             "memory",
             size
-                + ": a node wants 2 GiB; with less it takes fewer connections and caches fewer"
+                + ": 2 GiB is recommended; with less, a node accepts fewer connections and caches fewer"
                 + " rows");
   }
 

@@ -56,8 +56,7 @@ record PeerHandshake(NodeTrust trust, Duration timeout) {
           .map(found -> "is another node, " + found + ": give each its own address and ports");
     } catch (SocketTimeoutException silent) {
       return Optional.of(
-          "accepts connections but says nothing: look into the log of that node, and for a proxy"
-              + " before it");
+          "accepts connections but does not respond: check that node's log, and whether a proxy is in front of it");
     } catch (IOException refused) {
       return Optional.of(reason(refused));
     }
@@ -79,10 +78,10 @@ record PeerHandshake(NodeTrust trust, Duration timeout) {
     if (expired != null) {
       return "has a certificate that has expired ("
           + expired.getMessage()
-          + "): set its clock and this one, and restart that node";
+          + "): check the clocks of both machines, and restart that node";
     }
     if (cause(refused, CertificateNotYetValidException.class) != null) {
-      return "has a certificate that is not valid yet: set its clock and this one";
+      return "has a certificate that is not valid yet: check the clocks of both machines";
     }
     if (untrusted != null) {
       return "has a certificate that nodes of this cluster do not trust ("
@@ -92,8 +91,8 @@ record PeerHandshake(NodeTrust trust, Duration timeout) {
     return refused instanceof SSLException
         ? "does not answer as a node ("
             + refused.getMessage()
-            + "): another program has that port, or a proxy is before it"
-        : "ends the connection (" + refused.getMessage() + "): look into the log of that node";
+            + "): another program has that port, or a proxy is in front of it"
+        : "closes the connection (" + refused.getMessage() + "): check that node's log";
   }
 
   private static <T extends Throwable> @Nullable T cause(Throwable failure, Class<T> type) {

@@ -73,7 +73,7 @@ public final class BackupRootKey {
         throw new StartException(
             "backup "
                 + manifest.id()
-                + " was made with a root key that was not sealed outside: restore it with that key,"
+                + " was made with a root key that was not sealed by an external key: restore it with that key,"
                 + " then use coffer root-key move; nothing was written");
       }
       DurableFile.replace(folder.resolve(RootKeys.WRAPPED_FILE), content);

@@ -82,7 +82,7 @@ public final class FolderRestore {
     var data = first.data();
     requireEmpty(data);
     if (Files.exists(data.resolve(MARK)) && DataFolder.inUse(data)) {
-      throw new StartException("another command restores into " + data);
+      throw new StartException("another command is restoring into " + data);
     }
     var restore = new FolderRestore(data, Manifest.of(place, id), first.rootKey(), keyFile);
     restore.key.open().close();
@@ -114,7 +114,7 @@ public final class FolderRestore {
       return result;
     } catch (IOException | RuntimeException failed) {
       if (resumable) {
-        progress.accept(data + " keeps what is restored: the same command goes on from there");
+        progress.accept(data + " keeps the data restored so far: run the same command again to resume");
         throw failed;
       }
       restore.empty();
@@ -150,7 +150,7 @@ public final class FolderRestore {
       }
       node.close();
     } catch (StartException refused) {
-      progress.accept("beginning anew, since " + refused.getMessage());
+      progress.accept("starting over, because " + refused.getMessage());
     }
     return Optional.empty();
   }

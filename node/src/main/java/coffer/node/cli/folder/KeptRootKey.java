@@ -31,7 +31,7 @@ record KeptRootKey(Path copy, String name) {
     return switch (source) {
       case KeyFile file -> Optional.empty();
       case Outside outside ->
-          copy.map(file -> required(copy, RootKeys.WRAPPED_FILE, "beside root-key-seal, "));
+          copy.map(file -> required(copy, RootKeys.WRAPPED_FILE, "in addition to root-key-seal, "));
       case GeneratedFile() -> {
         var kept = required(copy, RootKeys.GENERATED_FILE, "");
         if (kept.isEncrypted()) {
@@ -41,7 +41,7 @@ record KeptRootKey(Path copy, String name) {
         yield Optional.of(kept);
       }
       case Passphrase passphrase -> {
-        var kept = required(copy, RootKeys.SEALED_FILE, "beside COFFER_ROOT_PASSPHRASE, ");
+        var kept = required(copy, RootKeys.SEALED_FILE, "in addition to COFFER_ROOT_PASSPHRASE, ");
         if (!kept.isEncrypted()) {
           throw new StartException(
               kept.copy
@@ -62,7 +62,7 @@ record KeptRootKey(Path copy, String name) {
                         + beside
                         + "name the copy of the file "
                         + name
-                        + " with --root-key, or give the key as coffer serve gets it"));
+                        + " with --root-key, or configure the key as for coffer serve"));
     if (!Files.isRegularFile(file)) {
       throw new StartException("--root-key " + file + ": there is no such file");
     }

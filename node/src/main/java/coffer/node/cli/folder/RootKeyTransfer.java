@@ -91,7 +91,7 @@ public final class RootKeyTransfer {
     throw new StartException(
         "the root key is not in "
             + folder
-            + ": name with --from the configuration file that the node had until now");
+            + ": pass the node's previous configuration file with --from");
   }
 
   private static String described(RootKeySource source, Path folder) {

@@ -28,14 +28,14 @@ final class JsonLines {
     var line = new ByteArrayOutputStream();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0 || line.size() == LINE_BYTES_MAX) {
-        throw new EOFException("the answer was cut off");
+        throw new EOFException("the response was cut off");
       }
       line.write(next);
     }
     try {
       return StatusPage.parse(line.toByteArray(), type);
     } catch (IllegalArgumentException malformed) {
-      throw new IOException("the answer is not understood", malformed);
+      throw new IOException("the response is malformed", malformed);
     }
   }
 

@@ -91,7 +91,7 @@ public final class StoreCheck implements PeerHandler {
       if (!isCurrent()) {
         sink.accept(
             new CheckEvent.Gap(
-                "the index on a node of zone %s may be out of date, since it reaches no leader"
+                "the index on a node of zone %s may be out of date, because it cannot reach a leader"
                     .formatted(members.self().zone())));
       }
       for (var rows : own) {

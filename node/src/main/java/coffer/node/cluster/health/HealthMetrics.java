@@ -34,7 +34,7 @@ public final class HealthMetrics {
         () -> health.recent().filter(ClusterStatus::healthy).isPresent() ? 1 : 0);
     metrics.gauge(
         "coffer_health_condition",
-        "The count of each condition of the store as this node sees it; 0 while it does not apply.",
+        "Count of each health condition, as this node sees it; 0 if the condition does not apply.",
         "condition",
         "severity",
         () -> health.recent().map(HealthMetrics::conditions).orElse(NOT_ASKED_YET));
@@ -45,8 +45,7 @@ public final class HealthMetrics {
         () -> health.recent().map(status -> blobs(status.blobs())).orElse(Map.of()));
     metrics.gauge(
         "coffer_runs_missing",
-        "Blobs that this node should store but lacks, and those it has counted for nodes that are"
-            + " down.",
+        "Blobs that are missing on this node, plus those that it has counted for nodes that are down.",
         health::missingCopies);
     metrics.counter(
         "coffer_copies_damaged_total",

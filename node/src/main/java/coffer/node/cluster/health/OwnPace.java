@@ -29,7 +29,7 @@ final class OwnPace {
     }
     if (!limits.equals(pacing.limits())) {
       pacing.limit(limits);
-      LOG.info("the operator has changed the pace until the next start: {}", limits);
+      LOG.info("the repair and scrub limits were changed until the next restart: {}", limits);
     }
     var current =
         new NodePace.Current(

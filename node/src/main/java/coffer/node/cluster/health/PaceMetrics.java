@@ -21,17 +21,17 @@ public final class PaceMetrics {
   public static void register(Metrics metrics, NodeHealth health, Pacing pacing) {
     metrics.gauge(
         "coffer_work_running",
-        "Whether this kind of background work is under way on this node.",
+        "Whether this kind of background work is running on this node.",
         LABEL,
         () -> series(health, 0, work -> Optional.of(1L)));
     metrics.gauge(
         "coffer_work_done_percent",
-        "Progress of background work; 100 while there is none, absent while unknown.",
+        "Progress of background work in percent; 100 if there is none, absent if unknown.",
         LABEL,
         () -> series(health, 100, work -> Optional.ofNullable(work.percent()).map(Long::valueOf)));
     metrics.gauge(
         "coffer_work_left_seconds",
-        "Estimate of the time that background work still takes; absent while unknown.",
+        "Estimated time until background work finishes; absent if unknown.",
         LABEL,
         () -> series(health, 0, work -> Optional.ofNullable(work.secondsLeft())));
     metrics.gauge(
@@ -41,7 +41,7 @@ public final class PaceMetrics {
         () -> series(work -> pacing.speed(work).actual()));
     metrics.gauge(
         "coffer_pace_allowed_bytes_per_second",
-        "Rate that the latency of clients allows repair and scrub, between floor and cap.",
+        "Current rate limit of repair and scrub, adjusted to client latency between floor and cap.",
         LABEL,
         () -> series(work -> pacing.speed(work).allowed()));
   }

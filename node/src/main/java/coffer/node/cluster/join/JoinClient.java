@@ -45,7 +45,7 @@ public final class JoinClient {
     } catch (SSLException untrusted) {
       throw new StartException(
           where
-              + " is not of the cluster that the join token was made for, or of cluster id "
+              + " does not belong to the cluster that issued the join token, or to cluster id "
               + clusterId
               + ": "
               + untrusted.getMessage());
@@ -55,11 +55,11 @@ public final class JoinClient {
     try {
       var reply = JoinRecords.decodeReply(answer);
       if (!MessageDigest.isEqual(JoinToken.hash(reply.authority()), parsed.authority())) {
-        throw new StartException(where + " returned another authority than its own");
+        throw new StartException(where + " returned a certificate authority that is not its own");
       }
       return reply;
     } catch (IOException malformed) {
-      throw new StartException(where + " returned an answer of an unknown version of Coffer");
+      throw new StartException(where + " responded in the format of an unknown release of Coffer");
     } finally {
       Arrays.fill(answer, (byte) 0);
     }
@@ -69,10 +69,10 @@ public final class JoinClient {
     return switch (refused.status()) {
       case JoinServer.WRONG_TOKEN -> where + " does not know the join token";
       case JoinServer.EXPIRED ->
-          "the join token has expired: make another one with 'coffer token' on a node";
-      case JoinServer.OTHER_CLUSTER -> where + " is of another cluster";
+          "the join token has expired: create a new one with 'coffer token' on a node";
+      case JoinServer.OTHER_CLUSTER -> where + " belongs to another cluster";
       case JoinServer.TOO_MANY ->
-          where + " takes no more attempts from here for a minute, after too many that failed";
+          where + " refuses attempts from this address for a minute, because too many have failed";
       case 503 -> where + " is still starting: try again";
       default -> where + " refused to let this node join (" + refused.getMessage() + ")";
     };

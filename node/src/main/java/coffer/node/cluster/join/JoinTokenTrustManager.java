@@ -28,7 +28,7 @@ final class JoinTokenTrustManager implements X509TrustManager {
       }
     }
     throw new CertificateException(
-        "the certificate is not of the cluster that issued the join token");
+        "the certificate does not belong to the cluster that issued the join token");
   }
 
   @Override

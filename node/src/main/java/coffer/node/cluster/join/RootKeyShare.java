@@ -87,12 +87,12 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
     if (!fits) {
       throw new StartException(
           switch (form) {
-            case GENERATED -> "the cluster has its root key in a generated file: give none here";
-            case SEALED -> "the cluster has its root key under a passphrase: give it here too";
+            case GENERATED -> "the cluster has its root key in a generated file: do not configure a root key on this node";
+            case SEALED -> "the cluster has its root key under a passphrase: set the same passphrase on this node";
             case GIVEN ->
                 key.length > 0
-                    ? "the cluster has its root key sealed outside: set the same root-key-seal here"
-                    : "the cluster has its root key in a file of yours: give it here too";
+                    ? "the cluster has its root key sealed by an external key: set the same root-key-seal on this node"
+                    : "the cluster has its root key in a key file: set root-key-file to the same key on this node";
           });
     }
     try {
@@ -115,7 +115,7 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
       PrivateFile.write(file, content);
     } else if (!MessageDigest.isEqual(content, PrivateFile.read(file, RootKeys.FILE_BYTES_MAX))) {
       throw new StartException(
-          "the data folder " + file.getParent() + " has another root key than the cluster");
+          "the data folder " + file.getParent() + " has a different root key than the cluster");
     }
   }
 

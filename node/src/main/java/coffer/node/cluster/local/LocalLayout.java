@@ -1,5 +1,6 @@
 package coffer.node.cluster.local;
 
+import coffer.node.runtime.Count;
 import coffer.kms.durable.DurableFile;
 import coffer.node.config.StartException;
 import java.io.IOException;
@@ -54,6 +55,6 @@ public record LocalLayout(int zones, int nodes, int port) {
 
   @Override
   public String toString() {
-    return zones + " zones of " + nodes + " nodes, ports from " + port;
+    return Count.of(zones, "zone") + " of " + Count.of(nodes, "node") + ", ports from " + port;
   }
 }

@@ -52,15 +52,15 @@ final class PartRecovery {
   static void requireRecoverable(StoreParts parts, List<Flaw> flaws, boolean member) {
     String obstacle;
     if (flaws.stream().anyMatch(Flaw.Foreign.class::isInstance)) {
-      obstacle = "Move what belongs to another node out of the way first";
+      obstacle = "First move away the folders that belong to another node";
     } else if (isMissing(Part.KEYS, flaws)) {
       obstacle = "Nothing can be read without the keys: put them back from your copy";
     } else if (member && flaws.stream().anyMatch(flaw -> flaw.part() == Part.LOG)) {
       obstacle =
           "A node of a cluster must not vote with a log that may lack entries. Start it while the"
-              + " others have a quorum, or run coffer recover on a node that is whole";
+              + " others have a quorum, or run coffer recover on a node that is intact";
     } else if (isMissing(Part.LOG, flaws) && isMissing(Part.INDEX, flaws)) {
-      obstacle = "Without both, nothing says what the blobs are: restore a backup";
+      obstacle = "Without both, the blobs cannot be matched to objects: restore a backup";
     } else {
       return;
     }
@@ -75,7 +75,7 @@ final class PartRecovery {
     return switch (part) {
       case KEYS -> "the later part of the audit log, and changes of the root credentials";
       case LOG ->
-          "changes since the index was last flushed, which are none after a clean stop; the blobs"
+          "changes since the index was last flushed, of which there are none after a graceful shutdown; the blobs"
               + " of such objects go to the quarantine";
       case INDEX -> "nothing if the log reaches back to the index; if not, the node will not start";
       case CHUNKS -> "every object above 16 KiB whose blob is not there; coffer check lists them";

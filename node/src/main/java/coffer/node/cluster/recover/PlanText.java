@@ -54,7 +54,7 @@ final class PlanText {
     lines.add("  objects whose copies were all on lost nodes; coffer check lists them afterwards");
     lines.add(
         "A fenced node never serves its data again. If the lost nodes can be started, do that");
-    lines.add("instead. If they still run and are only cut off, stop them first.");
+    lines.add("instead. If they are still running and only unreachable, stop them first.");
     return lines;
   }
 

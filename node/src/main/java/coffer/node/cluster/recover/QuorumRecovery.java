@@ -53,7 +53,7 @@ final class QuorumRecovery {
    */
   void run(String nodeId, Duration patience) {
     operator.tell(
-        "coffer: asking all nodes what they hold; waiting up to %d s for those that do not answer"
+        "coffer: querying all nodes; waiting up to %d s for those that do not answer"
             .formatted(patience.toSeconds()));
     var plan = plan(nodeId, patience, found -> found.silent().isEmpty());
     PlanText.holdings(plan).forEach(operator::tell);
@@ -71,7 +71,7 @@ final class QuorumRecovery {
     var confirmed = plan(nodeId, patience, plan::equivalent);
     if (!confirmed.equivalent(plan)) {
       throw new StartException(
-          "nodes have started or stopped meanwhile; nothing was changed. Run coffer recover again");
+          "nodes have started or stopped in the meantime; nothing was changed. Run coffer recover again");
     }
     carryOut(confirmed);
   }
@@ -99,14 +99,14 @@ final class QuorumRecovery {
     }
     if (!round.unready().isEmpty()) {
       throw new StartException(
-          ("node %s was reached, but does not say what it holds: it is still starting, has"
+          ("node %s was reached, but does not report its state: it is still starting, has"
                   + " stopped, or runs an earlier release. See its log and try again; nothing was"
                   + " changed")
               .formatted(PlanText.name(round.unready().getFirst())));
     }
     if (round.plan().survivors().stream().noneMatch(each -> each.self().nodeId().equals(nodeId))) {
       throw new StartException(
-          "the node of this folder does not answer. Start every node that is left with coffer"
+          "the node of this folder does not answer. Start every surviving node with coffer"
               + " serve, as usual, then run coffer recover again; nothing was changed");
     }
     return round.plan();
@@ -138,7 +138,7 @@ final class QuorumRecovery {
     operator.tell("coffer: forming the new quorum");
     if (!formed(plan, until(FORMED_MAX, round -> formed(plan, round.plan())).plan())) {
       throw new StartException(
-          "the new quorum is not complete yet. The survivors go on by themselves: see coffer status"
+          "the new quorum is not complete yet. The survivors continue automatically: see coffer status"
               + " and their logs");
     }
     operator.tell(

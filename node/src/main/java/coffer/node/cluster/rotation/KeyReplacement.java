@@ -66,7 +66,7 @@ public record KeyReplacement(
     var source = settings.rootKey();
     if (newPassphrase.isPresent() && !(source instanceof Passphrase)) {
       throw new StartException(
-          "--new-passphrase-file needs the passphrase until now in COFFER_ROOT_PASSPHRASE");
+          "--new-passphrase-file needs the current passphrase in COFFER_ROOT_PASSPHRASE");
     }
     return switch (source) {
       case GeneratedFile _, Outside _ -> source;
@@ -75,7 +75,7 @@ public record KeyReplacement(
               required(newPassphrase, "--new-passphrase-file: the old passphrase must not open it"),
               present);
       case KeyFile _ ->
-          new KeyFile(required(newKey, "--new-key with a file that openssl rand -hex 32 has made"));
+          new KeyFile(required(newKey, "--new-key with a file created by openssl rand -hex 32"));
     };
   }
 
@@ -144,7 +144,7 @@ public record KeyReplacement(
     if (present.earlier().isEmpty() || newPassphrase.isPresent()) {
       throw new StartException(
           newKey.isPresent()
-              ? "--new-key is the present root key, " + present.fingerprint()
+              ? "--new-key is the current root key, " + present.fingerprint()
               : "the rotation to root key %s is not finished: see coffer root-key status"
                   .formatted(present.fingerprint()));
     }
@@ -186,9 +186,9 @@ public record KeyReplacement(
       new StoppedIndex(folder.path(), settings.zone(), new FolderBinding(present, folder.path()))
           .settle(folder.place().isEmpty());
     } catch (IOException failed) {
-      throw new StartException(failed.getMessage() + "; the root key is the same as before");
+      throw new StartException(failed.getMessage() + "; the root key is unchanged");
     }
-    progress.accept("the index is whole");
+    progress.accept("the index is intact");
   }
 
   private void finish(DataFolder folder, RootKey key) {
@@ -217,7 +217,7 @@ public record KeyReplacement(
     if (key.rotation().stage() != Stage.DONE) {
       progress.accept(
           ("then rotate each other node that is not rotated yet, with a copy of %s as --new-key;"
-                  + " coffer root-key status says what is left")
+                  + " coffer root-key status shows which nodes remain")
               .formatted(file));
       return;
     }

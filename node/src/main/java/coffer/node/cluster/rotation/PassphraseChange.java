@@ -36,7 +36,7 @@ public final class PassphraseChange {
           "the root key of " + data + " has no passphrase: coffer root-key move gives it one");
     }
     if (!(settings.rootKey() instanceof Passphrase present)) {
-      throw new StartException("set COFFER_ROOT_PASSPHRASE to the passphrase until now");
+      throw new StartException("set COFFER_ROOT_PASSPHRASE to the current passphrase");
     }
     var next = read(file, present);
     try (var folder = DataFolder.open(data, settings.zone())) {

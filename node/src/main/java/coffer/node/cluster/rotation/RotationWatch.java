@@ -108,7 +108,7 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
     var key = rootKey.fingerprint();
     if (stage == Stage.WAITING && peers.allHave(key)) {
       reach(Stage.REWRAPPING);
-      LOG.info("all nodes have the root key {}; sessions under the old one have ended", key);
+      LOG.info("all nodes have the root key {}; sessions under the old one are revoked", key);
     } else if (stage == Stage.REWRAPPING
         && peers.allReach(key, Stage.REWRAPPING)
         && caughtUp(index)
@@ -142,7 +142,7 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
   /** Not after the close, when the folder may be that of a command. */
   private synchronized void reach(Stage stage) {
     if (closed) {
-      throw new IllegalStateException("the node stops");
+      throw new IllegalStateException("the node is shutting down");
     }
     try {
       RootKeyRotation.reach(stage, rootKey, folder.path());

@@ -22,7 +22,7 @@ public final class ActivityText {
                 Optional.ofNullable(work.secondsLeft()).map(ActivityText::left))
             .flatMap(Optional::stream)
             .collect(Collectors.joining(", "));
-    return work.work() + ": " + (facts.isEmpty() ? "under way" : facts);
+    return work.work() + ": " + (facts.isEmpty() ? "in progress" : facts);
   }
 
   private static String left(long seconds) {

@@ -86,11 +86,11 @@ final class BlobHealth {
     // The nodes' counts are newer than a census, but do not say what is left of a blob.
     long misplaced = worse == 0 && uncounted.isEmpty() ? underReplicated() : sum(Census::misplaced);
     return Stream.of(
-            about(ConditionKind.BLOBS_LOST, lost, "no sound copy, and cannot be read."),
+            about(ConditionKind.BLOBS_LOST, lost, "no intact copy, and cannot be read."),
             about(
                 ConditionKind.BLOBS_UNAVAILABLE,
                 unavailable,
-                "no sound copy on a node that answers, and cannot be read now."),
+                "no intact copy on a reachable node, and cannot be read now."),
             about(ConditionKind.BLOBS_DEGRADED, degraded, "too few copies, but can be read."),
             about(
                 ConditionKind.BLOBS_MISPLACED,
@@ -108,12 +108,12 @@ final class BlobHealth {
     if (!uncounted.isEmpty()) {
       return ConditionKind.BLOBS_UNKNOWN.of(
           uncounted.size(),
-          "The copies are not counted yet in %s."
+          "The copies have not been counted yet in %s."
               .formatted(uncounted.stream().map(Scope::id).collect(Collectors.joining(", "))));
     }
     return NodeConditions.about(
         ConditionKind.BLOBS_UNKNOWN,
         reports.whose(own -> !own.compared()),
-        "The blobs are not compared with the current index yet on %s.");
+        "The blobs have not been compared with the current index yet on %s.");
   }
 }

@@ -18,7 +18,7 @@ final class GroupConditions {
     return Stream.of(
             ConditionKind.QUORUM_LOST.of(
                 lost.size(),
-                "Too few voters answer in %s: the buckets there are not served."
+                "Too few voters are reachable in %s: the buckets there are unavailable."
                     .formatted(list(lost.stream().map(group -> votes(group, reports))))),
             ConditionKind.NO_LEADER.of(
                 electing.size(),

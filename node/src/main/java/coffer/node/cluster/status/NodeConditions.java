@@ -23,7 +23,7 @@ final class NodeConditions {
     var apart = reports.members().stream().filter(node -> apart(node, reports)).toList();
     var refused = reports.level().map(LevelStatus::refused).orElse(List.of());
     return Stream.of(
-            about(ConditionKind.NODES_DOWN, down, "No answer from %s."),
+            about(ConditionKind.NODES_DOWN, down, "No response from %s."),
             about(
                 ConditionKind.NODES_BELOW_LEVEL,
                 reports.members().stream().filter(node -> refused.contains(node.nodeId())).toList(),
@@ -32,7 +32,7 @@ final class NodeConditions {
             about(
                 ConditionKind.ZONE_SPLIT,
                 joining.isEmpty() ? apart : List.of(),
-                "Not all running nodes of the zone work together with %s."),
+                "Not all running nodes of the zone have formed a cluster with %s."),
             about(
                 ConditionKind.NODES_OUTDATED,
                 reports.whose(status -> status.findings() == null),
@@ -95,12 +95,11 @@ final class NodeConditions {
             about(
                 ConditionKind.CERTIFICATE_REFUSED,
                 reports.finding(found -> found.certificate().refused()),
-                "The files of the TLS certificate cannot be used on %s: the earlier one stays, and"
-                    + " a start would fail."),
+                "The files of the TLS certificate cannot be used on %s: the previous one stays in use, and a restart would fail."),
             about(
                 ConditionKind.CERTIFICATE_EXPIRING,
                 reports.finding(found -> found.certificate().expiring()),
-                "The TLS certificate of %s is close to its end."))
+                "The TLS certificate of %s expires soon."))
         .flatMap(part -> part);
   }
 
@@ -118,7 +117,7 @@ final class NodeConditions {
     return Stream.of(
             ConditionKind.SWEEP_PAUSED.of(
                 paused.isEmpty() ? 0 : Math.max(1, held),
-                "Implausibly many blobs on %s are not in the index; none of them is deleted."
+                "Unexpectedly many blobs on %s are not in the index; none of them is deleted."
                     .formatted(Reports.names(paused))),
             ConditionKind.BLOBS_QUARANTINED.of(
                 quarantined,
@@ -127,16 +126,15 @@ final class NodeConditions {
             about(
                 ConditionKind.SEAL_LOST,
                 reports.whose(NodeStatus::sealLost),
-                "A restart would fail on %s: the key that seals the root key is out of reach."),
+                "A restart would fail on %s: the key that seals the root key is unreachable."),
             about(
                 ConditionKind.SCRUB_BEHIND,
                 reports.whose(status -> status.background().scrubBehind()),
-                "The scrub does not read everything within its period on %s: damage may stay"
-                    + " unnoticed."),
+                "The scrub is behind schedule on %s: damage may go unnoticed."),
             about(
                 ConditionKind.EXPIRY_PAUSED,
                 reports.whose(status -> status.clock().paused()),
-                "Nothing expires on %s, since the clock is not trusted."),
+                "Expiry is paused on %s, because the system clock is not trusted."),
             about(
                 ConditionKind.LIFECYCLE_DAY_SHORTENED,
                 hasty,

@@ -96,7 +96,7 @@ public final class StatusPage {
       throw new StartException(
           "the certificate of "
               + url
-              + " is not trusted: --data names the folder of a node of its cluster ("
+              + " is not trusted: pass the folder of a node of its cluster with --data ("
               + refused.getMessage()
               + ")");
     } catch (IOException | IllegalArgumentException failed) {

@@ -114,12 +114,12 @@ final class StatusText {
       return "";
     }
     long ahead = node.clockAheadSeconds();
-    return ", clock %s %s the witnessed time: expiry paused"
+    return ", clock %s %s the trusted clock: expiry paused"
         .formatted(DurationText.text(Math.abs(ahead) * 1000), ahead < 0 ? "behind" : "ahead of");
   }
 
   private static String seal(ClusterStatus.Node node) {
-    return node.sealLost() ? ", the key that seals its root key is out of reach" : "";
+    return node.sealLost() ? ", the key that seals its root key is unreachable" : "";
   }
 
   private static String state(ClusterStatus.Node node) {

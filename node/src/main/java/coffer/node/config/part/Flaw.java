@@ -29,7 +29,7 @@ public sealed interface Flaw {
         + switch (this) {
           case Missing(var _, var file) -> " is missing or empty: it has no " + file;
           case Older(var _, var written, var others) ->
-              " is older than the rest, or from another copy: it was last used at %s, the rest at %s"
+              " is older than the rest, or from a different copy: it was last used at %s, the rest at %s"
                   .formatted(time(written), time(others));
           case Damaged _ -> " has a damaged file \"" + PartRecord.FILE + "\"";
           case Unrecorded _ ->

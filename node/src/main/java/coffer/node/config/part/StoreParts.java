@@ -69,7 +69,7 @@ public final class StoreParts {
       for (var part : List.of(Part.LOG, Part.INDEX, Part.CHUNKS)) {
         if (PartFiles.hasContent(part.in(data))) {
           throw new StartException(
-              ("%s has data, but %s has no file identity, and a new store would not know that data."
+              ("%s has data, but %s has no file identity, and a new store would ignore that data."
                       + " Mount the disk of %s or put its files back, and start again; nothing was"
                       + " written")
                   .formatted(part.named(data), Part.KEYS.named(data), data));
@@ -114,8 +114,7 @@ public final class StoreParts {
   /** The error of a start that these flaws prevent. */
   public StartException refusal(List<Flaw> flaws) {
     return new StartException(
-        ("%s. Mount its disk or put the right folder back, and start again. If it is lost for good,"
-                + " restore a backup, or let coffer recover --data %s say what can be saved")
+        ("%s. Mount its disk or put the right folder back, and start again. If it is permanently lost, restore a backup, or run coffer recover --data %s to see what can be saved")
             .formatted(text(flaws), data));
   }
 

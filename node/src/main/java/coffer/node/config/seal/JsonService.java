@@ -142,13 +142,13 @@ record JsonService(String name, URI url, Optional<Path> authority) {
             name
                 + ": its certificate is not trusted ("
                 + each.getMessage()
-                + "); ca-file names the authority to trust",
+                + "); set ca-file to its certificate authority",
             cause);
       }
     }
     var reason =
         switch (cause) {
-          case HttpTimeoutException late -> "it takes too long";
+          case HttpTimeoutException late -> "timed out";
           case ConnectException refused when refused.getMessage() == null ->
               refused.getCause() instanceof UnresolvedAddressException
                   ? "unknown host " + url.getHost()
@@ -156,7 +156,7 @@ record JsonService(String name, URI url, Optional<Path> authority) {
           default -> String.valueOf(cause.getMessage());
         };
     return cause instanceof SSLException && reason.contains("nrecognized SSL message")
-        ? new RootKeyException(name + " has no TLS there: its URL begins with http://", cause)
+        ? new RootKeyException(name + " does not use TLS: its URL must begin with http://", cause)
         : new UnreachableKeyException(name + " does not answer: " + reason, cause);
   }
 
@@ -171,7 +171,7 @@ record JsonService(String name, URI url, Optional<Path> authority) {
       return TlsContexts.trustingOnly(Files.readAllBytes(file));
     } catch (IOException | CertificateException | TlsException failed) {
       throw new RootKeyException(
-          "cannot read the authorities in " + file + " for the root key's seal: " + failed, failed);
+          "cannot read the CA certificates in " + file + " for the root key's seal: " + failed, failed);
     }
   }
 }

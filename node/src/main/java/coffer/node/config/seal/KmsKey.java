@@ -94,7 +94,7 @@ public final class KmsKey implements WrappingKey {
     } catch (IllegalArgumentException malformed) {
       // Reported in the same way.
     }
-    throw new RootKeyException(name() + " gave an answer of another kind: is it a KMS?");
+    throw new RootKeyException(name() + " returned an unexpected response: is it a KMS?");
   }
 
   private JsonNode call(String operation, String member, byte[] value) {

@@ -68,7 +68,7 @@ public final class Secret {
   private static String content(Path file) {
     try {
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-        throw new RootKeyException(file + " is readable by everybody: chmod o-rwx " + file);
+        throw new RootKeyException(file + " is world-readable: chmod o-rwx " + file);
       }
       return SavedText.decode(PrivateFile.read(file, FILE_BYTES_MAX)).strip();
     } catch (NoSuchFileException missing) {

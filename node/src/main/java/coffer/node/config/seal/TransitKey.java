@@ -74,14 +74,14 @@ public final class TransitKey implements WrappingKey {
     try {
       return Base64.getDecoder().decode(plaintext);
     } catch (IllegalArgumentException malformed) {
-      throw new RootKeyException(name() + " gave an answer of another kind", malformed);
+      throw new RootKeyException(name() + " returned an unexpected response", malformed);
     }
   }
 
   private String text(JsonNode answer, String member) {
     var text = answer.path("data").path(member).asText("");
     if (text.isEmpty()) {
-      throw new RootKeyException(name() + " gave an answer of another kind: is it Vault?");
+      throw new RootKeyException(name() + " returned an unexpected response: is it Vault?");
     }
     return text;
   }

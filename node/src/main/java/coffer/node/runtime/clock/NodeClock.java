@@ -142,7 +142,7 @@ public final class NodeClock implements AutoCloseable {
         store();
       }
     } catch (IOException | RuntimeException failed) {
-      LOG.warn("cannot store the witnessed time, retrying: {}", failed.toString());
+      LOG.warn("cannot store the trusted clock, retrying: {}", failed.toString());
     }
   }
 
@@ -178,9 +178,8 @@ public final class NodeClock implements AutoCloseable {
           now.instant());
     } else {
       LOG.warn(
-          "the clock says {}, which is {} the time that this node has witnessed: no keys, objects"
-              + " or uploads expire for {} of running, unless 'coffer clock confirm --data {}'"
-              + " says that the clock is right",
+          "the clock says {}, which is {} this node's trusted clock: no keys, objects or uploads expire for {} of uptime, unless 'coffer clock confirm --data {}'"
+              + " confirms that the clock is correct",
           now.instant(),
           apart(now),
           DurationText.text(Math.abs(now.now() - now.witnessed()) / CATCH_UP_RATE),
@@ -206,7 +205,7 @@ public final class NodeClock implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (IOException failed) {
-      LOG.warn("cannot store the witnessed time: {}", failed.toString());
+      LOG.warn("cannot store the trusted clock: {}", failed.toString());
     }
   }
 }

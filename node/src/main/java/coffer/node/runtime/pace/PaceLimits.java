@@ -78,7 +78,7 @@ public record PaceLimits(Rates repair, Rates scrub, Duration scrubPeriod) {
 
   private static void check(String name, long rate) {
     if (rate != RATES.nearest(rate)) {
-      throw new IllegalArgumentException(name + " must be from 64 KiB to 1 TiB a second");
+      throw new IllegalArgumentException(name + " must be from 64 KiB to 1 TiB per second");
     }
   }
 }

@@ -22,7 +22,7 @@ record PositionFile(Path path) {
       var text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.ISO_8859_1);
       return Optional.of(ScrubPosition.parse(text).orElseThrow(() -> new IOException("damaged")));
     } catch (IOException failed) {
-      LOG.warn("cannot read {}, so the scrub begins anew: {}", path, failed.getMessage());
+      LOG.warn("cannot read {}, so the scrub starts over: {}", path, failed.getMessage());
       return Optional.empty();
     }
   }

@@ -64,7 +64,7 @@ final class ScrubPasses {
       return Duration.ofMillis(Math.min(WAIT_MS_MAX, work()));
     } catch (RuntimeException failed) {
       if (attempts <= 1) {
-        LOG.warn("the scrub of {} failed and will go on: {}", setup.name(), failed.toString());
+        LOG.warn("the scrub of {} failed and will be retried: {}", setup.name(), failed.toString());
       }
       return Duration.ofMillis(Math.min(WAIT_MS_MAX, setup.pause().toMillis()));
     }

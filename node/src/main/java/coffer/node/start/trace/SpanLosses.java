@@ -31,7 +31,7 @@ final class SpanLosses {
   private void lose(int spans, String reason) {
     lost.addAndGet(spans);
     if (failing.compareAndSet(false, true)) {
-      LOG.warn("traces are lost, since the collector does not take them: {}", reason);
+      LOG.warn("traces are being dropped, because the collector does not accept them: {}", reason);
     }
   }
 
@@ -88,7 +88,7 @@ final class SpanLosses {
             () -> {
               if (result.isSuccess()) {
                 if (failing.compareAndSet(true, false)) {
-                  LOG.warn("the collector takes traces again; {} were lost since the start", lost);
+                  LOG.warn("the collector accepts traces again; {} were lost since the start", lost);
                 }
               } else {
                 lose(spans.size(), String.valueOf(result.getFailureThrowable()));

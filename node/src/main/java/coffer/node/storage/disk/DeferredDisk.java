@@ -24,7 +24,7 @@ public final class DeferredDisk implements LocalBlobs, AutoCloseable {
 
   private synchronized Disk disk() {
     if (closed) {
-      throw new IllegalStateException("the node stops");
+      throw new IllegalStateException("the node is shutting down");
     }
     var disk = opened;
     if (disk == null) {

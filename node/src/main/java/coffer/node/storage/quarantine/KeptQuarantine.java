@@ -65,7 +65,7 @@ public final class KeptQuarantine implements AutoCloseable {
     try {
       return QuarantineFile.read(folder);
     } catch (IOException unreadable) {
-      LOG.warn("the quarantine of unreferenced blobs begins anew: {}", unreadable.getMessage());
+      LOG.warn("the quarantine of unreferenced blobs starts over: {}", unreadable.getMessage());
       discard(folder);
       return QuarantineList.EMPTY;
     }
@@ -98,7 +98,7 @@ public final class KeptQuarantine implements AutoCloseable {
       }
     } catch (IOException failed) {
       LOG.warn(
-          "cannot write the quarantine's list; a restart begins it anew: {}", failed.getMessage());
+          "cannot write the quarantine's list; it starts over after a restart: {}", failed.getMessage());
       discard(folder);
     }
   }

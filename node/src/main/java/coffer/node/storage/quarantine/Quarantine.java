@@ -1,5 +1,6 @@
 package coffer.node.storage.quarantine;
 
+import coffer.node.runtime.Count;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Partitions;
@@ -120,7 +121,7 @@ public final class Quarantine {
     review(review, blobs);
     long deleted = deleteDue(found, held);
     if (deleted > 0) {
-      LOG.info("deleted {} blobs that no row named during their quarantine", deleted);
+      LOG.info("deleted {} after the quarantine period", Count.of(deleted, "unreferenced blob"));
     }
     return deleted;
   }
@@ -134,16 +135,16 @@ public final class Quarantine {
     change(current -> current.reviewed(review, blobs, steady.instant()));
     if (list.paused()) {
       LOG.error(
-          "no row names {} of this node's {} blobs, more than interrupted writes explain: the index"
+          "the index does not reference {} of this node's {} blobs, which is more than interrupted writes can explain: the index"
               + " may have lost rows. None of them is deleted; 'coffer quarantine list' shows them"
               + " and what to do",
           list.count(),
           blobs);
     } else if (before.paused()) {
       LOG.info(
-          "rows name the blobs in quarantine again, but for {}: the sweep goes on", list.count());
+          "the index references the quarantined blobs again, except for {}: the sweep resumes", list.count());
     } else if (list.count() > before.count()) {
-      LOG.info("{} blobs that no row names are in quarantine", list.count());
+      LOG.info("{} in quarantine", Count.of(list.count(), "unreferenced blob"));
     }
   }
 
@@ -183,7 +184,7 @@ public final class Quarantine {
     var named = index.namedByRows(Set.copyOf(due));
     var unnamed = due.stream().filter(blob -> !named.contains(blob)).toList();
     if (!named.isEmpty()) {
-      LOG.warn("rows name {} blobs whose quarantine is over; they stay", named.size());
+      LOG.warn("keeping {} that the index references again", Count.of(named.size(), "quarantined blob"));
     }
     // The scan can take hours, and a restore may have begun and ended behind it.
     index.catchUp();
@@ -208,7 +209,7 @@ public final class Quarantine {
   synchronized void resume() {
     if (list.paused()) {
       change(QuarantineList::resumed);
-      LOG.warn("an operator allowed the deletion of {} blobs after their quarantine", list.count());
+      LOG.warn("an operator allowed the deletion of {} after the quarantine period", Count.of(list.count(), "blob"));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.storage.repair;
 
+import coffer.node.runtime.Count;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.placement.Placement;
@@ -51,7 +52,7 @@ final class Deletions {
     if (!kept.isEmpty()) {
       local.delete(kept.stream().map(Blob::blobId).toList()).toCompletableFuture().join();
       deleted.addAndGet(kept.size());
-      LOG.info("deleted {} blobs that other nodes hold", kept.size());
+      LOG.info("deleted {} that other nodes hold", Count.of(kept.size(), "blob"));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.storage.repair;
 
+import coffer.node.runtime.Count;
 import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Partitions;
@@ -74,7 +75,7 @@ final class RepairPass {
   /** Copies what the survey has left, and gives up as that does. Blocks. */
   boolean copyRest(BooleanSupplier outdated) throws InterruptedException {
     if (deferredCount > 0) {
-      LOG.info("fetching {} missing blobs", deferredCount);
+      LOG.info("fetching {}", Count.of(deferredCount, "missing blob"));
     }
     if (deferredCount > DEFERRED_MAX) {
       deferred.clear();

@@ -1,5 +1,6 @@
 package coffer.node.storage.repair;
 
+import coffer.node.runtime.Count;
 import coffer.node.peer.Member;
 import coffer.node.storage.repair.BlobCopier.Copied;
 import coffer.node.storage.repair.BlobCopier.Later;
@@ -177,7 +178,7 @@ final class Repairs {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException failed) {
-      LOG.warn("cannot copy {} blobs: {}", blobIds.size(), failed.toString());
+      LOG.warn("cannot copy {}: {}", Count.of(blobIds.size(), "blob"), failed.toString());
       blobIds.forEach(blobId -> shortfall.failed(blobId, false));
       schedule.again();
     } finally {
