@@ -3,7 +3,8 @@
 import {html, nothing} from 'lit';
 import {session} from './api/session.js';
 import {uploads} from './api/upload.js';
-import {address, routeOf, SECTIONS} from './routes.js';
+import {SECTIONS} from './routes.js';
+import {address, routeOf} from './ui/address.js';
 import {errorBox} from './ui/error.js';
 import {icon} from './ui/icons.js';
 import './ui/notify.js';
@@ -100,7 +101,7 @@ class Shell extends PageElement {
       <sign-in></sign-in>
       <p class="faint">
         The console exchanges the key for temporary credentials, which stay in this tab and are
-        forgotten when you close it.
+        discarded when you close it.
       </p>
     </main>`;
   }
@@ -129,8 +130,8 @@ class Shell extends PageElement {
           <span class="who" title=${user.arn}>${user.name}</span>
           <button
             class="quiet"
-            title="Colours: ${this.theme}"
-            aria-label="Colours: ${this.theme}"
+            title="Theme: ${this.theme}"
+            aria-label="Theme: ${this.theme}"
             @click=${this.changeTheme}
           >
             ${icon('theme')}
@@ -167,8 +168,8 @@ class Shell extends PageElement {
       <div class="dialog-content">
         <h2 id="again">Sign in again</h2>
         <p>
-          The credentials of <strong>${user.name}</strong> have expired. What you were doing goes on
-          afterwards: forms and uploads are kept.
+          The credentials of <strong>${user.name}</strong> have expired. Sign in to continue; your forms
+          and uploads are kept.
         </p>
         <sign-in></sign-in>
         <button type="button" class="quiet" @click=${this.signOut}>Sign out instead</button>

@@ -68,7 +68,7 @@ function encryption(source, target) {
     place.bucket === source.place.bucket || [key, key.split('/').at(-1), HIDDEN].includes(directoryKey);
   if (isDirectory(place.bucket) && (algorithm !== 'aws:kms' || !takesKey)) {
     const instead = directoryKey ? 'the bucket’s default encryption' : 'SSE-S3';
-    return [{lost: `${name} with its key: this directory bucket does not take it. The object gets ${instead}.`}];
+    return [{lost: `${name} with its key: this directory bucket does not support it. The object gets ${instead}.`}];
   }
   return [
     {headers: {[SSE]: algorithm, [KEY]: key}, kept: `${name} with its key`, needs: 'kms:Decrypt and kms:GenerateDataKey'},
@@ -90,13 +90,13 @@ function bucketKey(source, target) {
 function context({headers}, {place}) {
   const pairs = headers.get(CONTEXT);
   if (pairs === null) {
-    return {lost: 'The encryption context, if there is one: the node that answered is too old to tell it.'};
+    return {lost: 'The encryption context, if there is one: the node that answered runs an earlier release, which does not report it.'};
   }
   if (pairs === NO_CONTEXT) {
     return {};
   }
   return isDirectory(place.bucket)
-    ? {lost: 'The encryption context: directory buckets take none.'}
+    ? {lost: 'The encryption context: directory buckets do not support one.'}
     : {headers: {[CONTEXT]: pairs}, kept: 'encryption context'};
 }
 
@@ -107,17 +107,17 @@ function tags({tags: count}, {place}) {
   }
   const headers = {'x-amz-tagging-directive': 'REPLACE'};
   if (isDirectory(place.bucket)) {
-    return {headers, lost: 'The tags: objects in directory buckets have none.'};
+    return {headers, lost: 'The tags: directory buckets do not support object tags.'};
   }
   return count === HIDDEN
-    ? {headers, lost: 'The tags: you may not read them (s3:GetObjectTagging).'}
+    ? {headers, lost: 'The tags: you do not have permission to read them (s3:GetObjectTagging).'}
     : {kept: 'tags', needs: 's3:PutObjectTagging'};
 }
 
 /** @param {Source} source @param {Target} target @returns {Part[]} */
 function acl({acl: found}, {acls, publicAcls}) {
   if (found === HIDDEN) {
-    return [{lost: 'The ACL, if there is one: you may not read it (s3:GetObjectAcl).'}];
+    return [{lost: 'The ACL, if there is one: you do not have permission to read it (s3:GetObjectAcl).'}];
   }
   const owner = found.foreign ? {lost: 'The owner: the object belongs to another account, and its copy will not.'} : {};
   if (found.grants.length === 0) {
@@ -141,7 +141,7 @@ function acl({acl: found}, {acls, publicAcls}) {
 /** @param {Source} source @param {Target} target @returns {Part} */
 function retention({retention: found}, {locks}) {
   if (found === HIDDEN) {
-    return {lost: 'The retention, if there is one: you may not read it (s3:GetObjectRetention).'};
+    return {lost: 'The retention, if there is one: you do not have permission to read it (s3:GetObjectRetention).'};
   }
   if (!found) {
     return {};
@@ -150,20 +150,20 @@ function retention({retention: found}, {locks}) {
   const headers = {'x-amz-object-lock-mode': found.mode, 'x-amz-object-lock-retain-until-date': found.until};
   return locks
     ? {headers, kept: words, needs: 's3:PutObjectRetention'}
-    : {lost: `The ${words}: the bucket has no Object Lock.`};
+    : {lost: `The ${words}: the bucket does not have Object Lock enabled.`};
 }
 
 /** @param {Source} source @param {Target} target @returns {Part} */
 function legalHold({legalHold: held}, {locks}) {
   if (held === HIDDEN) {
-    return {lost: 'The legal hold, if there is one: you may not read it (s3:GetObjectLegalHold).'};
+    return {lost: 'The legal hold, if there is one: you do not have permission to read it (s3:GetObjectLegalHold).'};
   }
   if (!held) {
     return {};
   }
   return locks
     ? {headers: {'x-amz-object-lock-legal-hold': 'ON'}, kept: 'legal hold', needs: 's3:PutObjectLegalHold'}
-    : {lost: 'The legal hold: the bucket has no Object Lock.'};
+    : {lost: 'The legal hold: the bucket does not have Object Lock enabled.'};
 }
 
 /** That of a directory bucket is the bucket's, not the object's. @param {Source} source @param {Target} target @returns {Part} */
@@ -173,7 +173,7 @@ function storageClass(source, {place}) {
     return {};
   }
   return isDirectory(place.bucket)
-    ? {lost: `The storage class ${name}: a directory bucket has only its own.`}
+    ? {lost: `The storage class ${name}: a directory bucket has a fixed storage class.`}
     : {headers: {[STORAGE_CLASS]: name}, kept: `storage class ${name}`};
 }
 
@@ -184,6 +184,6 @@ function redirect({headers}, {place}) {
     return {};
   }
   return isDirectory(place.bucket)
-    ? {lost: 'The website redirect: objects in directory buckets have none.'}
+    ? {lost: 'The website redirect: directory buckets do not support one.'}
     : {headers: {[REDIRECT]: decodedWord(location)}, kept: 'website redirect'};
 }

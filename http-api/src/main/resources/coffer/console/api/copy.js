@@ -55,7 +55,7 @@ export async function prepare(wish) {
   const sameKey = bucket === wish.target.bucket && key === wish.target.key;
   const ontoItself = sameKey && !versionId;
   if ((wish.seen && !isSame(wish.seen, headers)) || (ontoItself && target.present?.etag !== headers.get('etag'))) {
-    throw new Error('The object was changed meanwhile. Open it again to see what it is now.');
+    throw new Error('The object was changed in the meantime. Reload it to see its current state.');
   }
   const replaces = Boolean(target.present) && !ontoItself;
   if (renames(wish)) {
@@ -68,7 +68,7 @@ export async function prepare(wish) {
   const changed = [...(sameKey && versionId === 'null' ? [] : [wish.target]), ...(wish.move ? [wish.source] : [])];
   for (const place of changed) {
     if (await endangersOlderVersion(place)) {
-      plan.lost.push(`The older version “null” of ${place.key}: versioning is suspended, so this change takes its place.`);
+      plan.lost.push(`The older version “null” of ${place.key}: versioning is suspended, so this change replaces it.`);
     }
   }
   return {wish, headers, target, replaces, plan};
@@ -110,11 +110,11 @@ export async function carryOut({wish, headers, target: {present}, plan}, metadat
 function explained(error, needs) {
   if (isConflict(error)) {
     return new Error(
-      'Nothing was written: the object or its destination was changed meanwhile, or an object that you may not see is there.',
+      'Nothing was written: the object or its destination was changed in the meantime, or the destination holds an object that you cannot read.',
     );
   }
   if (error instanceof ServiceError && error.code === 'AccessDenied' && needs.length > 0) {
-    const message = `${error.message.replace(/\.$/, '')}. A copy that keeps everything also takes ${needs.join(', ')}.`;
+    const message = `${error.message.replace(/\.$/, '')}. A copy that keeps everything also requires ${needs.join(', ')}.`;
     return new ServiceError(error.code, message, error.status, error.requestId);
   }
   return error;
@@ -127,7 +127,7 @@ function isConflict(error) {
 
 /** Deletes the source of a move, if it is still the object that was copied. @param {Place} source @param {Headers} copied */
 async function deleteSource({bucket, key}, copied) {
-  let reason = 'it was changed meanwhile.';
+  let reason = 'it was changed in the meantime.';
   try {
     if (isSame(copied, await readHeaders({bucket, key}))) {
       await s3({bucket, key, method: 'DELETE', headers: {'if-match': copied.get('etag') ?? ''}});

@@ -69,10 +69,10 @@ export function metadataHeaders(type, pairs) {
   for (const {key, value} of pairs) {
     const name = headerName(key);
     if (!/^[\w!#$%&'*+.^`|~-]+$/.test(name)) {
-      throw new Error(`“${key}” cannot be a key: use letters from a to z, digits and hyphens.`);
+      throw new Error(`“${key}” is not a valid key: use letters from a to z, digits and hyphens.`);
     }
     if (name in headers) {
-      throw new Error(`“${key}” is there twice: remove one.`);
+      throw new Error(`“${key}” appears twice: remove one.`);
     }
     headers[name] = value;
   }

@@ -125,7 +125,7 @@ export async function deleteFolder(bucket, prefix, progress, signal) {
 export class CustomerKeyError extends Error {
   constructor() {
     super(
-      'This object is encrypted with a key of its owner’s (SSE-C), which the console does not have. ' +
+      'This object is encrypted with a customer-provided key (SSE-C), which the console does not have. ' +
         'Read or copy it with a client that sends the key.',
     );
   }

@@ -172,7 +172,7 @@ async function mayRepeat(error, response, attempt, waited) {
 }
 
 export function unreachable() {
-  return new ServiceError('NoAnswer', 'The node does not answer.', 0, '');
+  return new ServiceError('NoAnswer', 'The node does not respond.', 0, '');
 }
 
 /**

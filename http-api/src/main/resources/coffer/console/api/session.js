@@ -55,7 +55,7 @@ class Session extends EventTarget {
     if (this.user && this.user.arn !== arn) {
       throw new ServiceError(
         'OtherUser',
-        `You are signed in as ${this.user.name}. Sign out first to continue as somebody else.`,
+        `You are signed in as ${this.user.name}. Sign out first to continue as another user.`,
         0,
         '',
       );

@@ -62,7 +62,7 @@ export function lostZones({nodes}) {
 async function answer(path) {
   const response = await fetch(path, {cache: 'no-store'}).catch(() => undefined);
   if (!response?.ok) {
-    throw new Error('The node does not answer. Check that it runs and that you can reach it.');
+    throw new Error('The node does not respond. Check that it is running and reachable.');
   }
   return response;
 }

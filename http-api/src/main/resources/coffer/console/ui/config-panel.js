@@ -119,7 +119,7 @@ export class ConfigPanel extends PageElement {
   showForm() {
     this.error = undefined;
     if (!this.fitsForm(this.text)) {
-      this.error = new Error('The form does not know all of these settings. Save them as text.');
+      this.error = new Error('The form does not support all of these settings. Edit and save them as text.');
       return;
     }
     this.model = this.kind.read(this.text);
@@ -203,7 +203,7 @@ export class ConfigPanel extends PageElement {
             ${kind.example && !this.text
               ? html`<div>
                   <button type="button" @click=${() => (this.text = kind.example ?? '')}>
-                    Begin with an example
+                    Start from an example
                   </button>
                 </div>`
               : nothing}

@@ -6,24 +6,24 @@ import {icon} from './icons.js';
 
 /** @type {Record<string, string>} */
 const ADVICE = {
-  AccessDenied: 'Your policies do not allow this. Whoever manages users can change them.',
-  BucketAlreadyOwnedByYou: 'Choose another name, or use the bucket that you have.',
+  AccessDenied: 'Your policies do not allow this. Ask an administrator for access.',
+  BucketAlreadyOwnedByYou: 'Choose another name, or use your existing bucket.',
   BucketAlreadyExists: 'Choose another name.',
-  BucketNotEmpty: 'Delete all objects, versions and unfinished uploads first.',
+  BucketNotEmpty: 'Delete all objects, versions and incomplete uploads first.',
   InvalidAccessKeyId: 'Check the access key ID, and whether the key was deactivated or deleted.',
   InvalidClientTokenId: 'Check the access key ID, and whether the key was deactivated or deleted.',
   InvalidBucketName:
     'Use 3 to 63 lower-case letters, digits and hyphens, and begin and end with a letter or digit.',
   InvalidTag: 'Tags may have letters, digits, spaces and the characters + - = . _ : / @.',
-  MalformedPolicy: 'Correct the policy where the message says, and save it again.',
-  MalformedPolicyDocument: 'Correct the policy where the message says, and save it again.',
-  NoAnswer: 'Check that it runs and that you can reach it. Then try again.',
-  NoSuchBucket: 'It may have been deleted meanwhile.',
-  NoSuchKey: 'It may have been deleted or renamed meanwhile.',
-  NotFound: 'It may have been deleted or renamed meanwhile.',
+  MalformedPolicy: 'Fix the policy and save it again.',
+  MalformedPolicyDocument: 'Fix the policy and save it again.',
+  NoAnswer: 'Check that it is running and reachable, then try again.',
+  NoSuchBucket: 'It may have been deleted in the meantime.',
+  NoSuchKey: 'It may have been deleted or renamed in the meantime.',
+  NotFound: 'It may have been deleted or renamed in the meantime.',
   SignatureDoesNotMatch:
-    'Check the secret access key. If a proxy stands before the node, it has to pass on the Host header.',
-  ServiceUnavailable: 'Try again in a moment. The page Cluster tells whether nodes are missing.',
+    'Check the secret access key. If the node is behind a proxy, the proxy must forward the Host header.',
+  ServiceUnavailable: 'Try again in a moment. The Cluster page shows whether any nodes are down.',
   SlowDown: 'Try again in a moment.',
 };
 

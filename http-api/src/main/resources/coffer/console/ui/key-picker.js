@@ -74,12 +74,12 @@ export class KeyPicker extends PageElement {
                 ${alias ? `${alias.slice('alias/'.length)} (${id})` : id}
               </option>`,
           )}
-          <option value=${OTHER} ?selected=${this.typed}>Another key, by its ARN</option>
+          <option value=${OTHER} ?selected=${this.typed}>Enter a key ARN</option>
         </select>
       </label>
       ${this.typed
         ? html`<label class="field">
-            <span>ARN of the key</span>
+            <span>Key ARN</span>
             <input
               required
               spellcheck="false"

@@ -33,11 +33,11 @@ class LostZones extends PageElement {
       : html`<div class="notice warning" role="status">
           ${icon('warning')}
           <div>
-            <p><strong>${lost.join(' and ')} ${lost.length === 1 ? 'does' : 'do'} not answer.</strong></p>
+            <p><strong>${lost.join(' and ')} ${lost.length === 1 ? 'does' : 'do'} not respond.</strong></p>
             <p>
               ${this.zone
                 ? 'This bucket can be used again as soon as one of its nodes is back.'
-                : 'Directory buckets there cannot be used and may be missing here. General purpose buckets go on.'}
+                : 'Directory buckets there are unavailable and may be missing from this list. General purpose buckets keep working.'}
             </p>
           </div>
         </div>`;

@@ -133,7 +133,7 @@ export class DataTable extends PageElement {
     return html`<td class="choice">
       <input
         type="checkbox"
-        aria-label="Select all that are loaded"
+        aria-label="Select all loaded rows"
         .checked=${every}
         .indeterminate=${this.selected.size > 0 && !every}
         @change=${() => this.choose(this.rows.map(keyOf), !every)}

@@ -2,7 +2,7 @@
 
 import {html, nothing} from 'lit';
 import {uploads} from '../api/upload.js';
-import {address} from '../routes.js';
+import {address} from './address.js';
 import {messageOf} from './error.js';
 import {bytes, counted, duration} from './format.js';
 import {icon} from './icons.js';

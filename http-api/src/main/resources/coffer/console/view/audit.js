@@ -4,7 +4,7 @@ import {html, nothing} from 'lit';
 import {iamList} from '../api/iam.js';
 import {lookupEvents} from '../api/trail.js';
 import {text} from '../api/xml.js';
-import {address} from '../routes.js';
+import {address} from '../ui/address.js';
 import {openDialog} from '../ui/dialog.js';
 import {dateTime} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
@@ -60,20 +60,20 @@ class AuditView extends View {
     /** @type {import('../ui/table.js').Column<Event>[]} */
     this.columns = [
       {label: 'Time', style: 'time', cell: ({time}) => dateTime(time)},
-      {label: 'Who', style: 'narrow', cell: ({who}) => html`<span class="verbatim">${who}</span>`},
+      {label: 'User', style: 'narrow', cell: ({who}) => html`<span class="verbatim">${who}</span>`},
       {
-        label: 'What',
+        label: 'Event',
         style: 'event',
         cell: (event) =>
           html`<button class="link" @click=${() => showEvent(event)}>${event.name}</button>
-            ${event.error ? html`<span class="badge danger">refused</span>` : nothing}`,
+            ${event.error ? html`<span class="badge danger">failed</span>` : nothing}`,
       },
       {
-        label: 'About',
+        label: 'Resource',
         style: 'wide',
         cell: ({about}) => html`<span class="verbatim">${about.join(', ')}</span>`,
       },
-      {label: 'Address', style: 'wide narrow', cell: ({record}) => record.sourceIPAddress},
+      {label: 'Source IP', style: 'wide narrow', cell: ({record}) => record.sourceIPAddress},
     ];
   }
 
@@ -184,12 +184,12 @@ class AuditView extends View {
           : emptyState(
               'Nothing found',
               this.given('reads')
-                ? 'Nobody did this, or the records were deleted since.'
-                : 'Nobody changed anything like this. Requests that only read are not shown.',
+                ? 'No events match the filter. Older records may have been deleted.'
+                : 'No changes match the filter. Read-only events are hidden.',
               this.given('reads')
                 ? nothing
                 : html`<a class="button" href=${address(['audit'], {...this.parameters(), reads: 'on'})}
-                    >Show reading requests too</a
+                    >Include read-only events</a
                   >`,
             )
         : html`<data-table
@@ -200,7 +200,7 @@ class AuditView extends View {
           ></data-table>`}
       <p class="faint below">
         These are the audit logs of all nodes; records of a node that is down appear when it is back.
-        Requests for objects are not in them.
+        Reads and writes of object data are not recorded.
       </p>`;
   }
 
@@ -218,8 +218,8 @@ class AuditView extends View {
         this.apply();
       }}
     >
-      ${this.choice('person', 'Person', this.people, 'Anybody')}
-      ${this.choice('event', 'Event', EVENTS, 'Anything')}
+      ${this.choice('person', 'User', this.people, 'All')}
+      ${this.choice('event', 'Event', EVENTS, 'All')}
       ${this.choice('about', 'Bucket or other resource', [], 'All')}
       <label class="field">
         <span>From</span>
@@ -231,7 +231,7 @@ class AuditView extends View {
       </label>
       <label class="check">
         <input type="checkbox" name="reads" .checked=${this.given('reads') !== ''} />
-        Reading requests too
+        Read-only events
       </label>
     </form>`;
   }
@@ -271,19 +271,19 @@ function showEvent({time, name, source, who, about, error, record}) {
         <dl class="facts">
           <dt>Time</dt>
           <dd>${dateTime(time)}</dd>
-          <dt>Who</dt>
+          <dt>User</dt>
           <dd class="verbatim">${record.userIdentity?.arn ?? who}</dd>
           <dt>Service</dt>
           <dd>${source}</dd>
           ${about.length > 0
-            ? html`<dt>About</dt>
+            ? html`<dt>Resource</dt>
                 <dd class="verbatim">${about.join('\n')}</dd>`
             : nothing}
-          <dt>From</dt>
+          <dt>Source IP</dt>
           <dd class="verbatim">${record.sourceIPAddress} ${record.userAgent}</dd>
         </dl>
         <details open>
-          <summary>The whole record</summary>
+          <summary>Event record</summary>
           <pre class="verbatim">${JSON.stringify(record, null, 2)}</pre>
         </details>`,
   });

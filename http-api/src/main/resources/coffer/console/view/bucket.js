@@ -3,7 +3,7 @@
 import {html} from 'lit';
 import {emptyBucket} from '../api/buckets.js';
 import {isDirectory, s3, zoneOf} from '../api/s3.js';
-import {address} from '../routes.js';
+import {address} from '../ui/address.js';
 import {openDialog} from '../ui/dialog.js';
 import {counted} from '../ui/format.js';
 import '../ui/lost-zones.js';
@@ -71,15 +71,14 @@ class BucketView extends View {
       danger: true,
       content: (refresh) =>
         html`<p>
-            <strong class="verbatim">${this.bucket}</strong> with its settings will be gone. This cannot
+            <strong class="verbatim">${this.bucket}</strong> and its settings will be deleted. This cannot
             be undone.
           </p>
           <label class="check">
             <input type="checkbox" name="all" @change=${() => ((all = !all), refresh())} />
             <span>
-              Delete everything in it first<br />
-              <span class="faint">All objects, versions and unfinished uploads. Without this, only an
-                empty bucket can be deleted.</span>
+              Empty the bucket first<br />
+              <span class="faint">Deletes all objects, versions and incomplete uploads. Only an empty bucket can be deleted.</span>
             </span>
           </label>
           ${all
@@ -92,7 +91,7 @@ class BucketView extends View {
       submit: async (data, refresh) => {
         if (all) {
           if (data.get('typed') !== this.bucket) {
-            throw new Error('The name is another one.');
+            throw new Error('The name does not match.');
           }
           const progress = (/** @type {number} */ count) => {
             deleted = count;
@@ -122,7 +121,7 @@ class BucketView extends View {
         </span>
         <button @click=${this.delete}>Delete bucket</button>
       </div>
-      <nav class="tabs" aria-label="Pages of the bucket">
+      <nav class="tabs" aria-label="Bucket tabs">
         ${Object.entries(PAGES).map(
           ([name, {title}]) =>
             html`<a

@@ -3,7 +3,7 @@
 import {html} from 'lit';
 import {isDirectory, listBuckets, zoneOf} from '../api/s3.js';
 import {usages} from '../api/usage.js';
-import {address} from '../routes.js';
+import {address} from '../ui/address.js';
 import {bytes, dateTime, number} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
 import '../ui/lost-zones.js';
@@ -32,7 +32,7 @@ class BucketsView extends View {
           html`${icon('bucket')}<a class="verbatim" href=${address(['buckets', name])}>${name}</a>`,
       },
       {
-        label: 'Kind',
+        label: 'Type',
         style: 'wide kind',
         cell: ({name}) => (isDirectory(name) ? 'Directory' : 'General purpose'),
       },
@@ -54,7 +54,7 @@ class BucketsView extends View {
       return html`<span class="faint">–</span>`;
     }
     const text = unit === 'objects' ? number(usage.objects) : bytes(usage.bytes);
-    return usage.more ? html`<span title="At least; only the first are counted">${text}+</span>` : text;
+    return usage.more ? html`<span title="A lower bound: only the first objects were counted">${text}+</span>` : text;
   }
 
   async load() {

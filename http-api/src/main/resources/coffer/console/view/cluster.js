@@ -97,10 +97,10 @@ class ClusterView extends View {
   allWell({nodes}) {
     return html`<div class="notice healthy" role="status">
       <div>
-        <p><strong>Everything works.</strong></p>
+        <p><strong>Healthy.</strong></p>
         <p>
           ${nodes.length > 1
-            ? `All ${nodes.length} nodes answer, and no copy of any object is known to be missing.`
+            ? `All ${nodes.length} nodes are up, and no copy of any object is known to be missing.`
             : 'This is a single node: its data has no copy elsewhere. Add nodes, or make backups.'}
         </p>
       </div>
@@ -139,7 +139,7 @@ class ClusterView extends View {
         <dl class="facts">
           ${row('Degraded', blobs.degraded, 'can be read, from fewer copies')}
           ${row('Unavailable', blobs.unavailable, 'cannot be read until a node is back')}
-          ${row('Lost', blobs.lost, 'have no sound copy')}
+          ${row('Lost', blobs.lost, 'have no intact copy')}
         </dl>
       </div>
     </section>`;
@@ -182,7 +182,7 @@ class ClusterView extends View {
             ></meter>
             <span class="faint">${bytes(freeBytes)} free of ${bytes(size)}</span>`
         : nothing}
-      ${leads.length > 0 ? html`<span class="faint">Leads: ${leads.join(', ')}</span>` : nothing}
+      ${leads.length > 0 ? html`<span class="faint">Leader of: ${leads.join(', ')}</span>` : nothing}
       ${left > 0 ? html`<span class="faint">${number(left)} ${left === 1 ? 'copy' : 'copies'} missing</span>` : nothing}
       ${lastCheck(node) ? html`<span class="faint">${lastCheck(node)}</span>` : nothing}
       ${(node.activities ?? []).map((activity) => this.activity(activity, node))}
@@ -210,7 +210,7 @@ class ClusterView extends View {
       <header><h2>Leaders</h2></header>
       <div>
         <p class="faint">
-          The names and settings of each zone, and those of the region, are kept by several nodes, one of which leads.
+          The index of the region and the index of each zone are replicated by Raft groups, each with one leader.
         </p>
         <dl class="facts">
           ${groups.map(
@@ -218,7 +218,7 @@ class ClusterView extends View {
               html`<dt>${groupTitle(group.name)}</dt>
                 <dd>
                   ${group.leader ? name(group.leader) : html`<span class="badge danger">No leader</span>`}
-                  <span class="faint">kept by ${group.voters.map(name).join(', ')}</span>
+                  <span class="faint">voters: ${group.voters.map(name).join(', ')}</span>
                 </dd>`,
           )}
         </dl>
@@ -229,10 +229,10 @@ class ClusterView extends View {
   plots() {
     return html`<div class="plots">
       <section class="panel" aria-label="Requests">
-        <header><h2>Requests a second</h2></header>
+        <header><h2>Requests per second</h2></header>
         <div>
           <live-plot
-            label="Requests a second"
+            label="Requests per second"
             .series=${['All', 'Failed']}
             .format=${(/** @type {number} */ value) => number(Math.round(value * 10) / 10)}
             .data=${this.rates}
@@ -240,11 +240,11 @@ class ClusterView extends View {
         </div>
       </section>
       <section class="panel" aria-label="Latency">
-        <header><h2>Time until the answer</h2></header>
+        <header><h2>Latency</h2></header>
         <div>
           <live-plot
-            label="Time until the answer"
-            .series=${['Median', '99 of 100']}
+            label="Latency"
+            .series=${['p50', 'p99']}
             .format=${(/** @type {number} */ value) => `${number(Math.round(value * 10_000) / 10)} ms`}
             .least=${0.001}
             .data=${this.times}
@@ -252,7 +252,7 @@ class ClusterView extends View {
         </div>
       </section>
     </div>
-    <p class="faint">Requests and times are those of the node that serves this page.</p>`;
+    <p class="faint">The charts show the node that serves this page.</p>`;
   }
 }
 customElements.define('cluster-view', ClusterView);

@@ -21,7 +21,7 @@ export async function openCreateBucket() {
         refresh();
       };
       return html`<fieldset>
-          <legend>Kind</legend>
+          <legend>Type</legend>
           ${choice('General purpose', !directory, choose(false),
             'For most data. Stored in all zones; has versions, tags, lifecycle rules and Object Lock.')}
           ${choice('Directory', directory, choose(true),
@@ -67,7 +67,7 @@ export async function openCreateBucket() {
               <span>
                 Object Lock<br />
                 <span class="faint">
-                  Lets you protect versions from deletion for a time, as backup tools ask for.
+                  Protects versions from deletion for a retention period. Many backup tools use it.
                 </span>
               </span>
             </label>`}`;

@@ -6,8 +6,8 @@ import {all, first, text} from '../api/xml.js';
 /** @type {Record<string, [string, string]>} */
 const ANSWERS = {
   allowed: ['Yes', 'good'],
-  explicitDeny: ['No, a policy denies it', 'danger'],
-  implicitDeny: ['No, nothing allows it', 'danger'],
+  explicitDeny: ['No, explicitly denied', 'danger'],
+  implicitDeny: ['No, implicitly denied', 'danger'],
 };
 
 /**

@@ -3,7 +3,7 @@
 import {html} from 'lit';
 import {kms, listKeys} from '../api/kms.js';
 import {Lazy} from '../api/lazy.js';
-import {address} from '../routes.js';
+import {address} from '../ui/address.js';
 import {dateTime} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
 import {searchField} from '../ui/search.js';
@@ -40,7 +40,7 @@ class KeysView extends View {
             >`,
       },
       {label: 'State', cell: fact(({KeyState}) => stateBadge(KeyState))},
-      {label: 'Use', style: 'wide', cell: fact(use)},
+      {label: 'Usage', style: 'wide', cell: fact(use)},
       {label: 'Spec', style: 'wide', cell: fact(({KeySpec}) => KeySpec)},
       {
         label: 'Created',
@@ -97,7 +97,7 @@ class KeysView extends View {
           ? ''
           : emptyState(
               'No keys yet',
-              'Everything is encrypted without them, too. With a key of your own you decide who may read a bucket, and can make it unreadable at once.',
+              'Objects are encrypted even without a KMS key. With your own key, you control who can read a bucket, and can make it unreadable by disabling the key.',
               create,
             )}`;
   }

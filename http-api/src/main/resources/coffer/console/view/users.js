@@ -4,7 +4,7 @@ import {html, nothing} from 'lit';
 import {iam, iamList} from '../api/iam.js';
 import {session} from '../api/session.js';
 import {text} from '../api/xml.js';
-import {address} from '../routes.js';
+import {address} from '../ui/address.js';
 import {openDialog} from '../ui/dialog.js';
 import {dateTime} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
@@ -115,7 +115,7 @@ class UsersView extends View {
             ${create}`
           : nothing}
       </div>
-      <nav class="tabs" aria-label="Kinds">
+      <nav class="tabs" aria-label="Identity types">
         ${Object.entries(TABS).map(
           ([tab, {title}]) =>
             html`<a
@@ -153,7 +153,7 @@ function attached(count) {
 
 function trustField() {
   const account = html`<span class="faint"
-    >Who may take the role. This text lets everybody in the account whose own policy allows sts:AssumeRole.</span
+    >Controls who can assume the role. This example trusts everyone in the account whose own policy allows sts:AssumeRole.</span
   >`;
   return html`<label class="field">
     <span>Trust policy</span>

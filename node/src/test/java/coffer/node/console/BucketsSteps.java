@@ -41,7 +41,7 @@ final class BucketsSteps {
     browser.link("Properties").click();
     browser.click("Edit " + ENCRYPTION);
     browser.field("Server-side encryption with AWS Key Management Service keys (SSE-KMS)").check();
-    browser.see("A directory bucket has one KMS key for its whole life.");
+    browser.see("A directory bucket can use only one KMS key in its lifetime.");
     browser.click("Create a KMS key");
     var key = page.locator("key-picker select");
     page.waitForCondition(() -> !key.inputValue().isEmpty());
@@ -72,7 +72,7 @@ final class BucketsSteps {
       s3.createBucket(request -> request.bucket("settings"));
       browser.open("buckets/settings?tab=properties");
       browser.click("Edit Versioning");
-      browser.field("Keep all versions").check();
+      browser.field("Enable").check();
       browser.click("Save changes");
       browser.see("Versioning: changes saved.");
       browser.click("Edit Tags");
@@ -90,7 +90,7 @@ final class BucketsSteps {
 
       browser.open("buckets/settings?tab=permissions");
       browser.click("Edit Bucket policy");
-      browser.click("Begin with an example");
+      browser.click("Start from an example");
       browser.click("Save changes");
       browser.see("Bucket policy: changes saved.");
       assertEquals(List.of(), browser.barriers());
@@ -99,7 +99,7 @@ final class BucketsSteps {
       browser.open("buckets/settings?tab=lifecycle");
       browser.click("Edit Lifecycle rules");
       browser.click("Add rule");
-      browser.field("Delete objects after days").fill("30");
+      browser.field("Days until objects expire").fill("30");
       browser.click("Save changes");
       browser.see("deletes objects after 30 days");
       assertEquals(List.of(), browser.barriers());
@@ -174,7 +174,7 @@ final class BucketsSteps {
     browser.click("Delete bucket");
     var dialog = browser.page().getByRole(AriaRole.DIALOG);
     dialog.getByText("Delete bucket").last().click();
-    browser.see("Delete all objects, versions and unfinished uploads first.");
+    browser.see("Delete all objects, versions and incomplete uploads first.");
     assertEquals(List.of(), browser.barriers());
     browser.page().getByRole(AriaRole.CHECKBOX).last().check();
     dialog.getByRole(AriaRole.TEXTBOX).fill("old");

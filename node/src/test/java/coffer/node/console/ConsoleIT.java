@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
@@ -25,6 +26,7 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
  * The console as a person uses it, in one browser against one node. Skipped where no Chromium is
  * installed, but never in CI.
  */
+@Tag("slow")
 final class ConsoleIT {
   private static final int FIRST_VIEW_BYTES_MAX = 300 * 1024;
 

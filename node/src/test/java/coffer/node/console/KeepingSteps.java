@@ -37,7 +37,7 @@ final class KeepingSteps {
   private static final String PLAIN = "keeping-plain";
   private static final String CONTEXT = "x-amz-server-side-encryption-context";
   private static final String TEAM = base64("{\"team\":\"blue\"}");
-  private static final String WITHOUT = "Go on without it";
+  private static final String WITHOUT = "Continue without it";
   private static final Set<String> OF_EACH_COPY =
       Set.of("date", "etag", "last-modified", "x-amz-id-2", "x-amz-request-id", "x-amz-version-id");
 
@@ -137,7 +137,7 @@ final class KeepingSteps {
     dialogs.open(BUCKET, "report");
     dialogs.relocate("Copy", PLAIN, "report");
     browser.see("The ACL: the bucket has ACLs disabled.");
-    browser.see("The legal hold: the bucket has no Object Lock.");
+    browser.see("The legal hold: the bucket does not have Object Lock enabled.");
     dialogs.submit();
     assertEquals(0, s3.listObjectsV2(list -> list.bucket(PLAIN)).keyCount());
     dialogs.agree(WITHOUT);
@@ -147,8 +147,8 @@ final class KeepingSteps {
     dialogs.open(BUCKET, "report");
     var directory = DirectoryBuckets.create(s3, "keeping");
     dialogs.relocate("Move", directory, "report");
-    browser.see("SSE-KMS with its key: this directory bucket does not take it.");
-    browser.see("The tags: objects in directory buckets have none.");
+    browser.see("SSE-KMS with its key: this directory bucket does not support it.");
+    browser.see("The tags: directory buckets do not support object tags.");
     browser.picture("copy-loses");
     assertEquals(List.of(), browser.barriers());
     dialogs.agree(WITHOUT);
@@ -240,7 +240,7 @@ final class KeepingSteps {
     }
     browser.picture("copy-hidden");
     dialogs.agree(WITHOUT);
-    browser.see("also takes kms:Decrypt and kms:GenerateDataKey");
+    browser.see("also requires kms:Decrypt and kms:GenerateDataKey");
     assertEquals(before, facts(BUCKET, "hidden"));
     assertTrue(before.containsKey("x-amz-object-lock-mode"), before::toString);
   }

@@ -8,7 +8,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
 
-/** What people see and do in the console of a cluster while one of its zones does not answer. */
+/** What people see and do in the console of a cluster while one of its zones does not respond. */
 public final class LostZoneSteps {
   private final ConsoleBrowser browser;
   private final String zone;
@@ -49,7 +49,7 @@ public final class LostZoneSteps {
   /** What was there can be read, and new files go up, in parts too. */
   private void useBucket(String bucket) throws Exception {
     browser.open("buckets");
-    browser.see(zone + " does not answer.");
+    browser.see(zone + " does not respond.");
     browser.link(bucket).click();
     browser.page().locator("data-table a.verbatim").first().waitFor();
     var large = Files.write(Files.createTempFile("upload", ".bin"), new byte[9 * 1024 * 1024]);
@@ -91,7 +91,7 @@ public final class LostZoneSteps {
   private void seeCluster() throws Exception {
     browser.open("cluster");
     browser.see(zone + " does not answer: its directory buckets cannot be used.");
-    browser.see("Does not answer");
+    browser.see("Unreachable");
     browser.see("BLOBS_DEGRADED");
     browser.see("can be read, from fewer copies");
     // The plots begin with the next request.

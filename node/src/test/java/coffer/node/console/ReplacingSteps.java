@@ -64,7 +64,7 @@ final class ReplacingSteps {
     browser.field("Content type").fill("text/csv");
     put("racer", "theirs again");
     dialogs.submit();
-    browser.see("The object was changed meanwhile.");
+    browser.see("The object was changed in the meantime.");
     dialogs.cancel();
     assertEquals(
         "text/plain", s3.headObject(head -> head.bucket(bucket).key("racer")).contentType());
@@ -76,7 +76,7 @@ final class ReplacingSteps {
     dialogs.open(bucket, "moving");
     before("DELETE", "moving", () -> put("moving", "theirs"));
     dialogs.relocate("Move", bucket, "moved");
-    browser.see("the old one was not deleted: it was changed meanwhile.");
+    browser.see("the old one was not deleted: it was changed in the meantime.");
     dialogs.cancel();
     assertEquals(List.of("theirs", "mine"), List.of(content("moving"), content("moved")));
   }
@@ -89,7 +89,7 @@ final class ReplacingSteps {
     put("history", "second");
     dialogs.open(bucket, "history");
     browser.click("Restore");
-    browser.see("It may be gone for good");
+    browser.see("It may be permanently deleted");
     browser.picture("restore-replaces");
     assertEquals("second", content("history"));
     dialogs.agree(REPLACE);

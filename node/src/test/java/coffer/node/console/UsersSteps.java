@@ -63,10 +63,10 @@ final class UsersSteps {
   /** A policy is written from an example, and answers what the user may do. */
   void allowAndCheck() throws IOException {
     var page = browser.page();
-    check("No, nothing allows it");
+    check("No, implicitly denied");
     browser.click("Create inline policy");
     browser.field("Name").fill("reader");
-    page.getByLabel("Begin with").selectOption("Read a bucket");
+    page.getByLabel("Template").selectOption("Read a bucket");
     var text = page.getByLabel("Policy as JSON");
     text.fill(text.inputValue().replace("BUCKET", READABLE));
     page.locator("dialog footer button.primary").click();

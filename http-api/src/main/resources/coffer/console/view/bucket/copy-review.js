@@ -62,8 +62,8 @@ function replacement({place, present, versioning}) {
     versioning === 'Enabled'
       ? 'It stays as an older version.'
       : versioning
-        ? 'It may be gone for good: that depends on the bucket’s versioning.'
-        : 'It will be gone. This cannot be undone.';
+        ? 'It may be permanently deleted, depending on the bucket’s versioning.'
+        : 'It will be permanently deleted. This cannot be undone.';
   return warning(
     html`<p><strong><span class="verbatim">${place.key}</span> already exists</strong></p>
       <p>${bytes(present?.size ?? 0)}, modified ${dateTime(present?.modified)}. ${fate}</p>`,
@@ -78,7 +78,7 @@ function losses(lost) {
       <ul>
         ${lost.map((sentence) => html`<li>${sentence}</li>`)}
       </ul>`,
-    'Go on without it',
+    'Continue without it',
   );
 }
 

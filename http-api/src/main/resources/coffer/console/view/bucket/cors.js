@@ -21,7 +21,7 @@ export function corsKind() {
   return {
     title: 'Cross-origin resource sharing (CORS)',
     query: 'cors',
-    about: 'Lets web pages of other sites read answers of this bucket. It grants no access by itself.',
+    about: 'Lets web pages from other origins read responses from this bucket. It grants no access by itself.',
     ...rulesOf({
       root: 'CORSConfiguration',
       element: 'CORSRule',
@@ -85,9 +85,9 @@ function fields(rule, remove) {
   return html`<fieldset class="group">
     <legend>Rule</legend>
     <div class="columns">
-      ${field('origins', 'Origins, one a line', 'https://app.example.com')}
-      ${field('headers', 'Request headers, one a line', '*')}
-      ${field('exposed', 'Response headers that pages may read', 'ETag')}
+      ${field('origins', 'Allowed origins, one per line', 'https://app.example.com')}
+      ${field('headers', 'Allowed headers, one per line', '*')}
+      ${field('exposed', 'Exposed response headers', 'ETag')}
     </div>
     <div class="actions" role="group" aria-label="Methods">
       ${METHODS.map(

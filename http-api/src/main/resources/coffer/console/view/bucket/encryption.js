@@ -27,7 +27,7 @@ export function encryptionKind(directory) {
   return {
     title: 'Server-side encryption settings',
     query: 'encryption',
-    about: 'Encrypts new objects whose upload asks for no encryption of its own. Stored objects stay as they are.',
+    about: 'Applies to new objects whose upload does not specify an encryption type. Existing objects are not changed.',
     read,
     write,
     summary: (/** @type {Encryption} */ {algorithm, key, bucketKey, blocked}) =>
@@ -86,7 +86,7 @@ function blockField(model) {
     />
     <span>
       Block SSE-C<br />
-      <span class="faint">Refuses uploads under a key that only their sender has.</span>
+      <span class="faint">Rejects uploads that use a customer-provided key.</span>
     </span>
   </label>`;
 }
@@ -121,7 +121,7 @@ function form(model, refresh, directory) {
             ? html`<div class="notice warning">
                 ${icon('warning')}
                 <div>
-                  <p><strong>A directory bucket has one KMS key for its whole life.</strong></p>
+                  <p><strong>A directory bucket can use only one KMS key in its lifetime.</strong></p>
                   <p>
                     Once saved, the bucket can go back to SSE-S3, but never to another key. If that key is
                     deleted, what it encrypted cannot be read again.
@@ -146,7 +146,7 @@ function form(model, refresh, directory) {
                 />
                 <span>
                   Bucket Key<br />
-                  <span class="faint">One call to KMS serves many objects.</span>
+                  <span class="faint">Reduces the number of KMS calls.</span>
                 </span>
               </label>`}`}`;
 }

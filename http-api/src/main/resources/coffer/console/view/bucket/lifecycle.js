@@ -3,6 +3,7 @@
 import {html, nothing} from 'lit';
 import {isDirectory} from '../../api/s3.js';
 import {text} from '../../api/xml.js';
+import {counted} from '../../ui/format.js';
 import {View} from '../../ui/view.js';
 import './config.js';
 import {rulesOf} from './rules.js';
@@ -35,7 +36,7 @@ function lifecycleKind(directory) {
   return {
     title: 'Lifecycle rules',
     query: 'lifecycle',
-    about: 'What is deleted by itself after some days. Without rules, everything stays.',
+    about: 'Deletes objects, older versions and incomplete uploads automatically after a number of days.',
     example: EXAMPLE,
     ...rulesOf({
       root: 'LifecycleConfiguration',
@@ -86,17 +87,17 @@ function writeRule(rule) {
 /** @param {Rule} rule */
 function sentence(rule) {
   const effects = [
-    rule.days && `deletes objects after ${rule.days} days`,
-    rule.markers && 'removes delete markers without versions',
+    rule.days && `deletes objects after ${counted(Number(rule.days), 'day')}`,
+    rule.markers && 'removes expired delete markers',
     rule.noncurrentDays &&
-      `deletes older versions after ${rule.noncurrentDays} days` +
+      `deletes older versions after ${counted(Number(rule.noncurrentDays), 'day')}` +
         (rule.newer ? `, except the ${rule.newer} newest` : ''),
-    rule.abortDays && `removes unfinished uploads after ${rule.abortDays} days`,
+    rule.abortDays && `aborts incomplete uploads after ${counted(Number(rule.abortDays), 'day')}`,
   ].filter(Boolean);
   return html`<strong class="value">${rule.id || 'Rule'}</strong>
     ${rule.enabled ? nothing : html`<span class="badge">disabled</span>`}
-    ${effects.join(', ') || 'has settings that only its text shows'}${rule.prefix
-      ? html`, below <span class="verbatim">${rule.prefix}</span>`
+    ${effects.join(', ') || 'has settings that only the XML view shows'}${rule.prefix
+      ? html`, with prefix <span class="verbatim">${rule.prefix}</span>`
       : nothing}.`;
 }
 
@@ -119,13 +120,13 @@ function fields(rule, directory, remove) {
   return html`<fieldset class="group">
     <legend>Rule</legend>
     <div class="columns">
-      ${field('id', 'Name')} ${field('prefix', 'Only keys that begin with')}
-      ${field('days', 'Delete objects after days')}
-      ${field('abortDays', 'Remove unfinished uploads after days')}
+      ${field('id', 'Name')} ${field('prefix', 'Prefix')}
+      ${field('days', 'Days until objects expire')}
+      ${field('abortDays', 'Days until incomplete uploads are aborted')}
       ${directory
         ? nothing
-        : html`${field('noncurrentDays', 'Delete older versions after days')}
-          ${field('newer', 'But keep so many of them')}`}
+        : html`${field('noncurrentDays', 'Days until older versions expire')}
+          ${field('newer', 'Older versions to retain')}`}
     </div>
     <div class="actions">
       <label class="check">

@@ -6,7 +6,7 @@ import {ENCRYPTIONS} from '../../api/copy-plan.js';
 import {metadataOf} from '../../api/metadata.js';
 import {listVersions, readHeaders, readTags, writeTags} from '../../api/objects.js';
 import {isDirectory} from '../../api/s3.js';
-import {address} from '../../routes.js';
+import {address} from '../../ui/address.js';
 import {confirmDanger, openDialog} from '../../ui/dialog.js';
 import {bytes, dateTime, number} from '../../ui/format.js';
 import {icon} from '../../ui/icons.js';
@@ -92,7 +92,7 @@ class BucketObject extends View {
       title: versionId ? 'Delete version' : 'Delete object',
       text: html`<strong class="verbatim">${key}</strong>
         ${versionId || isDirectory(bucket)
-          ? 'will be gone. This cannot be undone.'
+          ? 'will be permanently deleted. This cannot be undone.'
           : 'will be deleted. If versioning is enabled, it can be restored.'}`,
       action: 'Delete',
       submit: () => deleteObjects(bucket, [{key, versionId}]),
@@ -107,7 +107,7 @@ class BucketObject extends View {
   async restore(version) {
     const {bucket, key} = this.place;
     if (await restoreVersion({bucket, key, versionId: version.versionId})) {
-      notify('Restored: this version is the latest now.');
+      notify('Restored: this version is now the latest.');
       await this.showLatest();
     }
   }
@@ -154,7 +154,7 @@ class BucketObject extends View {
       ...checksums.map(([name, value]) => /** @type {[string, string]} */ ([name.slice(15).toUpperCase(), value])),
       ['Version', this.header('x-amz-version-id')],
       ['Expires', this.header('x-amz-expiration')],
-      ['Locked until', dateTime(this.header('x-amz-object-lock-retain-until-date'))],
+      ['Retain until', dateTime(this.header('x-amz-object-lock-retain-until-date'))],
     ];
     return facts.filter(([, value]) => value);
   }
@@ -193,8 +193,8 @@ class BucketObject extends View {
             </div>
           </section>`
         : nothing}
-      <section class="panel" aria-label="Facts">
-        <header><h2>Facts</h2></header>
+      <section class="panel" aria-label="Details">
+        <header><h2>Details</h2></header>
         <div>${pairsOf(this.facts())}</div>
       </section>
       ${this.pairs('Metadata', metadataOf(this.head ?? new Headers()), () => this.editMetadata())}

@@ -5,7 +5,7 @@ import {deleteObjects} from '../../api/buckets.js';
 import {deleteFolder, listFolder} from '../../api/objects.js';
 import {isDirectory} from '../../api/s3.js';
 import {uploads} from '../../api/upload.js';
-import {address} from '../../routes.js';
+import {address} from '../../ui/address.js';
 import {openDialog} from '../../ui/dialog.js';
 import {chosen, dropped} from '../../ui/dropped-files.js';
 import {errorBox} from '../../ui/error.js';
@@ -229,7 +229,7 @@ class BucketObjects extends View {
     const directory = isDirectory(this.bucket);
     return html`<div class="toolbar">
       ${searchField({
-        label: 'Find by the beginning of the name',
+        label: 'Find objects by prefix',
         placeholder: 'Find by prefix',
         value: this.search,
         typed: (text) => this.find(text),

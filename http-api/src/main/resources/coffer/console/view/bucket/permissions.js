@@ -11,17 +11,17 @@ import {corsKind} from './cors.js';
 import './policy-check.js';
 
 const BLOCKS = {
-  BlockPublicAcls: 'Refuse new ACLs that make something public',
-  IgnorePublicAcls: 'Ignore public ACLs that there are',
-  BlockPublicPolicy: 'Refuse new policies that make something public',
-  RestrictPublicBuckets: 'Ignore a public policy that there is',
+  BlockPublicAcls: 'Block new public ACLs',
+  IgnorePublicAcls: 'Ignore existing public ACLs',
+  BlockPublicPolicy: 'Block new public bucket policies',
+  RestrictPublicBuckets: 'Restrict access if the bucket policy is public',
 };
 
 /** @type {import('./config.js').Kind} */
 const PUBLIC_ACCESS = {
   title: 'Block public access',
   query: 'publicAccessBlock',
-  about: 'Keeps everybody without credentials out, whatever a policy or an ACL says.',
+  about: 'Blocks anonymous access, even if a policy or an ACL allows it.',
   read: (stored) => {
     const root = stored ? parseXml(stored) : undefined;
     return Object.fromEntries(Object.keys(BLOCKS).map((name) => [name, text(root, name) === 'true']));

@@ -74,7 +74,7 @@ class PolicyCheck extends PageElement {
   render() {
     const directory = isDirectory(this.bucket);
     return html`<fieldset class="group">
-      <legend>Check: what may a user do with this policy?</legend>
+      <legend>Test this policy</legend>
       ${this.who.length === 0
         ? html`<p class="faint">There are no users or roles to check.</p>`
         : html`<div class="columns">
@@ -93,7 +93,7 @@ class PolicyCheck extends PageElement {
                 </select>
               </label>
               <label class="field" ?hidden=${directory}>
-                <span>Key of the object</span>
+                <span>Object key</span>
                 <input data-name="key" spellcheck="false" value="reports/2026.pdf" />
               </label>
             </div>

@@ -13,7 +13,7 @@ const VERSIONING = {
   title: 'Versioning',
   query: 'versioning',
   about:
-    'Keeps what is overwritten or deleted as older versions, which can be restored. Once enabled it can only be suspended.',
+    'Keeps overwritten and deleted objects as older versions, which can be restored. Once enabled, versioning can only be suspended.',
   read: (stored) => ({status: stored ? text(parseXml(stored), 'Status') : ''}),
   write: ({status}) =>
     xml('VersioningConfiguration xmlns="http://s3.amazonaws.com/doc/2006-03-01/"', {
@@ -22,10 +22,10 @@ const VERSIONING = {
   summary: ({status}) => html`<p>${status || 'Never enabled'}</p>`,
   form: (model, refresh) =>
     html`<fieldset>
-      <legend>Versions of objects</legend>
+      <legend>Bucket versioning</legend>
       ${[
-        ['Enabled', 'Keep all versions'],
-        ['Suspended', 'Keep the versions that there are, make no new ones'],
+        ['Enabled', 'Enable'],
+        ['Suspended', 'Suspend'],
       ].map(
         ([status, says]) =>
           html`<label class="check">
@@ -56,7 +56,7 @@ class BucketProperties extends View {
         <header><h2>Overview</h2></header>
         <div>
           <dl class="facts">
-            <dt>Kind</dt>
+            <dt>Type</dt>
             <dd>${directory ? 'Directory bucket' : 'General purpose bucket'}</dd>
             <dt>Zone</dt>
             <dd>${zoneOf(this.bucket) || 'All zones'}</dd>

@@ -35,7 +35,7 @@ export async function relocate(how, source) {
     action: verb,
     content: (refresh) =>
       html`<label class="field">
-          <span>To bucket</span>
+          <span>Destination bucket</span>
           <select
             @change=${(/** @type {Event} */ event) => {
               target.bucket = /** @type {HTMLSelectElement} */ (event.target).value;

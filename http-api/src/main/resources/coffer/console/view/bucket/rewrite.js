@@ -38,7 +38,7 @@ export async function editMetadata(source) {
         <p class="faint">
           ${source.versionId
             ? 'A copy of this older version becomes the latest.'
-            : 'The object is copied onto itself, which gives it a new time of change.'}
+            : 'The object is copied onto itself, which updates its modification time.'}
         </p>
         ${review.render()}`,
     submit: () => review.submit({...wish, seen: copy.headers}, metadataHeaders(type, pairs)),

@@ -56,7 +56,7 @@ export async function share(place, type) {
       const end = expires ? Math.min(asked, expires.getTime()) : asked;
       const url = urlOf(place, Math.max(1, Math.floor((end - Date.now()) / 1000)), shownAs);
       return html`<label class="field">
-          <span>Anybody with the link can read this object for</span>
+          <span>Anyone with the link can read this object for</span>
           <select
             @change=${(/** @type {Event} */ event) => {
               seconds = Number(/** @type {HTMLSelectElement} */ (event.target).value);
@@ -70,9 +70,9 @@ export async function share(place, type) {
           </select>
         </label>
         <p>
-          The link ends on <strong>${dateTime(end)}</strong>.
+          The link expires on <strong>${dateTime(end)}</strong>.
           ${end < asked
-            ? 'That is when your session ends: the link is signed with its credentials. Longer links can be made with “aws s3 presign” and an access key.'
+            ? 'The link is signed with your session’s credentials and expires with them. For a longer-lived link, use “aws s3 presign” with an access key.'
             : ''}
         </p>
         <label class="field">

@@ -13,7 +13,7 @@ import {BucketConfig} from './config.js';
 export const TAGS = {
   title: 'Tags',
   query: 'tagging',
-  about: 'Names and values of your own, for example for costs or for conditions in policies.',
+  about: 'Key-value pairs, for example for cost allocation or policy conditions.',
   read: (stored) => ({tags: stored ? tagsOf(stored) : []}),
   write: (/** @type {Tags} */ {tags}) => (tags.length === 0 ? '' : tagging(tags)),
   summary: (/** @type {Tags} */ {tags}) =>

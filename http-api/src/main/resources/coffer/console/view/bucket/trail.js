@@ -1,7 +1,7 @@
 /** The folders above an object, as links. */
 
 import {html, nothing} from 'lit';
-import {address} from '../../routes.js';
+import {address} from '../../ui/address.js';
 
 /** Nothing at the top of the bucket. @param {string} bucket @param {string} prefix */
 export function folderTrail(bucket, prefix) {

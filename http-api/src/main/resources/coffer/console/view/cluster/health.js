@@ -9,12 +9,12 @@ import {bytes, counted, dateTime, duration} from '../../ui/format.js';
 
 /** @type {Record<string, string>} */
 const WORK = {
-  repair: 'Fetching missing copies',
+  repair: 'Repairing',
   'index-copy': 'Fetching the index',
-  'catalogue-build': 'Building the catalogue of blobs',
-  'list-build': 'Building the list of blobs',
-  scrub: 'Checking data',
-  'index-scrub': 'Checking the index',
+  'catalogue-build': 'Building the blob catalogue',
+  'list-build': 'Building the blob list',
+  scrub: 'Scrubbing data',
+  'index-scrub': 'Scrubbing the index',
 };
 
 /** @param {Node} node */
@@ -46,7 +46,7 @@ export function conditionsOf({conditions, healthy, nodes}) {
 /** @param {Node} node */
 export function stateOf({alive, state}) {
   /** @type {[string, string]} */
-  const down = ['Does not answer', 'danger'];
+  const down = ['Unreachable', 'danger'];
   /** @type {Record<string, [string, string]>} */
   const states = {
     ACTIVE: ['Up', 'good'],
@@ -58,7 +58,7 @@ export function stateOf({alive, state}) {
 
 /** @param {Node} node */
 export function lastCheck({scrubbedAt}) {
-  return scrubbedAt > 0 ? `Data checked ${dateTime(scrubbedAt)}` : '';
+  return scrubbedAt > 0 ? `Last scrub ${dateTime(scrubbedAt)}` : '';
 }
 
 /** What background work does, and how far it is. @param {Activity} activity */

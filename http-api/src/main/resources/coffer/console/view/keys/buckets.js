@@ -3,7 +3,7 @@
 import {html, nothing} from 'lit';
 import {listBuckets, s3} from '../../api/s3.js';
 import {all, first, parseXml, text} from '../../api/xml.js';
-import {address} from '../../routes.js';
+import {address} from '../../ui/address.js';
 import {errorBox} from '../../ui/error.js';
 import {counted, number} from '../../ui/format.js';
 import {icon} from '../../ui/icons.js';
@@ -103,12 +103,12 @@ class KeyBuckets extends PageElement {
           : nothing}
       ${!done && !this.error
         ? html`<p class="faint" role="status">
-            Looking at the buckets: ${number(asked)} of ${total === undefined ? '…' : number(total)}
+            Checking buckets: ${number(asked)} of ${total === undefined ? '…' : number(total)}
           </p>`
         : nothing}
       ${done && refused > 0
         ? html`<p class="faint">
-            You may not see the encryption of ${counted(refused, 'other bucket')}, which may depend on it too.
+            You cannot view the encryption settings of ${counted(refused, 'other bucket')}, which may depend on it too.
           </p>`
         : nothing}`;
   }

@@ -13,13 +13,13 @@ const KINDS = [
   {
     usage: 'ENCRYPT_DECRYPT',
     title: 'Encrypt and decrypt',
-    text: 'For buckets and for data of applications. This is the usual kind.',
+    text: 'A symmetric key for buckets and application data. This is the usual choice.',
     specs: ['SYMMETRIC_DEFAULT'],
   },
   {
     usage: 'SIGN_VERIFY',
     title: 'Sign',
-    text: 'A key pair. Coffer signs; whoever has the public key can verify.',
+    text: 'A key pair. Coffer signs; anyone with the public key can verify.',
     specs: [
       ...NIST,
       ...RSA,
@@ -39,14 +39,14 @@ const KINDS = [
   },
   {
     usage: 'GENERATE_VERIFY_MAC',
-    title: 'Authenticate messages',
-    text: 'Makes and checks codes (HMAC), such as those in tokens.',
+    title: 'Generate and verify MACs',
+    text: 'An HMAC key, for example to authenticate tokens.',
     specs: ['HMAC_256', 'HMAC_384', 'HMAC_512', 'HMAC_224'],
   },
   {
     usage: 'KEY_AGREEMENT',
-    title: 'Agree on secrets',
-    text: 'A key pair. Derives the same secret as the owner of another one (ECDH).',
+    title: 'Key agreement',
+    text: 'A key pair. Derives a shared secret with another party’s public key (ECDH).',
     specs: [...NIST, 'SM2'],
   },
 ];
@@ -70,7 +70,7 @@ export async function openCreateKey() {
           <input name="description" autocomplete="off" maxlength="8192" />
         </label>
         <fieldset>
-          <legend>What it does</legend>
+          <legend>Key usage</legend>
           ${KINDS.map(
             (one) =>
               html`<label class="check">
@@ -88,8 +88,8 @@ export async function openCreateKey() {
           ? html`<label class="check">
               <input type="checkbox" name="rotate" checked />
               <span>
-                Rotate it every year<br />
-                <span class="faint">New data gets new key material. What is stored stays readable.</span>
+                Rotate automatically every year<br />
+                <span class="faint">New data gets new key material. Existing data stays readable.</span>
               </span>
             </label>`
           : html`<label class="field">
@@ -99,7 +99,7 @@ export async function openCreateKey() {
               </select>
             </label>`}
         ${created
-          ? html`<p class="notice">The key was created, but not all of its settings. Try again.</p>`
+          ? html`<p class="notice">The key was created, but some of its settings were not saved. Try again.</p>`
           : nothing}`,
     submit: async (data) => {
       // The key stays if a name is refused, so that another attempt creates no second one.

@@ -2,7 +2,7 @@
 
 import {html, nothing} from 'lit';
 import {kms, kmsList} from '../../api/kms.js';
-import {address} from '../../routes.js';
+import {address} from '../../ui/address.js';
 import {copyButton} from '../../ui/copy.js';
 import {openDialog} from '../../ui/dialog.js';
 import {errorBox} from '../../ui/error.js';
@@ -99,7 +99,7 @@ class KeyView extends View {
       action: 'Disable key',
       danger: true,
       content: () =>
-        html`<p>What is encrypted with this key can be neither read nor written until you enable it again.</p>
+        html`<p>Data encrypted with this key cannot be read or written until you enable it again.</p>
           ${this.dependents()}`,
       submit: () => kms('DisableKey', {KeyId: this.id}),
     });
@@ -116,7 +116,7 @@ class KeyView extends View {
       danger: true,
       content: () =>
         html`<p>
-            The key stops working at once. After the waiting period it is destroyed, and
+            The key stops working within seconds. After the waiting period it is destroyed, and
             <strong>what it encrypted can never be read again</strong>. Until then you can cancel.
           </p>
           ${this.dependents()}
@@ -156,7 +156,7 @@ class KeyView extends View {
       <h3>Buckets that depend on it</h3>
       <key-buckets .names=${this.names}></key-buckets>
       <p class="faint">
-        ${used ? `Last used ${dateTime(millis(used))}. ` : ''}Single objects can use it too, in any bucket.
+        ${used ? `Last used ${dateTime(millis(used))}. ` : ''}Individual objects in any bucket may also use it.
       </p>
     </section>`;
   }
@@ -247,7 +247,7 @@ class KeyView extends View {
         ? html`<div class="notice warning">
             <div>
               <p><strong>This key will be destroyed on ${dateTime(millis(key.DeletionDate))}.</strong></p>
-              <p>What it encrypted cannot be read now, and never again after that time.</p>
+              <p>Data encrypted with it is unreadable now, and will be lost permanently then.</p>
             </div>
           </div>`
         : nothing}
@@ -279,7 +279,7 @@ class KeyView extends View {
             : nothing}
           <dt>ARN</dt>
           <dd><span class="verbatim">${key.Arn}</span> ${copyButton(key.Arn, 'ARN')}</dd>
-          <dt>Use</dt>
+          <dt>Usage</dt>
           <dd>${use(key)}</dd>
           <dt>Spec</dt>
           <dd>${key.KeySpec}${key.Origin === 'EXTERNAL' ? ', imported key material' : ''}</dd>
@@ -287,7 +287,7 @@ class KeyView extends View {
           <dd>${dateTime(millis(key.CreationDate))}</dd>
           <dt>Last used</dt>
           <dd>
-            ${usage?.Timestamp ? `${dateTime(millis(usage.Timestamp))} (${usage.Operation})` : 'No use known'}
+            ${usage?.Timestamp ? `${dateTime(millis(usage.Timestamp))} (${usage.Operation})` : 'No recorded use'}
           </dd>
         </dl>
       </div>
@@ -333,7 +333,7 @@ class KeyView extends View {
         ${errorBox(this.grants.error)}
         ${grants.length === 0
           ? html`<p class="faint">
-              None. Programs create grants to let others use the key for a time, in addition to its policy.
+              None. Applications create grants to let others use the key temporarily, in addition to its policy.
             </p>`
           : html`<ul class="plain rows">
               ${grants.map(

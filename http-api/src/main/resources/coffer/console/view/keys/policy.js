@@ -12,7 +12,7 @@ class KeyPolicy extends ConfigPanel {
     this.key = '';
     this.kind = {
       title: 'Key policy',
-      about: 'Says who may use and manage the key. The usual one leaves that to the policies of users and roles.',
+      about: 'Controls who can use and manage the key. The default policy delegates this to the policies of users and roles.',
       ...POLICY,
     };
   }

@@ -40,12 +40,12 @@ export function rotationPanel(key, status, past, changed) {
         ? html`<p>
             ${now.KeyRotationEnabled
               ? `Every ${now.RotationPeriodInDays} days, next on ${dateTime(millis(now.NextRotationDate))}.`
-              : 'Only when you rotate it.'}
+              : 'On demand only.'}
           </p>`
         : nothing}
       <p class="faint">
-        A rotation gives the key new material for new data. What is stored stays readable, and nothing has
-        to be changed in buckets or programs.
+        A rotation gives the key new material for new data. Existing data stays readable, and nothing has
+        to be changed in buckets or applications.
       </p>
       ${rotations.length > 0
         ? html`<details>
@@ -54,7 +54,7 @@ export function rotationPanel(key, status, past, changed) {
               ${rotations.map(
                 ({RotationDate, RotationType}) =>
                   html`<li>
-                    ${dateTime(millis(RotationDate))}, ${RotationType === 'AUTOMATIC' ? 'by period' : 'on demand'}
+                    ${dateTime(millis(RotationDate))}, ${RotationType === 'AUTOMATIC' ? 'automatic' : 'on demand'}
                   </li>`,
               )}
             </ul>
@@ -69,7 +69,7 @@ async function rotateNow(KeyId, changed) {
   const done = await openDialog({
     title: 'Rotate now',
     action: 'Rotate now',
-    content: () => html`<p>The key gets new material at once. A key can be rotated so 25 times.</p>`,
+    content: () => html`<p>The key gets new key material now. A key can be rotated on demand up to 25 times.</p>`,
     submit: () => kms('RotateKeyOnDemand', {KeyId}),
   });
   if (done) {

@@ -23,7 +23,7 @@ const STATES = {
   Enabled: ['Enabled', 'good'],
   Disabled: ['Disabled', 'warning'],
   PendingDeletion: ['Pending deletion', 'danger'],
-  PendingImport: ['Needs key material', 'warning'],
+  PendingImport: ['Pending import', 'warning'],
 };
 
 /** @param {string} state */
@@ -38,8 +38,8 @@ export function use({KeyUsage, KeySpec}) {
     {
       ENCRYPT_DECRYPT: KeySpec === 'SYMMETRIC_DEFAULT' ? 'Encrypt' : 'Encrypt with a public key',
       SIGN_VERIFY: 'Sign',
-      GENERATE_VERIFY_MAC: 'Authenticate messages',
-      KEY_AGREEMENT: 'Agree on secrets',
+      GENERATE_VERIFY_MAC: 'Generate and verify MACs',
+      KEY_AGREEMENT: 'Key agreement',
     }[KeyUsage] ?? KeyUsage
   );
 }

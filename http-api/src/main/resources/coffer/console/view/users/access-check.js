@@ -70,7 +70,7 @@ class AccessCheck extends PageElement {
               />
             </label>
             <label class="field">
-              <span>On</span>
+              <span>Resource</span>
               <input
                 name="resource"
                 spellcheck="false"
@@ -91,7 +91,7 @@ class AccessCheck extends PageElement {
         </form>
         ${errorBox(this.error)}
         <p class="faint">
-          Its own policies and those of its groups count. The policy of a bucket or key can allow or deny more.
+          The check evaluates identity policies, including those of groups. A bucket policy or key policy can change the result.
         </p>
       </div>
     </section>`;

@@ -87,8 +87,8 @@ class AccessKeys extends PageElement {
   async delete(AccessKeyId) {
     const done = await confirmDanger({
       title: 'Delete access key',
-      text: html`Whoever uses <strong class="verbatim">${AccessKeyId}</strong> is locked out at once. If you are
-        not sure that nobody does, deactivate it first.`,
+      text: html`Anyone who uses <strong class="verbatim">${AccessKeyId}</strong> loses access. If you are
+        not sure that it is unused, deactivate it first.`,
       action: 'Delete access key',
       submit: () => iam('DeleteAccessKey', {UserName: this.user, AccessKeyId}),
     });
@@ -108,7 +108,7 @@ class AccessKeys extends PageElement {
       <div>
         ${errorBox(this.error)}
         ${this.keys && keys.length === 0
-          ? html`<p class="faint">None. With an access key the user can sign in here, and programs can work for it.</p>`
+          ? html`<p class="faint">None. With an access key the user can sign in here, and applications can sign requests as this user.</p>`
           : nothing}
         <ul class="plain rows">
           ${keys.map((key) => this.row(key))}
@@ -127,7 +127,7 @@ class AccessKeys extends PageElement {
         <span class="verbatim">${id}</span>
         <span class="badge ${active ? 'good' : 'warning'}">${active ? 'Active' : 'Inactive'}</span><br />
         <span class="faint">
-          Created ${dateTime(text(key, 'CreateDate'))}, ${used ? `last used ${dateTime(used)}` : 'no use known'}
+          Created ${dateTime(text(key, 'CreateDate'))}, ${used ? `last used ${dateTime(used)}` : 'no recorded use'}
         </span>
       </span>
       <button

@@ -51,14 +51,14 @@ export function editDocument({title, text, save}) {
                 <input name="name" required autofocus spellcheck="false" autocomplete="off" maxlength="128" />
               </label>
               <label class="field">
-                <span>Begin with</span>
+                <span>Template</span>
                 <select
                   @change=${(/** @type {globalThis.Event} */ event) => {
                     shown = EXAMPLES[/** @type {HTMLSelectElement} */ (event.target).value] ?? '';
                     refresh();
                   }}
                 >
-                  <option value="">Nothing</option>
+                  <option value="">None</option>
                   ${Object.keys(EXAMPLES).map((name) => html`<option>${name}</option>`)}
                 </select>
               </label>

@@ -3,7 +3,7 @@
 import {html, nothing} from 'lit';
 import {iam, iamList} from '../../api/iam.js';
 import {first, text} from '../../api/xml.js';
-import {address} from '../../routes.js';
+import {address} from '../../ui/address.js';
 import {copyButton} from '../../ui/copy.js';
 import {confirmDanger} from '../../ui/dialog.js';
 import {dateTime} from '../../ui/format.js';
@@ -47,7 +47,7 @@ class IdentityView extends View {
     const {kind, name, tab} = this;
     const done = await confirmDanger({
       title: `Delete ${kind.noun}`,
-      text: html`<strong class="verbatim">${name}</strong> will be gone, with its
+      text: html`<strong class="verbatim">${name}</strong> will be deleted, with its
         ${tab === 'user' ? 'access keys and ' : ''}inline policies. This cannot be undone.`,
       action: `Delete ${kind.noun}`,
       type: name,
@@ -105,7 +105,7 @@ class IdentityView extends View {
               <button aria-label="Edit trust policy" @click=${() => this.editTrust(trust)}>Edit</button>
             </header>
             <div>
-              <p class="faint">Who may take the role.</p>
+              <p class="faint">Controls who can assume the role.</p>
               <pre class="verbatim">${layOut(trust)}</pre>
             </div>
           </section>`

@@ -14,20 +14,20 @@ export const KINDS = {
     name: 'User',
     title: 'Users',
     noun: 'user',
-    about: 'A user is a person or a program with access keys of its own. Its policies say what it may do.',
+    about: 'A user is a person or an application with its own access keys. Its policies define its permissions.',
   },
   group: {
     name: 'Group',
     title: 'Groups',
     noun: 'group',
-    about: 'What a group may do, all users in it may do.',
+    about: 'The policies of a group apply to all users in it.',
   },
   role: {
     name: 'Role',
     title: 'Roles',
     noun: 'role',
     about:
-      'A role is taken for a time, by users or by programs with a token of your identity provider. Nobody needs a lasting key for it.',
+      'A role grants temporary credentials to users, or to applications with a token from your identity provider. It has no long-term access keys.',
   },
 };
 

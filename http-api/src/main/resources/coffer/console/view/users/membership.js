@@ -3,7 +3,7 @@
 import {html, nothing} from 'lit';
 import {iam, iamList} from '../../api/iam.js';
 import {text} from '../../api/xml.js';
-import {address} from '../../routes.js';
+import {address} from '../../ui/address.js';
 import {openDialog} from '../../ui/dialog.js';
 import {errorBox} from '../../ui/error.js';
 import {PageElement} from '../../ui/view.js';
@@ -18,7 +18,7 @@ const LISTS = {
     list: 'ListGroupsForUser',
     all: 'ListGroups',
     members: 'Groups',
-    none: 'None. What a group may do, its users may do.',
+    none: 'None. A user inherits the permissions of its groups.',
   },
   group: {
     title: 'Users',

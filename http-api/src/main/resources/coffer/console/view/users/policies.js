@@ -3,7 +3,7 @@
 import {html, nothing} from 'lit';
 import {iam, iamList} from '../../api/iam.js';
 import {text} from '../../api/xml.js';
-import {address} from '../../routes.js';
+import {address} from '../../ui/address.js';
 import {openDialog} from '../../ui/dialog.js';
 import {errorBox} from '../../ui/error.js';
 import {notify} from '../../ui/notify.js';

@@ -3,7 +3,7 @@
 import {html, nothing} from 'lit';
 import {iam, iamList} from '../../api/iam.js';
 import {all, first, text} from '../../api/xml.js';
-import {address} from '../../routes.js';
+import {address} from '../../ui/address.js';
 import {confirmDanger} from '../../ui/dialog.js';
 import {notify} from '../../ui/notify.js';
 import {View} from '../../ui/view.js';
@@ -71,7 +71,7 @@ class ManagedPolicyView extends View {
     const PolicyArn = this.arn;
     const done = await confirmDanger({
       title: 'Delete policy',
-      text: html`<strong class="verbatim">${this.name}</strong> will be gone. Detach it first from whoever has it.`,
+      text: html`<strong class="verbatim">${this.name}</strong> will be deleted. Detach it from all users, groups and roles first.`,
       action: 'Delete policy',
       submit: async () => {
         for (const version of await iamList('ListPolicyVersions', 'Versions', {PolicyArn})) {
@@ -96,7 +96,7 @@ class ManagedPolicyView extends View {
       <div class="title">
         <h1 class="verbatim">${this.name}</h1>
         ${ofAws
-          ? html`<span class="badge">As on AWS, cannot be changed</span>`
+          ? html`<span class="badge">AWS managed, read-only</span>`
           : html`<button @click=${this.edit}>Edit policy</button>
               <button @click=${this.delete}>Delete policy</button>`}
       </div>
@@ -106,7 +106,7 @@ class ManagedPolicyView extends View {
               <header><h2>Attached to</h2></header>
               <div>
                 ${this.holders.length === 0
-                  ? html`<p class="faint">Nobody. Attach it on the page of a user, group or role.</p>`
+                  ? html`<p class="faint">Not attached. Attach it on the page of a user, group or role.</p>`
                   : html`<ul class="plain chips">
                       ${this.holders.map(
                         ({tab, name}) =>
