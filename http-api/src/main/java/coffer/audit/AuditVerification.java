@@ -128,7 +128,9 @@ public final class AuditVerification {
     } else if (records == 0 && previous.equals(Link.NONE)) {
       unchained++;
     } else {
-      find(place + "not a whole record of this log: added, changed, or cut by a power failure");
+      find(
+          place
+              + "not a valid record of this log: added, changed, or truncated by a power failure");
     }
   }
 
@@ -139,10 +141,10 @@ public final class AuditVerification {
         notes.add(
             place
                 + missing(expected, link.sequence() - 1)
-                + " not there, since the disk refused them");
+                + " missing, because writing to the disk failed");
       }
     } else if (follows(Link.NONE, link, line)) {
-      find(place + "the chain begins anew: " + AuditHead.FILE + " was missing at a start");
+      find(place + "the chain starts over: " + AuditHead.FILE + " was missing at a start");
     } else if (link.sequence() > expected) {
       find(place + missing(expected, link.sequence() - 1) + " missing before this one");
     } else if (link.sequence() < expected) {

@@ -110,7 +110,7 @@ public final class LogQueue<T> implements AutoCloseable {
       writer.write(records);
       if (failing) {
         failing = false;
-        LOG.warn("the {} is written again; {} records were lost since the start", name, lost);
+        LOG.warn("the {} is being written again; records lost since the start: {}", name, lost);
       }
     } catch (IOException | RuntimeException failed) {
       lost.addAndGet(records.size());

@@ -44,14 +44,14 @@ public final class Metrics implements KmsCallListener {
   private final Counter requests =
       Counter.builder()
           .name("coffer_requests_total")
-          .help("Requests answered, by operation and status.")
+          .help("Completed requests, by operation and status.")
           .labelNames("operation", "status")
           .withoutExemplars()
           .register(registry);
   private final Histogram durations =
       Histogram.builder()
           .name("coffer_request_seconds")
-          .help("Time until the answer's status was decided.")
+          .help("Request latency, until the response status is known.")
           .labelNames("operation")
           .classicOnly()
           .classicUpperBounds(BUCKETS_SECONDS)
@@ -68,7 +68,7 @@ public final class Metrics implements KmsCallListener {
   private final Counter bucketRequests =
       Counter.builder()
           .name("coffer_bucket_requests_total")
-          .help("Requests that name a bucket, by its kind and status.")
+          .help("Requests to buckets, by bucket type and status.")
           .labelNames("kind", "status")
           .withoutExemplars()
           .register(registry);

@@ -20,8 +20,12 @@ final class ProcessMetrics {
 
   static void register(PrometheusRegistry registry) {
     memory(registry, "jvm_memory_used_bytes", "Memory in use.", MemoryUsage::getUsed);
-    memory(registry, "jvm_memory_committed_bytes", "Memory taken.", MemoryUsage::getCommitted);
-    memory(registry, "jvm_memory_max_bytes", "Limit; -1 for none.", MemoryUsage::getMax);
+    memory(registry, "jvm_memory_committed_bytes", "Memory committed.", MemoryUsage::getCommitted);
+    memory(
+        registry,
+        "jvm_memory_max_bytes",
+        "Memory limit; -1 if there is none.",
+        MemoryUsage::getMax);
     pools(
         registry,
         "jvm_buffer_pool_used_bytes",
@@ -49,12 +53,12 @@ final class ProcessMetrics {
         .register(registry);
     GaugeWithCallback.builder()
         .name("jvm_threads_current")
-        .help("Threads, without virtual ones.")
+        .help("Platform threads.")
         .callback(series -> series.call(ManagementFactory.getThreadMXBean().getThreadCount()))
         .register(registry);
     CounterWithCallback.builder()
         .name("process_cpu_seconds_total")
-        .help("Processor time, user and system.")
+        .help("User and system CPU time.")
         .callback(
             series ->
                 ProcessHandle.current()
@@ -64,7 +68,7 @@ final class ProcessMetrics {
         .register(registry);
     GaugeWithCallback.builder()
         .name("process_start_time_seconds")
-        .help("When the process started, in seconds since 1970.")
+        .help("Start time of the process, in seconds since the Unix epoch.")
         .callback(
             series ->
                 ProcessHandle.current()

@@ -100,7 +100,7 @@ final class AuditLogTest {
     assertFound("audit.log, line 2: record 2 was changed", changed);
     assertFound("audit.log, line 2: record 2 is missing before this one", swapped);
     assertFound("audit.log, line 3: record 2 is out of order", copied);
-    assertFound("audit.log, line 2: not a whole record of this log", added);
+    assertFound("audit.log, line 2: not a valid record of this log", added);
     assertFound("audit.log, line 3: record 3 is missing before this one", without);
     assertFound("audit.log, line 1: record 1 is missing before this one", lines.subList(1, 5));
     assertFound("records 4 to 5 are missing at the end", lines.subList(0, 3));
@@ -130,7 +130,7 @@ final class AuditLogTest {
     assertEquals(1, findings().size());
     write(NEVER, "c");
     assertEquals(
-        List.of("audit.log, line 3: the chain begins anew: audit-head was missing at a start"),
+        List.of("audit.log, line 3: the chain starts over: audit-head was missing at a start"),
         findings());
   }
 
@@ -149,7 +149,7 @@ final class AuditLogTest {
     Files.writeString(file, "{\"eventID\":\"cu", StandardOpenOption.APPEND);
     write(NEVER, "b");
     assertEquals(3, Files.readAllLines(file).size());
-    assertTrue(findings().getFirst().startsWith("audit.log, line 2: not a whole record"));
+    assertTrue(findings().getFirst().startsWith("audit.log, line 2: not a valid record"));
     assertEquals(1, findings().size());
   }
 

@@ -37,7 +37,7 @@ final class MetricsTest {
         # HELP coffer_ahead_seconds The clock's lead.
         # TYPE coffer_ahead_seconds gauge
         coffer_ahead_seconds -2
-        # HELP coffer_bucket_requests_total Requests that name a bucket, by its kind and status.
+        # HELP coffer_bucket_requests_total Requests to buckets, by bucket type and status.
         # TYPE coffer_bucket_requests_total counter
         coffer_bucket_requests_total{kind="directory",status="200"} 2
         coffer_bucket_requests_total{kind="general-purpose",status="404"} 1
@@ -51,7 +51,7 @@ final class MetricsTest {
         # TYPE coffer_leader gauge
         coffer_leader{group="0"} 0
         coffer_leader{group="1"} 1
-        # HELP coffer_request_seconds Time until the answer's status was decided.
+        # HELP coffer_request_seconds Request latency, until the response status is known.
         # TYPE coffer_request_seconds histogram
         coffer_request_seconds_bucket{operation="GetObject",le="0.001"} 1
         coffer_request_seconds_bucket{operation="GetObject",le="0.0025"} 1
@@ -69,7 +69,7 @@ final class MetricsTest {
         coffer_request_seconds_bucket{operation="GetObject",le="+Inf"} 3
         coffer_request_seconds_count{operation="GetObject"} 3
         coffer_request_seconds_sum{operation="GetObject"} 60.004
-        # HELP coffer_requests_total Requests answered, by operation and status.
+        # HELP coffer_requests_total Completed requests, by operation and status.
         # TYPE coffer_requests_total counter
         coffer_requests_total{operation="GetObject",status="200"} 2
         coffer_requests_total{operation="GetObject",status="404"} 1

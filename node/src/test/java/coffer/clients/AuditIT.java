@@ -157,8 +157,7 @@ final class AuditIT {
 
   @Test
   void changedRecordIsFound() {
-    assertEquals(
-        "0 coffer: " + records.size() + " audit records are as they were written\n", verified);
+    assertEquals("0 coffer: " + records.size() + " audit records verified\n", verified);
     assertTrue(verifiedAfterChange.startsWith("1 audit.log, line "), verifiedAfterChange);
     assertTrue(verifiedAfterChange.contains(" was changed"), verifiedAfterChange);
   }

@@ -188,7 +188,7 @@ final class BackupDamageIT {
       var incomplete = StoredData.coffer(("backup --to " + after + data).split(" "));
       assertFailsNaming(incomplete, "harmed/k0\n", "harmed/k19\n");
       // All are tried again together, not each after a pause of its own.
-      assertEquals(2, incomplete.lines().filter(line -> line.endsWith("trying again")).count());
+      assertEquals(2, incomplete.lines().filter(line -> line.endsWith("retrying")).count());
       var restore = "restore --from " + before + data + " --bucket harmed --overwrite";
       var mended = StoredData.coffer(restore.split(" "));
       assertTrue(mended.endsWith("exit 0"), mended);

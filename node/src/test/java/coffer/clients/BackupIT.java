@@ -151,7 +151,7 @@ final class BackupIT {
       assertTrue(next.contains(" 0 new blobs"), next);
     }
     var verified = StoredData.coffer("backup", "verify", "--to", place);
-    assertTrue(verified.contains("2 backups are whole"), verified);
+    assertTrue(verified.contains("2 backups verified"), verified);
   }
 
   private static String first(Path folder) throws Exception {

@@ -205,6 +205,6 @@ final class BackupResumeIT {
 
   /** Those of the first pack, but for the last call's. */
   private static void assertResumed(List<String> said) {
-    assertTrue(said.contains("32 blobs are there from an earlier attempt"), said.toString());
+    assertTrue(said.contains("32 blobs already restored by an earlier attempt"), said.toString());
   }
 }

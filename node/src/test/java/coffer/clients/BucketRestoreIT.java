@@ -194,7 +194,7 @@ final class BucketRestoreIT {
     put("plain", "a/changed", SHORT, put -> {});
     var restored = restore(server, "--bucket plain --prefix a/");
     assertDone(restored);
-    assertTrue(restored.contains("1 have other content now"), restored);
+    assertTrue(restored.contains("kept 1 object whose content differs"), restored);
     assertArrayEquals(PACKED, get(s3, "plain", "a/deleted"));
     assertArrayEquals(SHORT, get(s3, "plain", "a/changed"));
     assertEquals(3, s3.listObjectsV2(list -> list.bucket("plain")).keyCount());

@@ -41,16 +41,16 @@ final class QuarantineIT {
       server.stop();
       withDisk(server, QuarantineIT::writeUnnamed);
       server.startAgain();
-      await(server, "no row names 30 of this node's 31 blobs");
+      await(server, "does not reference 30 of this node's 31 blobs");
       server.kill();
       var listed = quarantine(server, "list");
       assertTrue(listed.contains("30 blobs in quarantine") && listed.contains("PAUSED"), listed);
       assertTrue(quarantine(server, "list", "--json").replace(" ", "").contains("\"paused\":true"));
 
       server.startAgain();
-      await(server, "no row names 30");
-      assertTrue(quarantine(server, "resume").contains("the sweep goes on"));
-      await(server, "deleted 30 blobs");
+      await(server, "does not reference 30");
+      assertTrue(quarantine(server, "resume").contains("the sweep has resumed"));
+      await(server, "deleted 30 unreferenced blobs");
       assertArrayEquals(
           new byte[LENGTH], s3.getObjectAsBytes(b -> b.bucket("kept").key("k")).asByteArray());
       server.stop();

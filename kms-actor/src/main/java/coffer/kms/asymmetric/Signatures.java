@@ -1,5 +1,6 @@
 package coffer.kms.asymmetric;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -36,7 +37,7 @@ public final class Signatures {
       };
     } catch (GeneralSecurityException | IOException e) {
       // Without the cause, whose message could quote the key.
-      throw new IllegalStateException(algorithm + " failed to sign: " + e.getClass().getName());
+      throw new IllegalStateException(algorithm + " failed to sign: " + Reason.kind(e));
     }
   }
 

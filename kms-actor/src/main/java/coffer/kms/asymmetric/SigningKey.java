@@ -1,5 +1,6 @@
 package coffer.kms.asymmetric;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -64,7 +65,7 @@ public sealed interface SigningKey {
           : new OfBouncyCastle(PrivateKeyFactory.createKey(info));
     } catch (GeneralSecurityException | IOException e) {
       // Without the cause, whose message could quote the key.
-      throw new IllegalStateException("a private key cannot be read: " + e.getClass().getName());
+      throw new IllegalStateException("a private key cannot be read: " + Reason.kind(e));
     }
   }
 

@@ -85,7 +85,10 @@ public final class Reason {
         .replaceAll(quoted -> quoted.group(2) == null ? words(quoted.group(1)) : "");
   }
 
-  private static String kind(Throwable failure) {
+  /**
+   * Returns only the kind of failure, where its message could quote a secret or an object's key.
+   */
+  public static String kind(Throwable failure) {
     var name = failure.getClass().getName();
     return words(name.substring(name.lastIndexOf('.') + 1));
   }

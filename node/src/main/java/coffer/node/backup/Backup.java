@@ -1,6 +1,7 @@
 package coffer.node.backup;
 
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.stage.Reason;
 import coffer.node.backup.format.BlobIds;
 import coffer.node.backup.format.BlobList;
 import coffer.node.backup.format.DigestedContent;
@@ -126,7 +127,8 @@ public final class Backup {
           made.neverCopied(files),
           name -> progress.accept("unreadable, not in the backup: " + name));
     } catch (IOException | UncheckedIOException failed) {
-      progress.accept("cannot list the objects that are missing from the backup: " + failed.getMessage());
+      progress.accept(
+          "cannot list the objects that are missing from the backup: " + Reason.of(failed));
     }
   }
 

@@ -1,6 +1,5 @@
 package coffer.node.backup;
 
-import coffer.node.runtime.Count;
 import coffer.node.backup.format.BlobIds;
 import coffer.node.backup.format.PackDirectory;
 import coffer.node.backup.format.PackWriter;
@@ -9,6 +8,7 @@ import coffer.node.backup.place.UnreachablePlaceException;
 import coffer.node.backup.service.ChunkReads;
 import coffer.node.backup.service.NodeCall;
 import coffer.node.backup.service.NodeCall.Chunk;
+import coffer.node.runtime.Count;
 import coffer.node.runtime.pace.Heartbeat;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.node.storage.disk.ChunkLayout;
@@ -69,7 +69,8 @@ final class BlobCopy implements AutoCloseable {
     long lost = damaged.without(known).size();
     if (lost > 0) {
       progress.accept(
-          "missing or damaged packs held %s: copying those that are still needed again".formatted(Count.of(lost, "blob")));
+          "missing or damaged packs held %s: copying those that are still needed again"
+              .formatted(Count.of(lost, "blob")));
     }
     packs = new PackWriter(files.place(), files::add);
   }
@@ -142,9 +143,13 @@ final class BlobCopy implements AutoCloseable {
   private void tell() {
     heartbeat.offer(
         () ->
-            "%s, %,d MiB copied so far%s".formatted(Count.of(count, "blob"),
+            "%s, %,d MiB copied so far%s"
+                .formatted(
+                    Count.of(count, "blob"),
                     packs.bytes() >> 20,
-                    unread() == 0 ? "" : "; %s cannot be read".formatted(Count.of(unread(), "blob"))));
+                    unread() == 0
+                        ? ""
+                        : "; %s cannot be read".formatted(Count.of(unread(), "blob"))));
   }
 
   /** Copies the blobs; returns when all that can be read are durable and listed. */

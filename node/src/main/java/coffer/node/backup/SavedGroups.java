@@ -70,7 +70,11 @@ public final class SavedGroups implements AutoCloseable {
       }
     }
     throw new IOException(
-        "backup " + manifest.id() + " has no bucket " + bucket + ": --backup selects another backup");
+        "backup "
+            + manifest.id()
+            + " has no bucket "
+            + bucket
+            + ": --backup selects another backup");
   }
 
   /** As {@link #index(Group)}, by the group's name. */

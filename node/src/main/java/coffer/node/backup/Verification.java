@@ -1,6 +1,5 @@
 package coffer.node.backup;
 
-import coffer.node.runtime.Count;
 import coffer.node.backup.format.BlobIds;
 import coffer.node.backup.format.BlobList;
 import coffer.node.backup.format.Manifest;
@@ -12,6 +11,7 @@ import coffer.node.backup.format.PlaceLock;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.resume.VerifiedFiles;
+import coffer.node.runtime.Count;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.node.runtime.scratch.ScratchTable;
 import java.io.IOException;
@@ -96,7 +96,8 @@ public final class Verification {
       var check = new Verification(new PlaceFiles(place, scratch), clock, report);
       if (check.earlier.count() > 0) {
         report.accept(
-            "resuming an interrupted verification: skipping %s".formatted(Count.of(check.earlier.count(), "file")));
+            "resuming an interrupted verification: skipping %s"
+                .formatted(Count.of(check.earlier.count(), "file")));
       }
       var readable = new ArrayList<String>();
       for (var id : ids) {
@@ -186,7 +187,8 @@ public final class Verification {
           }
         });
     bytes += reader.bytes();
-    var harm = found.size() == wanted.size() ? ", but everything that is needed has another copy" : "";
+    var harm =
+        found.size() == wanted.size() ? ", but everything that is needed has another copy" : "";
     damage.forEach("", (why, none) -> report.accept(why + harm));
   }
 
@@ -224,8 +226,13 @@ public final class Verification {
     var backup = "backup " + manifest.id();
     long never = lost.size() - lost.without(manifest.neverCopied(files)).size();
     problem(
-        "%s is missing %s%s".formatted(backup, Count.of(lost.size(), "blob"),
-                never == 0 ? "" : ", %,d of which no node had at the time of the backup".formatted(never)));
+        "%s is missing %s%s"
+            .formatted(
+                backup,
+                Count.of(lost.size(), "blob"),
+                never == 0
+                    ? ""
+                    : ", %,d of which no node had at the time of the backup".formatted(never)));
     var opened = keys.apply(manifest);
     if (opened.isPresent()) {
       var readable =

@@ -1,7 +1,7 @@
 package coffer.node.cli;
 
-import coffer.node.runtime.Count;
 import coffer.node.config.StartException;
+import coffer.node.runtime.Count;
 import coffer.node.start.AuditFolder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,5 @@
 package coffer.node.cli;
 
-import coffer.node.runtime.Count;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.backup.Backup;
@@ -12,6 +11,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +20,6 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,14 +46,16 @@ final class BackupCommand implements Runnable {
       paramLabel = "list|verify|prune",
       hideParamSyntax = true,
       description =
-          "list shows the backups, verify reads them and checks their checksums, prune deletes old ones")
+          "list shows the backups, verify reads them and checks their checksums, prune deletes old"
+              + " ones")
   private @Nullable String action;
 
   @Option(
       names = {"--to", "--from"},
       paramLabel = "PLACE",
       description =
-          "a folder or s3://BUCKET/PREFIX; credentials, region and endpoint are configured as for the AWS CLI")
+          "a folder or s3://BUCKET/PREFIX; credentials, region and endpoint are configured as for"
+              + " the AWS CLI")
   private @Nullable String place;
 
   @Option(
@@ -72,7 +73,8 @@ final class BackupCommand implements Runnable {
   @Option(
       names = "--root-key",
       paramLabel = "FILE",
-      description = "verify: copy of the root key, to list damaged objects by name if no node is running")
+      description =
+          "verify: copy of the root key, to list damaged objects by name if no node is running")
   private @Nullable String rootKey;
 
   @Option(names = "--keep", paramLabel = "N", description = "prune: keep the newest N backups")
@@ -98,9 +100,7 @@ final class BackupCommand implements Runnable {
             throw new StartException("coffer backup needs list, verify or prune, not " + action);
       }
     } catch (IOException failed) {
-      throw FileFailure.of(failed);
-    } catch (UncheckedIOException failed) {
-      throw FileFailure.of(Objects.requireNonNull(failed.getCause()));
+      throw new UncheckedIOException(failed);
     }
   }
 
@@ -114,7 +114,8 @@ final class BackupCommand implements Runnable {
             Clock.systemUTC(),
             BackupCommand::tell);
     System.out.println(
-        "coffer: backup %s in %s: %s, %s written".formatted(made.id(), named, Count.of(made.blobs(), "new blob"), size(made.bytes())));
+        "coffer: backup %s in %s: %s, %s written"
+            .formatted(made.id(), named, Count.of(made.blobs(), "new blob"), size(made.bytes())));
     tell("it needs root key " + made.fingerprint());
     tell(rootKeyAdvice(settings));
     if (!made.missing().isEmpty()) {
@@ -136,7 +137,8 @@ final class BackupCommand implements Runnable {
           case RootKeySource.Outside outside -> rootKeyIn(settings.data());
         };
     if (Files.exists(settings.data().resolve(RootKeys.WRAPPED_FILE))) {
-      return "the backup contains the sealed root key, and cannot be read without the external key of root-key-seal";
+      return "the backup contains the sealed root key, and cannot be read without the external key"
+          + " of root-key-seal";
     }
     return "the root key is not in the backup, which cannot be read without it: keep a copy of "
         + kept
@@ -190,10 +192,15 @@ final class BackupCommand implements Runnable {
       throw new StartException(
           "the backups in "
               + named
-              + " are damaged: the next backup copies the affected data again if the cluster still has it");
+              + " are damaged: the next backup copies the affected data again if the cluster still"
+              + " has it");
     }
     System.out.println(
-        "coffer: %s verified: %s, %s read".formatted(Count.of(found.backups(), "backup"), Count.of(found.blobs(), "blob"), size(found.bytes())));
+        "coffer: %s verified: %s, %s read"
+            .formatted(
+                Count.of(found.backups(), "backup"),
+                Count.of(found.blobs(), "blob"),
+                size(found.bytes())));
     tellKeys(named, ids);
   }
 
@@ -207,7 +214,8 @@ final class BackupCommand implements Runnable {
     byKey.forEach(
         (key, its) ->
             tell(
-                "root key %s is needed by %s (newest: %s)".formatted(key, Count.of(its.size(), "backup"), its.getLast())));
+                "root key %s is needed by %s (newest: %s)"
+                    .formatted(key, Count.of(its.size(), "backup"), its.getLast())));
   }
 
   private void prune(BackupPlace named) throws IOException {

@@ -1,9 +1,9 @@
 package coffer.node.cli;
 
-import coffer.node.runtime.Count;
 import coffer.node.backup.restore.BucketRestore.Request;
 import coffer.node.backup.restore.BucketRestore.Result;
 import coffer.node.config.StartException;
+import coffer.node.runtime.Count;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +38,8 @@ final class BucketRestoreOptions {
 
   @Option(
       names = "--with-keys",
-      description = "with --bucket: also restores the objects' KMS keys if the cluster does not have them")
+      description =
+          "with --bucket: also restores the objects' KMS keys if the cluster does not have them")
   private boolean withKeys;
 
   /** Empty for a whole backup. */
@@ -69,15 +70,29 @@ final class BucketRestoreOptions {
               + (same ? "" : ", without policy and lifecycle rules"));
     }
     lines.add(
-        "restored %s of %s from backup %s into %s; %,d already present".formatted(Count.of(result.restored(), "object or version", "objects and versions"), request.bucket(), backup, request.as(), result.there()));
+        "restored %s of %s from backup %s into %s; %,d already present"
+            .formatted(
+                Count.of(result.restored(), "object or version", "objects and versions"),
+                request.bucket(),
+                backup,
+                request.as(),
+                result.there()));
     if (result.kept() > 0) {
       lines.add(
-          "kept %s whose content differs from the backup%s".formatted(Count.of(result.kept(), "object"),
-                  request.overwrite() ? "" : ": use --overwrite to replace the content, or --as to restore into another bucket"));
+          "kept %s whose content differs from the backup%s"
+              .formatted(
+                  Count.of(result.kept(), "object"),
+                  request.overwrite()
+                      ? ""
+                      : ": use --overwrite to replace the content, or --as to restore into another"
+                          + " bucket"));
     }
     if (result.unversioned() > 0) {
       lines.add(
-          "%s not restored, because %s has no versioning".formatted(Count.of(result.unversioned(), "older version was", "older versions were"), request.as()));
+          "%s not restored, because %s has no versioning"
+              .formatted(
+                  Count.of(result.unversioned(), "older version was", "older versions were"),
+                  request.as()));
     }
     if (result.expiring() && result.restored() > 0) {
       lines.add("the objects keep their dates: the bucket's lifecycle rules may delete them soon");

@@ -57,6 +57,7 @@ final class CheckCommand implements Runnable {
     return new StartException(
         "no node serves "
             + data
-            + ", so nothing was checked: start it, or pass the folder of a running node with --data, and run this as the node's user");
+            + ", so nothing was checked: start it, or pass the folder of a running node with"
+            + " --data, and run this as the node's user");
   }
 }

@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.DataOption;
 import coffer.node.config.NearestName;
 import coffer.node.config.StartException;
@@ -28,7 +29,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  COFFER_ROOT_ACCESS_KEY_ID, COFFER_ROOT_SECRET_ACCESS_KEY",
       "                       credentials of the root user (default: generated at the first start)",
       "  COFFER_ROOT_PASSPHRASE",
-      "                       passphrase that protects the root key (default: a key file in the data folder)",
+      "                       passphrase that protects the root key (default: a key file in the"
+          + " data folder)",
       "  COFFER_SEAL_PIN, COFFER_SEAL_TOKEN",
       "                       PIN or token for the setting root-key-seal, if it is not in a file",
       "  COFFER_REGION        the region (default: us-east-1)",
@@ -186,7 +188,7 @@ public final class CofferCommand {
       }
       case MissingParameterException missing ->
           name(missing.getMissing().getFirst()) + " needs a value";
-      default -> String.valueOf(wrong.getMessage());
+      default -> Reason.of(wrong);
     };
   }
 

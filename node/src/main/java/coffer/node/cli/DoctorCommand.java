@@ -11,7 +11,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "doctor",
     description =
-        "Checks this machine, a data folder and its store, and reports problems and how to fix them.",
+        "Checks this machine, a data folder and its store, and reports problems and how to fix"
+            + " them.",
     sortOptions = false,
     usageHelpWidth = 100)
 final class DoctorCommand implements Runnable {

@@ -11,7 +11,8 @@ import picocli.CommandLine.Command;
     name = "lab",
     customSynopsis = "coffer lab COMMAND [OPTIONS]",
     description =
-        "Runs a local cluster and injects faults into its nodes, zones, disks and keys; see coffer lab --help.",
+        "Runs a local cluster and injects faults into its nodes, zones, disks and keys; see coffer"
+            + " lab --help.",
     usageHelpWidth = 100)
 final class LabCommand implements Runnable {
   @Override

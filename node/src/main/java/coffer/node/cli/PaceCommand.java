@@ -20,14 +20,17 @@ import picocli.CommandLine.Option;
 /** The command {@code coffer pace}. */
 @Command(
     name = "pace",
-    description = "Shows the rates of repair and scrub, and changes their limits until the next restart.",
+    description =
+        "Shows the rates of repair and scrub, and changes their limits until the next restart.",
     sortOptions = false,
     usageHelpWidth = 100)
 final class PaceCommand implements Runnable {
   @Option(
       names = "--repair-floor",
       paramLabel = "SIZE",
-      description = "minimum repair rate in bytes per second, regardless of client latency, for example 64MiB")
+      description =
+          "minimum repair rate in bytes per second, regardless of client latency, for example"
+              + " 64MiB")
   private @Nullable String repairFloor;
 
   @Option(
@@ -36,10 +39,16 @@ final class PaceCommand implements Runnable {
       description = "maximum repair rate in bytes per second")
   private @Nullable String repairCap;
 
-  @Option(names = "--scrub-floor", paramLabel = "SIZE", description = "minimum scrub rate in bytes per second")
+  @Option(
+      names = "--scrub-floor",
+      paramLabel = "SIZE",
+      description = "minimum scrub rate in bytes per second")
   private @Nullable String scrubFloor;
 
-  @Option(names = "--scrub-cap", paramLabel = "SIZE", description = "maximum scrub rate in bytes per second")
+  @Option(
+      names = "--scrub-cap",
+      paramLabel = "SIZE",
+      description = "maximum scrub rate in bytes per second")
   private @Nullable String scrubCap;
 
   @Option(

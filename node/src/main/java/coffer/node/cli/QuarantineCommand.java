@@ -1,15 +1,16 @@
 package coffer.node.cli;
 
-import coffer.node.runtime.Count;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.DurationText;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.KeptQuarantine;
 import coffer.node.storage.quarantine.QuarantineFile;
 import coffer.node.storage.quarantine.QuarantineList;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,7 +74,7 @@ final class QuarantineCommand implements Runnable {
         System.out.print(json ? StatusPage.json(listing(list)) + "\n" : text(listing(list), data));
       }
     } catch (IOException failed) {
-      throw FileFailure.of(failed);
+      throw new UncheckedIOException(failed);
     }
   }
 
@@ -83,7 +84,9 @@ final class QuarantineCommand implements Runnable {
       throw new StartException("no node is running in " + data + ": start it, then resume");
     }
     return list.paused()
-        ? "coffer: the sweep has resumed; " + Count.of(list.count(), "blob") + " will be deleted after the quarantine period"
+        ? "coffer: the sweep has resumed; "
+            + Count.of(list.count(), "blob")
+            + " will be deleted after the quarantine period"
         : "coffer: the sweep is not paused";
   }
 
@@ -122,7 +125,9 @@ final class QuarantineCommand implements Runnable {
       text.append("... --json prints %s\n".formatted(sample ? blobs.size() : "all"));
     }
     text.append(
-        "%s in quarantine%s written from %s to %s\n".formatted(Count.of(listing.count(), "blob"),
+        "%s in quarantine%s written from %s to %s\n"
+            .formatted(
+                Count.of(listing.count(), "blob"),
                 sample ? "; a sample of %d was".formatted(blobs.size()) : ",",
                 blobs.getFirst().written(),
                 blobs.getLast().written()));

@@ -14,7 +14,9 @@ import picocli.CommandLine.Option;
     name = "recover",
     description = {
       "Forms a new quorum after most voters of a group were permanently lost.",
-      "Start all surviving nodes, then run this on the data folder of one of them. On the folder of a node that refuses to start, it abandons the missing parts. It shows what may be lost and asks for confirmation."
+      "Start all surviving nodes, then run this on the data folder of one of them. On the folder of"
+          + " a node that refuses to start, it abandons the missing parts. It shows what may be"
+          + " lost and asks for confirmation."
     },
     sortOptions = false,
     usageHelpWidth = 100)

@@ -1,6 +1,5 @@
 package coffer.node.cli;
 
-import coffer.node.runtime.Count;
 import coffer.node.backup.format.Manifest;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.restore.BucketRestore;
@@ -11,10 +10,10 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -108,22 +107,27 @@ final class RestoreCommand implements Runnable {
       }
       var restored = restore(named, chosen);
       System.out.println(
-          "coffer: restored backup %s: %s, %s, %s".formatted(chosen, Count.of(restored.buckets(), "bucket"), Count.of(restored.objects(), "object"), Count.of(restored.blobs(), "blob")));
+          "coffer: restored backup %s: %s, %s, %s"
+              .formatted(
+                  chosen,
+                  Count.of(restored.buckets(), "bucket"),
+                  Count.of(restored.objects(), "object"),
+                  Count.of(restored.blobs(), "blob")));
       requireComplete(restored.leftOut(), restored.refused());
     } catch (IOException failed) {
-      throw FileFailure.of(failed);
-    } catch (UncheckedIOException failed) {
-      throw FileFailure.of(Objects.requireNonNull(failed.getCause()));
+      throw new UncheckedIOException(failed);
     }
   }
 
   private static void requireComplete(long leftOut, long refused) {
     if (leftOut + refused > 0) {
       throw new StartException(
-          "the restore is incomplete: %s left out as listed".formatted(Count.of(leftOut, "item was", "items were"))
+          "the restore is incomplete: %s left out as listed"
+                  .formatted(Count.of(leftOut, "item was", "items were"))
               + (refused == 0
                   ? ""
-                  : ", as well as %s that had been modified on disk".formatted(Count.of(refused, "index row"))));
+                  : ", as well as %s that had been modified on disk"
+                      .formatted(Count.of(refused, "index row"))));
     }
   }
 

@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "coffer root-credentials rotate [OPTIONS]",
     description = {
       "Replaces the generated root credentials on all nodes, and revokes their sessions.",
-      "The node must be running. The new credentials are in the file root-credentials in each data folder."
+      "The node must be running. The new credentials are in the file root-credentials in each data"
+          + " folder."
     },
     sortOptions = false,
     usageHelpWidth = 100)

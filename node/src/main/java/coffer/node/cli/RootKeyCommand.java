@@ -45,7 +45,8 @@ final class RootKeyCommand implements Runnable {
       names = "--from",
       paramLabel = "FILE",
       description =
-          "move: the previous configuration file, if it sets root-key-file or root-key-seal (default: the key in the data folder)")
+          "move: the previous configuration file, if it sets root-key-file or root-key-seal"
+              + " (default: the key in the data folder)")
   private @Nullable String from;
 
   @Option(

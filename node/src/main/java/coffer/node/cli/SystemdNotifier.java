@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
+import coffer.kms.stage.Reason;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -67,7 +68,7 @@ final class SystemdNotifier {
     try (var arena = Arena.ofConfined()) {
       send(arena, socket.get(), state);
     } catch (Throwable failed) {
-      LOG.warn("cannot report {} to systemd: {}", state, failed.toString());
+      LOG.warn("cannot report {} to systemd: {}", state, Reason.of(failed));
     }
   }
 

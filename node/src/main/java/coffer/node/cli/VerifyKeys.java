@@ -50,7 +50,8 @@ record VerifyKeys(
       return Optional.of(BackupKeys.of(new BackupRootKey(manifest, node.rootKey(), file).open()));
     } catch (IOException | StartException none) {
       report.accept(
-          "the names of these objects are encrypted: pass --data of a running node, or the root key as for coffer restore"
+          "the names of these objects are encrypted: pass --data of a running node, or the root key"
+              + " as for coffer restore"
               + (keyFile.isPresent() ? " (" + none.getMessage() + ")" : ""));
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package coffer.node.cluster;
 
+import coffer.kms.stage.Reason;
 import coffer.node.bucket.BucketActor;
 import coffer.node.bucket.BucketActor.Command;
 import coffer.node.bucket.BucketActor.Reply;
@@ -201,7 +202,7 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
           .toCompletableFuture()
           .get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException | InterruptedException failed) {
-      LOG.warn("cannot leave the zone's cluster cleanly: {}", failed.toString());
+      LOG.warn("cannot leave the zone's cluster cleanly: {}", Reason.of(failed));
     }
     freePorts();
   }

@@ -1,6 +1,7 @@
 package coffer.node.config;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ final class CheckedFile {
     try {
       properties.load(new StringReader(text));
     } catch (IllegalArgumentException malformed) {
-      throw new StartException(file + " is damaged: " + malformed.getMessage());
+      throw new StartException(file + " is damaged: " + Reason.of(malformed));
     }
     return properties;
   }

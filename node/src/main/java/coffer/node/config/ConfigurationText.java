@@ -2,6 +2,7 @@ package coffer.node.config;
 
 import coffer.kms.durable.ProcessUser;
 import coffer.kms.rootkey.SavedText;
+import coffer.kms.stage.Reason;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -80,7 +81,8 @@ final class ConfigurationText {
       throw new StartException(
           "the user " + ProcessUser.name() + " may not read the configuration file " + file);
     } catch (IOException failed) {
-      throw new StartException("cannot read the configuration file " + file + ": " + failed);
+      throw new StartException(
+          "cannot read the configuration file " + file + ": " + Reason.of(failed));
     }
   }
 

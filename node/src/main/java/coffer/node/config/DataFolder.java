@@ -2,6 +2,7 @@ package coffer.node.config;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.durable.ProcessUser;
+import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.runtime.mark.LaterVersionException;
 import coffer.node.runtime.mark.StoredVersion;
@@ -82,7 +83,7 @@ public final class DataFolder implements AutoCloseable {
           "the user %s may not use %s: as root, mkdir -p %s && chown -R %s %s"
               .formatted(user, denied.getFile(), path, user, path));
     } catch (IOException failed) {
-      throw new StartException("cannot use the data folder " + path + ": " + failed);
+      throw new StartException("cannot use the data folder " + path + ": " + Reason.of(failed));
     }
   }
 
@@ -94,7 +95,7 @@ public final class DataFolder implements AutoCloseable {
     try {
       identity.raiseVersion(path);
     } catch (IOException failed) {
-      throw new StartException("cannot upgrade the data folder " + path + ": " + failed);
+      throw new StartException("cannot upgrade the data folder " + path + ": " + Reason.of(failed));
     }
   }
 
@@ -116,7 +117,7 @@ public final class DataFolder implements AutoCloseable {
     } catch (StartException held) {
       return true;
     } catch (IOException failed) {
-      throw new StartException("cannot use the data folder " + path + ": " + failed.getMessage());
+      throw new StartException("cannot use the data folder " + path + ": " + Reason.of(failed));
     }
   }
 
@@ -164,7 +165,7 @@ public final class DataFolder implements AutoCloseable {
     try {
       requireKnown(path);
     } catch (IOException failed) {
-      throw new StartException("cannot read the data folder " + path + ": " + failed);
+      throw new StartException("cannot read the data folder " + path + ": " + Reason.of(failed));
     }
     return FolderIdentity.read(path);
   }
@@ -194,7 +195,7 @@ public final class DataFolder implements AutoCloseable {
               Boolean.parseBoolean(properties.getProperty("founds-region", "")),
               Boolean.parseBoolean(properties.getProperty("founds-zone", ""))));
     } catch (IOException | NumberFormatException failed) {
-      throw new StartException(file + " cannot be read: " + failed.getMessage());
+      throw new StartException(file + " cannot be read: " + Reason.of(failed));
     }
   }
 
@@ -210,7 +211,7 @@ public final class DataFolder implements AutoCloseable {
       CheckedFile.write(path.resolve("cluster"), properties);
     } catch (IOException failed) {
       throw new StartException(
-          "cannot save the node's place in the cluster in " + path + ": " + failed);
+          "cannot save the node's place in the cluster in " + path + ": " + Reason.of(failed));
     }
   }
 
@@ -232,7 +233,7 @@ public final class DataFolder implements AutoCloseable {
           ? Set.of(CheckedFile.load(file).getProperty("ids", "").split(" "))
           : Set.of();
     } catch (IOException failed) {
-      throw new StartException(file + " cannot be read: " + failed.getMessage());
+      throw new StartException(file + " cannot be read: " + Reason.of(failed));
     }
   }
 
@@ -248,7 +249,7 @@ public final class DataFolder implements AutoCloseable {
       CheckedFile.write(path.resolve("fenced"), properties);
     } catch (IOException failed) {
       throw new StartException(
-          "cannot save the fenced nodes in " + path + ": " + failed.getMessage());
+          "cannot save the fenced nodes in " + path + ": " + Reason.of(failed));
     }
   }
 
@@ -297,7 +298,7 @@ public final class DataFolder implements AutoCloseable {
       }
       DurableFile.forceFolder(tree.toAbsolutePath().resolveSibling(""));
     } catch (IOException failed) {
-      throw new StartException("cannot delete " + tree + ": " + failed);
+      throw new StartException("cannot delete " + tree + ": " + Reason.of(failed));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.config;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ record FolderIdentity(String cluster, String node, String zone) {
     try {
       return of(CheckedFile.load(file));
     } catch (IOException failed) {
-      throw new StartException(file + " cannot be read: " + failed.getMessage());
+      throw new StartException(file + " cannot be read: " + Reason.of(failed));
     }
   }
 

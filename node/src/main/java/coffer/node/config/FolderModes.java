@@ -1,6 +1,7 @@
 package coffer.node.config;
 
 import coffer.kms.rootkey.PrivateFile;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ final class FolderModes {
         Files.setPosixFilePermissions(file, mode);
       }
     } catch (IOException refused) {
-      LOG.warn("cannot restrict {} to its owner: {}", file, refused.toString());
+      LOG.warn("cannot restrict {} to its owner: {}", file, Reason.of(refused));
     }
   }
 }

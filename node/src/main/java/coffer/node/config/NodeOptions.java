@@ -48,7 +48,8 @@ public final class NodeOptions {
 
   @Option(
       names = "--tls",
-      description = "serves HTTPS with a certificate from the cluster's built-in certificate authority")
+      description =
+          "serves HTTPS with a certificate from the cluster's built-in certificate authority")
   private boolean tls;
 
   @Option(
@@ -57,15 +58,17 @@ public final class NodeOptions {
       description = "serves HTTPS with this certificate chain in PEM, reloaded when it changes")
   private @Nullable String certificateFile;
 
-  @Option(names = "--tls-key-file", paramLabel = "FILE", description = "private key of that certificate in PEM")
+  @Option(
+      names = "--tls-key-file",
+      paramLabel = "FILE",
+      description = "private key of that certificate in PEM")
   private @Nullable String keyFile;
 
   @Option(
       names = "--trusted-proxy",
       paramLabel = "CIDR",
       description =
-          "addresses of reverse proxies whose forwarding headers are trusted; may be"
-              + " repeated")
+          "addresses of reverse proxies whose forwarding headers are trusted; may be" + " repeated")
   private List<String> trustedProxies = new ArrayList<>();
 
   @Option(
@@ -98,7 +101,8 @@ public final class NodeOptions {
       names = "--cluster-id-file",
       paramLabel = "FILE",
       description =
-          "file outside the data folder in which the first start records that id, so that later starts can check it")
+          "file outside the data folder in which the first start records that id, so that later"
+              + " starts can check it")
   private @Nullable String clusterIdFile;
 
   @Option(

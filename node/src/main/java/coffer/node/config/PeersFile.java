@@ -1,5 +1,6 @@
 package coffer.node.config;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ record PeersFile(Path folder) {
       members.sort(Comparator.comparing(Member::nodeId));
       return members;
     } catch (IOException | IllegalArgumentException failed) {
-      throw new StartException(file + " cannot be read: " + failed.getMessage());
+      throw new StartException(file + " cannot be read: " + Reason.of(failed));
     }
   }
 
@@ -47,7 +48,8 @@ record PeersFile(Path folder) {
     try {
       CheckedFile.write(file(), properties);
     } catch (IOException failed) {
-      throw new StartException("cannot save the nodes of the cluster in " + folder + ": " + failed);
+      throw new StartException(
+          "cannot save the nodes of the cluster in " + folder + ": " + Reason.of(failed));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.config;
 
+import coffer.kms.stage.Reason;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ public record RootCredentials(Credentials credentials, Path file, boolean fresh)
 
   private static StartException notSaved(Path folder, IOException failed) {
     return new StartException(
-        "cannot read or save the root credentials in " + folder + ": " + failed);
+        "cannot read or save the root credentials in " + folder + ": " + Reason.of(failed));
   }
 
   private static String random(int characters) {

@@ -1,5 +1,6 @@
 package coffer.node.config;
 
+import coffer.kms.stage.Reason;
 import coffer.node.runtime.pace.PaceLimits;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +50,7 @@ public record UpkeepSettings(PaceLimits pace, long keptLogBytes) {
     try {
       return limits.with(change);
     } catch (IllegalArgumentException invalid) {
-      throw new StartException(group.orElseThrow().place() + ": " + invalid.getMessage());
+      throw new StartException(group.orElseThrow().place() + ": " + Reason.of(invalid));
     }
   }
 }

@@ -1,6 +1,7 @@
 package coffer.node.config;
 
 import coffer.http.s3.access.UserPolicies;
+import coffer.kms.stage.Reason;
 import coffer.policy.PolicySyntaxException;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class UserPolicyReview {
       try {
         Files.createFile(passed);
       } catch (IOException failed) {
-        throw new StartException("cannot use the data folder " + folder + ": " + failed);
+        throw new StartException("cannot use the data folder " + folder + ": " + Reason.of(failed));
       }
     }
   }

@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
@@ -49,7 +50,7 @@ final class BucketLists {
         .exceptionally(
             failure -> {
               LOG.warn(
-                  "bucket listing is incomplete, {} did not answer: {}", zone, failure.toString());
+                  "bucket listing is incomplete, {} did not answer: {}", zone, Reason.of(failure));
               return List.of();
             });
   }

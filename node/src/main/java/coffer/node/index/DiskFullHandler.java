@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.raft.LeadershipTransfer;
 import java.time.Duration;
@@ -62,7 +63,7 @@ final class DiskFullHandler implements AutoCloseable {
         try {
           check();
         } catch (RuntimeException failed) {
-          LOG.warn("cannot check free disk space: {}", failed.toString());
+          LOG.warn("cannot check free disk space: {}", Reason.of(failed));
         }
       }
     } catch (InterruptedException closing) {
@@ -80,7 +81,8 @@ final class DiskFullHandler implements AutoCloseable {
         && since(started, RESTART_AFTER)
         && logs.values().stream().anyMatch(ReplicatedLog::stoppedByFullDisk)) {
       restarting = true;
-      LOG.warn("the disk has room again; restarting the node, whose log stopped when it was full");
+      LOG.warn(
+          "the disk has free space again; restarting the node, whose log stopped when it was full");
       room.restart().run();
     }
   }

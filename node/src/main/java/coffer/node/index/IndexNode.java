@@ -1,6 +1,7 @@
 package coffer.node.index;
 
 import coffer.kms.ring.KeyRing;
+import coffer.kms.stage.Reason;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
@@ -212,7 +213,7 @@ public final class IndexNode implements AutoCloseable {
       opened.values().forEach(IndexRows::close);
       cache.close();
       if (RowDamage.in(e)) {
-        throw new DamagedLogException("the index is damaged: " + e.getMessage());
+        throw new DamagedLogException("the index is damaged: " + Reason.of(e));
       }
       throw e;
     }

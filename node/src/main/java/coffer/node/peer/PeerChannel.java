@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.Admission.Accepted;
 import coffer.node.peer.Admission.Handling;
 import coffer.node.peer.Admission.Turned;
@@ -307,7 +308,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
           .executor()
           .execute(() -> over(context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)));
     } catch (IOException | RuntimeException failed) {
-      LOG.debug("aborted an answer: {}", failed.toString());
+      LOG.debug("aborted an answer: {}", Reason.of(failed));
       channel.close();
     }
   }
@@ -370,7 +371,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    LOG.debug("closing a connection: {}", cause.toString());
+    LOG.debug("closing a connection: {}", Reason.of(cause));
     close(context);
   }
 }

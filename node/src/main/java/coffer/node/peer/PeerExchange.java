@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.tls.NodeTls;
 import java.io.IOException;
@@ -169,7 +170,7 @@ final class PeerExchange {
   }
 
   private String describe(Exception cause) {
-    return "node " + to.nodeId() + " at " + to.host() + ":" + to.port() + ": " + cause;
+    return "node " + to.nodeId() + " at " + to.host() + ":" + to.port() + ": " + Reason.of(cause);
   }
 
   private void abort() {

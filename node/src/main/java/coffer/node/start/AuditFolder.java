@@ -6,6 +6,7 @@ import coffer.audit.AuditVerification;
 import coffer.audit.AuditVerification.Report;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.stage.Reason;
 import coffer.logfile.Rotation;
 import coffer.node.cluster.rotation.AuditKeys;
 import coffer.node.config.DataFolder;
@@ -43,7 +44,7 @@ public final class AuditFolder {
     try (var rootKey = RootKeys.open(settings.rootKey(), folder.path())) {
       return AuditVerification.verify(AuditKeys.log(folder), AuditKeys.of(folder, rootKey));
     } catch (IOException failed) {
-      throw new StartException("cannot read the audit log: " + failed);
+      throw new StartException("cannot read the audit log: " + Reason.of(failed));
     }
   }
 }

@@ -9,6 +9,7 @@ import coffer.kms.actor.KmsActorClient;
 import coffer.kms.actor.OpenedKeys;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
@@ -227,7 +228,7 @@ final class ClientServices {
       stopWith.accept("file systems", folders);
       return Optional.of(folders.served());
     } catch (IOException failed) {
-      throw new StartException(String.valueOf(failed.getMessage()));
+      throw new StartException(Reason.of(failed));
     }
   }
 

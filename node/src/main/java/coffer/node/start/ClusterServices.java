@@ -1,6 +1,7 @@
 package coffer.node.start;
 
 import coffer.audit.AuditSource;
+import coffer.kms.stage.Reason;
 import coffer.node.backup.service.BackupService;
 import coffer.node.cluster.IndexCatchUp;
 import coffer.node.cluster.MembershipHandler;
@@ -233,7 +234,7 @@ final class ClusterServices implements AutoCloseable {
     try {
       index.flushRegion();
     } catch (RuntimeException failed) {
-      LOG.warn("cannot flush the region's rows: {}", failed.toString());
+      LOG.warn("cannot flush the region's rows: {}", Reason.of(failed));
     }
   }
 
@@ -289,7 +290,7 @@ final class ClusterServices implements AutoCloseable {
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     } catch (Exception failed) {
-      LOG.info("cannot announce this node to the cluster yet: {}", failed.toString());
+      LOG.info("cannot announce this node to the cluster yet: {}", Reason.of(failed));
       thread.schedule(this::announce, ANNOUNCE_PAUSE_MS, TimeUnit.MILLISECONDS);
     }
   }

@@ -1,6 +1,5 @@
 package coffer.node.start;
 
-import coffer.node.runtime.Count;
 import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.cluster.status.ClusterStatus;
@@ -13,6 +12,7 @@ import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.tls.TlsContexts;
+import coffer.node.runtime.Count;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -117,8 +117,8 @@ public final class Decommissioning {
       if (lost(status) > reportedLost) {
         reportedLost = lost(status);
         out.accept(
-            ("coffer: %s no intact copy on any node; \"coffer check\" lists the affected objects. If %s holds a damaged copy, it leaves once that object is"
-                    + " deleted")
+            ("coffer: %s no intact copy on any node; \"coffer check\" lists the affected objects."
+                    + " If %s holds a damaged copy, it leaves once that object is deleted")
                 .formatted(Count.of(reportedLost, "blob has", "blobs have"), nodeId));
       }
       if (left == 0) {

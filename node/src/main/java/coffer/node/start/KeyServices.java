@@ -18,6 +18,7 @@ import coffer.kms.key.KmsCallListener;
 import coffer.kms.key.RootKeySealer;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.service.KmsService;
+import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.node.cluster.credentials.RootCredentialsRow;
 import coffer.node.cluster.credentials.RootUser;
@@ -215,7 +216,7 @@ final class KeyServices {
       stopWith.accept("audit log", opened);
       return opened;
     } catch (IOException failed) {
-      throw new StartException("cannot open the audit log: " + failed);
+      throw new StartException("cannot open the audit log: " + Reason.of(failed));
     }
   }
 
@@ -252,7 +253,7 @@ final class KeyServices {
       stopWith.accept("access log", log);
       return Optional.of(log);
     } catch (IOException failed) {
-      throw new StartException("cannot open the access log: " + failed);
+      throw new StartException("cannot open the access log: " + Reason.of(failed));
     }
   }
 

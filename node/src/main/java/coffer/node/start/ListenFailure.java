@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 
 /** The explanation of a port that cannot be opened, with its remedy. */
@@ -11,7 +12,7 @@ final class ListenFailure {
     while (root.getCause() != null) {
       root = root.getCause();
     }
-    var message = String.valueOf(root.getMessage());
+    var message = Reason.of(root);
     return new StartException(
         "cannot listen on " + host + ":" + port + ": " + message + remedy(message));
   }

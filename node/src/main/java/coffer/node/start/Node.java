@@ -2,6 +2,7 @@ package coffer.node.start;
 
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.stage.Reason;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
@@ -173,7 +174,7 @@ public final class Node implements AutoCloseable {
       try {
         part.stop.close();
       } catch (Exception failed) {
-        LOG.warn("{} did not stop cleanly: {}", part.name, failed.toString());
+        LOG.warn("{} did not stop cleanly: {}", part.name, Reason.of(failed));
       }
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
       if (seconds >= SLOW_STOP_S) {

@@ -53,7 +53,9 @@ final class NodeMetrics {
   /** Registers the cache of KMS keys. */
   static void register(Metrics metrics, OpenedKeys opened) {
     metrics.counter(
-        "coffer_key_cache_hits_total", "Uses of KMS keys that were served from the cache.", opened::hits);
+        "coffer_key_cache_hits_total",
+        "Uses of KMS keys that were served from the cache.",
+        opened::hits);
     metrics.counter(
         "coffer_key_cache_misses_total",
         "Uses of KMS keys that the key service had to decrypt first.",

@@ -1,6 +1,7 @@
 package coffer.node.start;
 
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.stage.Reason;
 import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.cluster.rotation.FolderRotation;
 import coffer.node.config.DataFolder;
@@ -86,7 +87,7 @@ record OpenedFolder(
       return FreeSpace.of(folder);
     } catch (IOException failed) {
       throw new StartException(
-          "cannot determine the size of the disk of " + folder + ": " + failed);
+          "cannot determine the size of the disk of " + folder + ": " + Reason.of(failed));
     }
   }
 }

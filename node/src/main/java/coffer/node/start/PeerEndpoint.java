@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.kms.stage.Reason;
 import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.cluster.status.ClusterStatusSource;
@@ -153,7 +154,7 @@ final class PeerEndpoint implements AutoCloseable {
     try {
       return RatisServer.peerId(raft(folder));
     } catch (IOException failed) {
-      throw new StartException("cannot store the Raft peer id: " + failed);
+      throw new StartException("cannot store the Raft peer id: " + Reason.of(failed));
     }
   }
 

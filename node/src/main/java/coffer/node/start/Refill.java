@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.config.part.Flaw;
@@ -78,7 +79,7 @@ final class Refill {
       parts.discard(Part.LOG);
       parts.discard(Part.INDEX);
     } catch (IOException failed) {
-      throw new StartException(why + "; cannot empty log and index: " + failed.getMessage());
+      throw new StartException(why + "; cannot empty log and index: " + Reason.of(failed));
     }
     peering.announceNewReplicas();
   }

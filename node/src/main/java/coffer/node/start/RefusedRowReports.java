@@ -50,7 +50,12 @@ final class RefusedRowReports implements Consumer<RefusedRow> {
     if (!reported.add(row)) {
       return;
     }
-    LOG.error("refused an index row that fails authentication: {}", row);
+    LOG.error(
+        "refused an index row that fails authentication: {} {} (group {}, bucket {})",
+        row.kind(),
+        row.name(),
+        row.group(),
+        row.bucketId());
     try {
       audit.record(record(row));
     } catch (IllegalStateException closing) {

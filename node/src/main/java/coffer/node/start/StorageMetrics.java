@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.node.config.StartException;
 import coffer.node.index.IndexNode.Replica;
@@ -26,7 +27,8 @@ final class StorageMetrics {
     databases(metrics, base);
     metrics.gauge(
         "coffer_disk_direct_writes",
-        "Whether large objects are written with direct I/O, as chosen by a measurement at the first start.",
+        "Whether large objects are written with direct I/O, as chosen by a measurement at the first"
+            + " start.",
         () -> directWrites(base));
     metrics.gauge(
         "coffer_index_cache_bytes",
@@ -56,7 +58,7 @@ final class StorageMetrics {
     try {
       disk = Files.getFileStore(folder);
     } catch (IOException failed) {
-      throw new StartException("cannot determine the disk of " + folder + ": " + failed);
+      throw new StartException("cannot determine the disk of " + folder + ": " + Reason.of(failed));
     }
     metrics.gauge(
         "coffer_disk_free_bytes",

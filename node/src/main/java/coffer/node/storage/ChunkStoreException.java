@@ -1,5 +1,6 @@
 package coffer.node.storage;
 
+import coffer.kms.stage.Reason;
 import coffer.node.storage.journal.DamagedJournalException;
 import java.io.IOException;
 import org.rocksdb.RocksDBException;
@@ -33,7 +34,7 @@ public final class ChunkStoreException extends RuntimeException {
   }
 
   private ChunkStoreException(Kind kind, Exception cause) {
-    super(cause.getMessage(), cause);
+    super(Reason.of(cause), cause);
     this.kind = kind;
   }
 

@@ -263,7 +263,8 @@ final class PruneDamageTest {
     place.delete(copy(TWO, 1).iterator().next());
     backup("b", TWO);
     var refused = assertThrows(IOException.class, () -> prune(1));
-    assertTrue(String.valueOf(refused.getMessage()).contains("backup b would stay and is damaged"));
+    assertTrue(
+        String.valueOf(refused.getMessage()).contains("backup b would be kept and is damaged"));
     assertEquals(List.of("a", "b"), Manifest.ids(place));
   }
 

@@ -166,7 +166,7 @@ public final class NodeKeeper implements AutoCloseable {
     synchronized void check() {
       if (down == 0 && !cluster.alive(node) && System.nanoTime() - startedAt > STARTS_APART_NS) {
         try {
-          System.out.println("lab: " + node + " has ended and is started again");
+          System.out.println("lab: " + node + " exited and is being restarted");
           start();
         } catch (IOException failed) {
           System.out.println("lab: " + failed.getMessage());

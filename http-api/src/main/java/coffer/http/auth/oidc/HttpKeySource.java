@@ -3,6 +3,7 @@ package coffer.http.auth.oidc;
 import coffer.http.error.S3Errors;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
+import coffer.kms.stage.Reason;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -117,7 +118,7 @@ final class HttpKeySource implements ProviderKeyCache.KeySource {
     if (failure instanceof TimeoutException) {
       return "it did not answer in time";
     }
-    return failure.getMessage() == null ? "it cannot be reached" : failure.getMessage();
+    return failure.getMessage() == null ? "it cannot be reached" : Reason.of(failure);
   }
 
   private static IamException failed(String reason) {

@@ -259,7 +259,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
     long left = undelivered();
     if (left > 0) {
       lost.addAndGet(left);
-      LOG.warn("{} lines of access logs could not be delivered and are lost", left);
+      LOG.warn("access log lines lost because they could not be delivered: {}", left);
     }
   }
 
@@ -282,7 +282,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
     thread.shutdown();
     try {
       if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("some access logs were not delivered before the end");
+        LOG.warn("some access logs were not delivered before the shutdown");
         thread.shutdownNow();
       }
     } catch (InterruptedException interrupted) {

@@ -126,7 +126,7 @@ public final class TrailEndpoint {
       return trail.lookUp(asked.query(accounts), asked.token());
     } catch (IllegalArgumentException noToken) {
       throw new TrailException(
-          Code.InvalidNextTokenException, "NextToken is none that LookupEvents has returned.");
+          Code.InvalidNextTokenException, "NextToken was not returned by LookupEvents.");
     }
   }
 
@@ -134,7 +134,8 @@ public final class TrailEndpoint {
     return switch (failure) {
       case TrailException refused -> refused;
       case AuditBusyException busy ->
-          new TrailException(Code.ThrottlingException, "Too many searches wait. Try again later.");
+          new TrailException(
+              Code.ThrottlingException, "Too many searches are waiting. Try again later.");
       default -> throw new IllegalStateException("cannot search the audit log", failure);
     };
   }

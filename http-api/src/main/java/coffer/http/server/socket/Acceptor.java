@@ -1,5 +1,6 @@
 package coffer.http.server.socket;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -76,7 +77,7 @@ public final class Acceptor {
       Handler handler)
       throws IOException {
     if (address.isUnresolved()) {
-      throw new UnknownHostException("Unresolved address");
+      throw new UnknownHostException(address.getHostString());
     }
     var port = ServerSocketChannel.open();
     try {
@@ -123,7 +124,7 @@ public final class Acceptor {
       var client = (InetSocketAddress) socket.getRemoteAddress();
       return handler.serve(client, new SocketStage(selector, socket));
     } catch (IOException gone) {
-      LOG.debug("a connection ended at once: {}", gone.toString());
+      LOG.debug("a connection ended at once: {}", Reason.of(gone));
     } catch (RuntimeException failed) {
       LOG.error("cannot serve a connection", failed);
     }

@@ -1,5 +1,6 @@
 package coffer.http.server.socket;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.CancelledKeyException;
@@ -86,7 +87,7 @@ public final class SocketSelector implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException failed) {
-      LOG.debug("cannot close a socket: {}", failed.toString());
+      LOG.debug("cannot close a socket: {}", Reason.of(failed));
     }
     wake();
   }
@@ -158,7 +159,7 @@ public final class SocketSelector implements AutoCloseable {
     try (selector) {
       List.copyOf(selector.keys()).forEach(key -> close(key.channel()));
     } catch (IOException | ClosedSelectorException failed) {
-      LOG.debug("cannot close the selector: {}", failed.toString());
+      LOG.debug("cannot close the selector: {}", Reason.of(failed));
     }
   }
 }

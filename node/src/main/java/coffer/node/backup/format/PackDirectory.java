@@ -1,5 +1,6 @@
 package coffer.node.backup.format;
 
+import coffer.kms.stage.Reason;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.storage.disk.ChunkLayout;
@@ -193,7 +194,7 @@ public final class PackDirectory {
       }
     } catch (IOException failed) {
       PlaceFiles.requireDamage(failed);
-      return Optional.of(String.valueOf(failed.getMessage()));
+      return Optional.of(Reason.of(failed));
     }
     return name.equals(FOLDER + "/" + HexFormat.of().formatHex(digest.digest()))
         ? Optional.empty()

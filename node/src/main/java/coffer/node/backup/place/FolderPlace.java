@@ -1,6 +1,7 @@
 package coffer.node.backup.place;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public record FolderPlace(Path root) implements BackupPlace {
         out.write(rest);
       }
     } catch (IOException full) {
-      throw new IOException("cannot write to " + root + ": " + full.getMessage(), full);
+      throw new IOException("cannot write to " + root + ": " + Reason.of(full), full);
     }
   }
 

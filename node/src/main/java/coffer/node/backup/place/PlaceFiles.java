@@ -108,7 +108,9 @@ public final class PlaceFiles {
       place.write(finding(file), (file + " is damaged\n").getBytes(StandardCharsets.UTF_8));
       return sentence;
     } catch (IOException readOnly) {
-      return sentence + " (this could not be recorded there: delete the file, or later backups will rely on it)";
+      return sentence
+          + " (this could not be recorded there: delete the file, or later backups will rely on"
+          + " it)";
     }
   }
 

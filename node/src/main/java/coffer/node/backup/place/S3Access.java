@@ -1,5 +1,6 @@
 package coffer.node.backup.place;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import java.net.URI;
@@ -57,7 +58,8 @@ record S3Access(
         return of(environment, firstFound(), profile);
       }
       if (profile.isEmpty()) {
-        throw new StartException("AWS_PROFILE: the AWS configuration files have no profile " + named.get());
+        throw new StartException(
+            "AWS_PROFILE: the AWS configuration files have no profile " + named.get());
       }
       // Not the chain, which would go on to the machine's role when the profile fails.
       var credentials =
@@ -66,7 +68,7 @@ record S3Access(
       return of(environment, credentials, profile);
     } catch (SdkException | IllegalArgumentException | IllegalStateException unusable) {
       throw new StartException(
-          "the AWS profile " + named.orElse("default") + " is unusable: " + unusable.getMessage());
+          "the AWS profile " + named.orElse("default") + " is unusable: " + Reason.of(unusable));
     }
   }
 

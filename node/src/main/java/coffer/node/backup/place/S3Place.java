@@ -1,12 +1,12 @@
 package coffer.node.backup.place;
 
+import coffer.kms.stage.Reason;
 import coffer.node.backup.place.S3Clients.Patience;
 import coffer.node.config.StartException;
 import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -67,7 +67,7 @@ public final class S3Place implements BackupPlace {
     try {
       client = S3Clients.of(access, patience);
     } catch (SdkException | IllegalArgumentException malformed) {
-      throw new StartException("the AWS settings are invalid: " + malformed.getMessage());
+      throw new StartException("the AWS settings are invalid: " + Reason.of(malformed));
     }
   }
 
@@ -214,10 +214,9 @@ public final class S3Place implements BackupPlace {
     }
     if (UnlessUntrusted.isUntrusted(failed)) {
       return "its certificate is not trusted: %s. Set AWS_CA_BUNDLE to a PEM file with its certificate authority"
-          .formatted(cause.getMessage());
+          .formatted(Reason.of(cause));
     }
-    return (cause instanceof UnknownHostException ? "unknown host " : "the store fails: ")
-        + cause.getMessage();
+    return Reason.of(cause);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package coffer.node.backup.restore;
 
-import coffer.node.runtime.Count;
 import coffer.node.backup.NodeConnection;
 import coffer.node.backup.SavedGroups;
 import coffer.node.backup.format.BlobIds;
@@ -11,6 +10,7 @@ import coffer.node.backup.format.PackedBlob;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.service.NodeCall;
 import coffer.node.backup.service.NodeCall.Chunk;
+import coffer.node.runtime.Count;
 import coffer.node.runtime.pace.Heartbeat;
 import coffer.node.runtime.scratch.ScratchTable;
 import java.io.ByteArrayOutputStream;

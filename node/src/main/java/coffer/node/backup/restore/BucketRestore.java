@@ -162,7 +162,8 @@ public final class BucketRestore {
           var unused =
               UnusedIds.take(
                       FrozenIndexes.isOwn(data) ? data : scratch.folder(), attempt, clock.millis())
-                  .orElseThrow(() -> new IOException("another command is restoring these objects"))) {
+                  .orElseThrow(
+                      () -> new IOException("another command is restoring these objects"))) {
 
         var files = new PlaceFiles(place, scratch);
         try (var groups = new SavedGroups(files, node)) {

@@ -1,6 +1,5 @@
 package coffer.node.backup.restore;
 
-import coffer.node.runtime.Count;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.HeldGarbage;
 import coffer.node.backup.NodeConnection;
@@ -17,6 +16,7 @@ import coffer.node.backup.service.RestoreMark;
 import coffer.node.backup.service.RestoreMark.Position;
 import coffer.node.backup.service.RestoreMark.Progress;
 import coffer.node.index.SavedIndex;
+import coffer.node.runtime.Count;
 import coffer.node.runtime.scratch.Scratch;
 import java.io.IOException;
 import java.nio.ByteBuffer;

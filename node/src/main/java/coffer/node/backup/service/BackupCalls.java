@@ -34,7 +34,8 @@ final class BackupCalls {
       "start the nodes that are down, or use coffer recover if they are permanently lost";
   private static final String NOT_WRITTEN = "the rows were not written";
   private static final String OVERTAKEN =
-      "another command or a client has written to this cluster in the meantime: this restore has stopped";
+      "another command or a client has written to this cluster in the meantime: this restore has"
+          + " stopped";
 
   private final BackupService.Dependencies node;
   private final GarbageHold hold;

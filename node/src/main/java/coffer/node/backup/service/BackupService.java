@@ -1,6 +1,7 @@
 package coffer.node.backup.service;
 
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.FolderSocket;
@@ -115,7 +116,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       return Optional.of(FolderSocket.listen(data));
     } catch (IOException | UnsupportedOperationException failed) {
       LOG.warn(
-          "coffer backup cannot reach this node: no socket in {}: {}", data, failed.toString());
+          "coffer backup cannot reach this node: no socket in {}: {}", data, Reason.of(failed));
       return Optional.empty();
     }
   }
@@ -151,7 +152,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
           connection.close();
         }
       } catch (IOException closed) {
-        LOG.debug("no further backups: {}", closed.toString());
+        LOG.debug("no further backups: {}", Reason.of(closed));
       }
     }
   }
@@ -167,7 +168,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       } catch (InterruptedException stopping) {
         return;
       } catch (IOException | RuntimeException failed) {
-        LOG.warn("cannot delete the temporary files of a backup: {}", failed.toString());
+        LOG.warn("cannot delete the temporary files of a backup: {}", Reason.of(failed));
       }
     }
   }
@@ -191,7 +192,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     } catch (EOFException ended) {
       LOG.debug("a backup's connection ended");
     } catch (IOException broken) {
-      LOG.debug("a backup's connection broke: {}", broken.toString());
+      LOG.debug("a backup's connection broke: {}", Reason.of(broken));
     } finally {
       connections.remove(connection);
     }
@@ -214,8 +215,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
 
   private static String reason(Exception failed) {
     return switch (StageFailure.cause(failed)) {
-      case StoreException refused -> String.valueOf(refused.getMessage());
-      case IOException broken -> String.valueOf(broken.getMessage());
+      case StoreException _, IOException _ -> Reason.of(failed);
       default -> {
         LOG.error("a call of a backup failed", failed);
         yield "an internal error occurred on the node: see its log";
@@ -229,7 +229,8 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     try {
       return CompletableFuture.supplyAsync(() -> answerTo(call), threads);
     } catch (RejectedExecutionException busy) {
-      return CompletableFuture.completedStage(new Answer.Refused(429, "too many backups are running"));
+      return CompletableFuture.completedStage(
+          new Answer.Refused(429, "too many backups are running"));
     }
   }
 
@@ -237,7 +238,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     try (var restored = calls.restoredBlobs()) {
       return new Answer.Whole(calls.execute(call.body(), restored));
     } catch (IOException | PeerException failed) {
-      LOG.warn("a call of a backup failed: {}", failed.toString());
+      LOG.warn("a call of a backup failed: {}", Reason.of(failed));
       return new Answer.Refused(409, reason(failed));
     }
   }

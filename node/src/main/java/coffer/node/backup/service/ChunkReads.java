@@ -94,7 +94,8 @@ public record ChunkReads(LocalBlobs local, Optional<Others> cluster) {
 
   private static Set<String> whole(List<String> blobs, CompletionStage<int[]> held)
       throws IOException {
-    var chunks = BackupCalls.done(held.exceptionally(failed -> new int[0]), "a node does not respond");
+    var chunks =
+        BackupCalls.done(held.exceptionally(failed -> new int[0]), "a node does not respond");
     var whole = new HashSet<String>();
     for (int at = 0; at < chunks.length; at++) {
       if (chunks[at] > 0) {

@@ -59,7 +59,9 @@ public final class NodeSecrets {
         .findFirst()
         .map(NodeSecrets::new)
         .orElseThrow(
-            () -> new IOException("this node does not have root key " + RootKey.fingerprint(recognition)));
+            () ->
+                new IOException(
+                    "this node does not have root key " + RootKey.fingerprint(recognition)));
   }
 
   /** The key of one file of a backup. */

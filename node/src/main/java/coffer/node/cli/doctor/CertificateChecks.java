@@ -1,5 +1,6 @@
 package coffer.node.cli.doctor;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.peer.tls.TlsException;
 import java.time.Instant;
@@ -14,7 +15,7 @@ final class CertificateChecks {
     try {
       certificate.open(now);
     } catch (TlsException unusable) {
-      return Finding.problem(SUBJECT, String.valueOf(unusable.getMessage()));
+      return Finding.problem(SUBJECT, Reason.of(unusable));
     }
     return certificate.state().expiring()
         ? Finding.warning(SUBJECT, "it expires at " + certificate.end() + ": renew it")

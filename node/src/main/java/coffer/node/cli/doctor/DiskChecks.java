@@ -60,7 +60,8 @@ final class DiskChecks {
     var free = "%.1f GiB free".formatted((double) disk.usableBytes() / (1L << 30));
     return disk.usableBytes() < Math.min(FREE_BYTES, disk.totalBytes() / 2)
         ? Finding.warning(
-            "space", free + ": writes are refused when only 1 GiB is left, or a quarter of a small disk")
+            "space",
+            free + ": writes are refused when only 1 GiB is left, or a quarter of a small disk")
         : Finding.ok("space", free);
   }
 }

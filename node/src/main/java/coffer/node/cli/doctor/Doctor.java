@@ -1,5 +1,6 @@
 package coffer.node.cli.doctor;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
 import coffer.node.runtime.machine.Machine;
 import java.io.IOException;
@@ -31,7 +32,7 @@ public final class Doctor {
         findings.add(Finding.ok("data folder", data + " is created at the first start"));
       }
     } catch (IOException failed) {
-      findings.add(Finding.problem("data folder", "cannot be used: " + failed));
+      findings.add(Finding.problem("data folder", "cannot be used: " + Reason.of(failed)));
     }
     return findings;
   }

@@ -3,6 +3,7 @@ package coffer.node.cli.doctor;
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -44,7 +45,7 @@ final class FolderChecks {
                       PeerChecks.of(
                           folder.peers(), folder.nodeId(), folder.clusterId(), authority)));
     } catch (StartException | TlsException unusable) {
-      findings.add(Finding.problem(SUBJECT, String.valueOf(unusable.getMessage())));
+      findings.add(Finding.problem(SUBJECT, Reason.of(unusable)));
     }
     return findings;
   }
@@ -79,7 +80,8 @@ final class FolderChecks {
       return Files.exists(settings.data().resolve(RootKeys.GENERATED_FILE))
           ? Finding.warning(
               subject,
-              "it is in the data folder, so anyone with a copy of the folder can decrypt it. Use coffer root-key move to store it elsewhere")
+              "it is in the data folder, so anyone with a copy of the folder can decrypt it. Use"
+                  + " coffer root-key move to store it elsewhere")
           : Finding.ok(subject, "matches the data folder");
     } catch (RootKeyException refused) {
       return Finding.problem(subject, String.valueOf(refused.getMessage()));

@@ -56,8 +56,8 @@ final class MachineChecks {
         : Finding.warning(
             "memory",
             size
-                + ": 2 GiB is recommended; with less, a node accepts fewer connections and caches fewer"
-                + " rows");
+                + ": 2 GiB is recommended; with less, a node accepts fewer connections and caches"
+                + " fewer rows");
   }
 
   private static Finding swap(boolean swap) {

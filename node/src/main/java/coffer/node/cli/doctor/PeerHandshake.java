@@ -1,5 +1,6 @@
 package coffer.node.cli.doctor;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
@@ -38,7 +39,7 @@ record PeerHandshake(NodeTrust trust, Duration timeout) {
     } catch (IOException failed) {
       return Optional.of(
           "does not answer ("
-              + failed.getMessage()
+              + Reason.of(failed)
               + "): start that node, or open three ports from "
               + member.port()
               + " in the firewall");
@@ -56,7 +57,8 @@ record PeerHandshake(NodeTrust trust, Duration timeout) {
           .map(found -> "is another node, " + found + ": give each its own address and ports");
     } catch (SocketTimeoutException silent) {
       return Optional.of(
-          "accepts connections but does not respond: check that node's log, and whether a proxy is in front of it");
+          "accepts connections but does not respond: check that node's log, and whether a proxy is"
+              + " in front of it");
     } catch (IOException refused) {
       return Optional.of(reason(refused));
     }
@@ -85,14 +87,14 @@ record PeerHandshake(NodeTrust trust, Duration timeout) {
     }
     if (untrusted != null) {
       return "has a certificate that nodes of this cluster do not trust ("
-          + untrusted.getMessage()
+          + Reason.of(untrusted)
           + "): it belongs to another cluster, or its --cluster-host has changed";
     }
     return refused instanceof SSLException
         ? "does not answer as a node ("
-            + refused.getMessage()
+            + Reason.of(refused)
             + "): another program has that port, or a proxy is in front of it"
-        : "closes the connection (" + refused.getMessage() + "): check that node's log";
+        : "closes the connection (" + Reason.of(refused) + "): check that node's log";
   }
 
   private static <T extends Throwable> @Nullable T cause(Throwable failure, Class<T> type) {

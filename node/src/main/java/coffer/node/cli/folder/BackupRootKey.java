@@ -73,8 +73,8 @@ public final class BackupRootKey {
         throw new StartException(
             "backup "
                 + manifest.id()
-                + " was made with a root key that was not sealed by an external key: restore it with that key,"
-                + " then use coffer root-key move; nothing was written");
+                + " was made with a root key that was not sealed by an external key: restore it"
+                + " with that key, then use coffer root-key move; nothing was written");
       }
       DurableFile.replace(folder.resolve(RootKeys.WRAPPED_FILE), content);
     }

@@ -114,7 +114,8 @@ public final class FolderRestore {
       return result;
     } catch (IOException | RuntimeException failed) {
       if (resumable) {
-        progress.accept(data + " keeps the data restored so far: run the same command again to resume");
+        progress.accept(
+            data + " keeps the data restored so far: run the same command again to resume");
         throw failed;
       }
       restore.empty();

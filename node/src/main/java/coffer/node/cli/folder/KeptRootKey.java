@@ -7,6 +7,7 @@ import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ record KeptRootKey(Path copy, String name) {
     try {
       return PrivateFile.read(copy, RootKeys.FILE_BYTES_MAX);
     } catch (IOException failed) {
-      throw new StartException("--root-key " + copy + " cannot be read: " + failed);
+      throw new StartException("--root-key " + copy + " cannot be read: " + Reason.of(failed));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.cluster.census;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.placement.Placement;
@@ -82,7 +83,7 @@ final class Agreements {
         byNode.merge(answer.getKey(), answer.getValue().get(), Agreement::or);
       } catch (ExecutionException failed) {
         LOG.debug(
-            "node {} is asked for each blob: {}", answer.getKey().nodeId(), failed.toString());
+            "node {} is asked for each blob: {}", answer.getKey().nodeId(), Reason.of(failed));
       }
     }
   }

@@ -1,5 +1,6 @@
 package coffer.node.cluster.census;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.GroupRows;
 import coffer.node.peer.Member;
 import java.time.Duration;
@@ -121,7 +122,7 @@ public final class CensusTaker implements AutoCloseable {
     try {
       census = count(order);
     } catch (RuntimeException failed) {
-      LOG.warn("cannot count the blobs of {}: {}", group(), failed.getMessage());
+      LOG.warn("cannot count the blobs of {}: {}", group(), Reason.of(failed));
       last = Optional.empty();
       return rows.damage() == GroupRows.Damage.LASTING ? AFTER_DAMAGE : PAUSE_MIN;
     }

@@ -98,7 +98,9 @@ public final class CheckReport implements CheckEvent.Sink {
       return Optional.of(found);
     }
     notes.println(
-        "coffer: " + found + (question.deep() ? "" : " according to the nodes; --deep reads all data"));
+        "coffer: "
+            + found
+            + (question.deep() ? "" : " according to the nodes; --deep reads all data"));
     return Optional.empty();
   }
 

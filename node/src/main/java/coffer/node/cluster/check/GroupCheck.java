@@ -1,5 +1,6 @@
 package coffer.node.cluster.check;
 
+import coffer.kms.stage.Reason;
 import coffer.node.cluster.census.Holders;
 import coffer.node.cluster.census.Holding;
 import coffer.node.cluster.check.CheckEvent.Cause;
@@ -78,7 +79,7 @@ final class GroupCheck {
   }
 
   private void unread(String what, RuntimeException failed) throws IOException {
-    LOG.warn("a check cannot read {}: {}", what, failed.toString());
+    LOG.warn("a check cannot read {}: {}", what, Reason.of(failed));
     sink.accept(
         new CheckEvent.Gap(
             "cannot read %s from the index: %s"

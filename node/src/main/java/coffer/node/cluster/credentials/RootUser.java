@@ -1,5 +1,6 @@
 package coffer.node.cluster.credentials;
 
+import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
@@ -79,7 +80,7 @@ public final class RootUser implements AutoCloseable {
     var next = RootCredentials.generate();
     try {
       if (!row.write(next).toCompletableFuture().join()) {
-        return new Rotation.Failed("another rotation came between: run the command again");
+        return new Rotation.Failed("another rotation ran at the same time: run the command again");
       }
     } catch (CompletionException failed) {
       return new Rotation.Failed(
@@ -94,7 +95,7 @@ public final class RootUser implements AutoCloseable {
     try {
       save();
     } catch (StartException unsaved) {
-      return new Rotation.Failed("the old credentials have ended, but " + unsaved.getMessage());
+      return new Rotation.Failed("the old credentials are revoked, but " + Reason.of(unsaved));
     }
     return new Rotation.Done(next.accessKeyId(), everywhere);
   }

@@ -14,7 +14,8 @@ public sealed interface Rotation {
   Rotation OF_ENVIRONMENT =
       new Failed(
           "nothing was changed: this node has its root credentials from its environment. Change"
-              + " COFFER_ROOT_ACCESS_KEY_ID and COFFER_ROOT_SECRET_ACCESS_KEY, and restart the nodes one at a time");
+              + " COFFER_ROOT_ACCESS_KEY_ID and COFFER_ROOT_SECRET_ACCESS_KEY, and restart the"
+              + " nodes one at a time");
 
   /**
    * @param everywhere false if a node did not answer

@@ -45,7 +45,8 @@ public final class HealthMetrics {
         () -> health.recent().map(status -> blobs(status.blobs())).orElse(Map.of()));
     metrics.gauge(
         "coffer_runs_missing",
-        "Blobs that are missing on this node, plus those that it has counted for nodes that are down.",
+        "Blobs that are missing on this node, plus those that it has counted for nodes that are"
+            + " down.",
         health::missingCopies);
     metrics.counter(
         "coffer_copies_damaged_total",

@@ -1,7 +1,9 @@
 package coffer.node.cluster.health;
 
+import coffer.kms.stage.Reason;
 import coffer.node.cluster.check.NodePace;
 import coffer.node.cluster.check.Question;
+import coffer.node.runtime.clock.DurationText;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
@@ -25,11 +27,18 @@ final class OwnPace {
     try {
       limits = asked.applyTo(pacing.limits(), configured);
     } catch (IllegalArgumentException invalid) {
-      return new NodePace(node, null, invalid.getMessage());
+      return new NodePace(node, null, Reason.of(invalid));
     }
     if (!limits.equals(pacing.limits())) {
       pacing.limit(limits);
-      LOG.info("the repair and scrub limits were changed until the next restart: {}", limits);
+      LOG.info(
+          "limits changed until the next restart: repair {} to {}, scrub {} to {} bytes per second,"
+              + " scrub period {}",
+          limits.repair().floor(),
+          limits.repair().cap(),
+          limits.scrub().floor(),
+          limits.scrub().cap(),
+          DurationText.text(limits.scrubPeriod().toMillis()));
     }
     var current =
         new NodePace.Current(

@@ -1,5 +1,6 @@
 package coffer.node.cluster.health;
 
+import coffer.kms.stage.Reason;
 import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
@@ -30,7 +31,7 @@ public final class RepairProgress implements Supplier<ClusterStatusSource.Copies
           .thenAccept(left -> unmoved = left)
           .exceptionally(
               failed -> {
-                LOG.warn("cannot count the blobs that have yet to move: {}", failed.getMessage());
+                LOG.warn("cannot count the blobs that have yet to move: {}", Reason.of(failed));
                 return null;
               });
     }

@@ -1,5 +1,6 @@
 package coffer.node.cluster.join;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.UnauthenticatedCall;
@@ -48,9 +49,9 @@ public final class JoinClient {
               + " does not belong to the cluster that issued the join token, or to cluster id "
               + clusterId
               + ": "
-              + untrusted.getMessage());
+              + Reason.of(untrusted));
     } catch (IOException failed) {
-      throw new StartException("cannot reach " + where + " to join: " + failed);
+      throw new StartException("cannot reach " + where + " to join: " + Reason.of(failed));
     }
     try {
       var reply = JoinRecords.decodeReply(answer);

@@ -9,6 +9,7 @@ import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
             new RootKeyShare(Form.GIVEN, read(dataDir, RootKeys.WRAPPED_FILE), check);
       };
     } catch (IOException failed) {
-      throw new StartException("cannot read the root key in " + dataDir + ": " + failed);
+      throw new StartException("cannot read the root key in " + dataDir + ": " + Reason.of(failed));
     }
   }
 
@@ -87,12 +88,18 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
     if (!fits) {
       throw new StartException(
           switch (form) {
-            case GENERATED -> "the cluster has its root key in a generated file: do not configure a root key on this node";
-            case SEALED -> "the cluster has its root key under a passphrase: set the same passphrase on this node";
+            case GENERATED ->
+                "the cluster has its root key in a generated file: do not configure a root key on"
+                    + " this node";
+            case SEALED ->
+                "the cluster has its root key under a passphrase: set the same passphrase on this"
+                    + " node";
             case GIVEN ->
                 key.length > 0
-                    ? "the cluster has its root key sealed by an external key: set the same root-key-seal on this node"
-                    : "the cluster has its root key in a key file: set root-key-file to the same key on this node";
+                    ? "the cluster has its root key sealed by an external key: set the same"
+                        + " root-key-seal on this node"
+                    : "the cluster has its root key in a key file: set root-key-file to the same"
+                        + " key on this node";
           });
     }
     try {
@@ -106,7 +113,8 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
         }
       }
     } catch (IOException failed) {
-      throw new StartException("cannot write the root key to " + dataDir + ": " + failed);
+      throw new StartException(
+          "cannot write the root key to " + dataDir + ": " + Reason.of(failed));
     }
   }
 

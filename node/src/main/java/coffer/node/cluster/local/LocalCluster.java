@@ -1,5 +1,6 @@
 package coffer.node.cluster.local;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -241,7 +242,7 @@ public final class LocalCluster {
     } catch (TimeoutException late) {
       nodes().forEach(node -> running(node).ifPresent(ProcessHandle::destroyForcibly));
     } catch (InterruptedException | java.util.concurrent.ExecutionException failed) {
-      throw new StartException("cannot stop the cluster: " + failed);
+      throw new StartException("cannot stop the cluster: " + Reason.of(failed));
     }
     for (var node : nodes()) {
       try {

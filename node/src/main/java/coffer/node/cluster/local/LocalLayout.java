@@ -1,8 +1,9 @@
 package coffer.node.cluster.local;
 
-import coffer.node.runtime.Count;
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
+import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,7 @@ public record LocalLayout(int zones, int nodes, int port) {
               Integer.parseInt(properties.getProperty("nodes", "")),
               Integer.parseInt(properties.getProperty("port", ""))));
     } catch (IOException | IllegalArgumentException unreadable) {
-      throw new StartException(file + " cannot be read: " + unreadable.getMessage());
+      throw new StartException(file + " cannot be read: " + Reason.of(unreadable));
     }
   }
 

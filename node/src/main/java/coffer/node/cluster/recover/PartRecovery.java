@@ -1,5 +1,6 @@
 package coffer.node.cluster.recover;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.config.part.Flaw;
@@ -39,7 +40,7 @@ final class PartRecovery {
       }
       parts.accept(flaws);
     } catch (IOException failed) {
-      throw new StartException("cannot write to " + folder.path() + ": " + failed.getMessage());
+      throw new StartException("cannot write to " + folder.path() + ": " + Reason.of(failed));
     }
     operator.tell("coffer: recovered. Start the node, and run coffer check --deep");
   }
@@ -75,8 +76,8 @@ final class PartRecovery {
     return switch (part) {
       case KEYS -> "the later part of the audit log, and changes of the root credentials";
       case LOG ->
-          "changes since the index was last flushed, of which there are none after a graceful shutdown; the blobs"
-              + " of such objects go to the quarantine";
+          "changes since the index was last flushed, of which there are none after a graceful"
+              + " shutdown; the blobs of such objects go to the quarantine";
       case INDEX -> "nothing if the log reaches back to the index; if not, the node will not start";
       case CHUNKS -> "every object above 16 KiB whose blob is not there; coffer check lists them";
     };

@@ -71,7 +71,8 @@ final class QuorumRecovery {
     var confirmed = plan(nodeId, patience, plan::equivalent);
     if (!confirmed.equivalent(plan)) {
       throw new StartException(
-          "nodes have started or stopped in the meantime; nothing was changed. Run coffer recover again");
+          "nodes have started or stopped in the meantime; nothing was changed. Run coffer recover"
+              + " again");
     }
     carryOut(confirmed);
   }
@@ -138,8 +139,8 @@ final class QuorumRecovery {
     operator.tell("coffer: forming the new quorum");
     if (!formed(plan, until(FORMED_MAX, round -> formed(plan, round.plan())).plan())) {
       throw new StartException(
-          "the new quorum is not complete yet. The survivors continue automatically: see coffer status"
-              + " and their logs");
+          "the new quorum is not complete yet. The survivors continue automatically: see coffer"
+              + " status and their logs");
     }
     operator.tell(
         "coffer: recovered. Run coffer check, and join empty nodes in place of the lost ones");

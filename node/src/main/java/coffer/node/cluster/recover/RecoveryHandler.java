@@ -1,5 +1,6 @@
 package coffer.node.cluster.recover;
 
+import coffer.kms.stage.Reason;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogMembers;
@@ -67,7 +68,7 @@ public final class RecoveryHandler implements PeerHandler {
         default -> new Answer.Refused(404, "no such step");
       };
     } catch (IOException | RuntimeException failed) {
-      LOG.warn("the step \"{}\" of a recovery failed: {}", call.path(), failed.toString());
+      LOG.warn("the step \"{}\" of a recovery failed: {}", call.path(), Reason.of(failed));
       return new Answer.Refused(503, "the step failed");
     }
   }

@@ -4,6 +4,7 @@ import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyCheck;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import coffer.node.index.BindingKey;
 import java.io.IOException;
@@ -26,7 +27,7 @@ public final class FolderBinding implements BindingKey {
     try {
       allBound = RootKeyCheck.verify(rootKey, check);
     } catch (IOException failed) {
-      throw new StartException("cannot read " + check + ": " + failed);
+      throw new StartException("cannot read " + check + ": " + Reason.of(failed));
     }
   }
 

@@ -4,10 +4,12 @@ import coffer.audit.AuditRekey;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyRotation;
 import coffer.kms.rootkey.Rotation.Stage;
+import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.index.StoppedIndex;
 import coffer.node.peer.tls.IdentityFiles;
+import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.function.Consumer;
@@ -56,7 +58,7 @@ public record FolderRotation(
       if (stage() == Stage.SWITCHED) {
         index.rebind(
             (group, rows) ->
-                progress.accept("%,d rows of %s have their new codes".formatted(rows, group)));
+                progress.accept(Count.of(rows, "index row") + " of " + group + " reauthenticated"));
         reach(Stage.WAITING);
       }
       if (folder.place().isEmpty() && !stage().reaches(Stage.REWRAPPED)) {
@@ -89,7 +91,7 @@ public record FolderRotation(
   private StartException interrupted(IOException cause) {
     return new StartException(
         ("the rotation to root key %s has stopped: %s. Remove the cause, then start the node with"
-                + " that key, which goes on with it")
-            .formatted(rootKey.fingerprint(), cause.getMessage()));
+             + " that key to resume the rotation")
+            .formatted(rootKey.fingerprint(), Reason.of(cause)));
   }
 }

@@ -10,6 +10,7 @@ import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.Rotation.Stage;
+import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -186,7 +187,7 @@ public record KeyReplacement(
       new StoppedIndex(folder.path(), settings.zone(), new FolderBinding(present, folder.path()))
           .settle(folder.place().isEmpty());
     } catch (IOException failed) {
-      throw new StartException(failed.getMessage() + "; the root key is unchanged");
+      throw new StartException(Reason.of(failed) + "; the root key is unchanged");
     }
     progress.accept("the index is intact");
   }

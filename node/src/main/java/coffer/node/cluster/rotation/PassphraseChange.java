@@ -4,6 +4,7 @@ import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeyMove;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -58,7 +59,7 @@ public final class PassphraseChange {
     } catch (CharacterCodingException other) {
       throw new StartException(option + " is not text in UTF-8");
     } catch (IOException failed) {
-      throw new StartException(option + " cannot be read: " + failed);
+      throw new StartException(option + " cannot be read: " + Reason.of(failed));
     }
     var line = text.replaceFirst("^\uFEFF", "").replaceFirst("[\r\n]+\\z", "");
     if (line.isBlank()) {

@@ -11,9 +11,9 @@ public enum ConditionKind {
           + " them again or delete them."),
   QUORUM_LOST(
       Severity.ERROR,
-      "Start the voters that are down, or mend the network to them. If they are gone for good, run"
-          + " \"coffer recover --data DIR\" on a survivor."),
-  ZONE_DOWN(Severity.ERROR, "Start the nodes of the zone, or mend the network to them."),
+      "Start the voters that are down, or restore their network connection. If they are permanently"
+          + " lost, run \"coffer recover --data DIR\" on a survivor."),
+  ZONE_DOWN(Severity.ERROR, "Start the nodes of the zone, or restore their network connection."),
   BLOBS_UNAVAILABLE(
       Severity.ERROR,
       "Start the nodes that are down, and keep their disks. \"coffer check --data DIR\" lists the"
@@ -26,58 +26,62 @@ public enum ConditionKind {
       Severity.ERROR, "Look for a full or failing disk in the node's log, then restart the node."),
   DISK_FULL(Severity.ERROR, "Delete objects, enlarge the disk, or add nodes."),
   CERTIFICATE_EXPIRED(
-      Severity.ERROR, "Renew it. The node loads the new files by itself; do not stop it before."),
+      Severity.ERROR,
+      "Renew it. The node reloads the files automatically; do not stop it before then."),
   NODES_DOWN(
       Severity.WARNING,
-      "Start them, or mend the network to them. Remove one that is gone for good with \"coffer"
-          + " decommission\"."),
-  NODES_BELOW_LEVEL(Severity.WARNING, "Upgrade them; the cluster cannot go back."),
+      "Start them, or restore their network connection. Remove a permanently lost node with"
+          + " \"coffer decommission\"."),
+  NODES_BELOW_LEVEL(Severity.WARNING, "Upgrade them; the cluster cannot be downgraded."),
   NO_LEADER(
       Severity.WARNING,
       "An election takes seconds. If this lasts, check the network between the voters."),
   BLOBS_DEGRADED(
       Severity.WARNING,
-      "Nodes that run and have room fetch their copies by themselves. Stop no further node until"
-          + " they have."),
+      "Running nodes with free space repair their copies automatically. Do not stop another node"
+          + " until they have finished."),
   COPIES_DAMAGED(
       Severity.WARNING,
-      "Check the disk. A damaged copy is replaced as soon as a sound one answers."),
+      "Check the disk. A damaged copy is replaced as soon as an intact one is reachable."),
   INDEX_REPAIRING(Severity.WARNING, "Check the disk, and keep the other nodes running."),
-  BLOBS_MISPLACED(Severity.WARNING, "Wait: the nodes copy them by themselves, if they have room."),
-  NODES_JOINING(Severity.WARNING, "Wait. If this lasts for minutes, look into their logs."),
+  BLOBS_MISPLACED(
+      Severity.WARNING, "Wait: the nodes copy them automatically if they have free space."),
+  NODES_JOINING(Severity.WARNING, "Wait. If this lasts for minutes, check their logs."),
   ZONE_SPLIT(
       Severity.WARNING,
       "Wait. If this lasts for minutes, check the network inside the zone, and restart these"
           + " nodes."),
   REPLICAS_BEHIND(
-      Severity.WARNING, "Wait. If this lasts, look at their logs, their disks and the network."),
+      Severity.WARNING, "Wait. If this lasts, check their logs, their disks and the network."),
   SWEEP_PAUSED(
       Severity.WARNING,
       "Make sure that the index is the right one, then run \"coffer quarantine list --data DIR\" on"
           + " that node."),
   SEAL_LOST(
       Severity.WARNING,
-      "Do not stop them. Their logs say why the key that seals the root key is out of reach."),
+      "Do not stop them. Their logs say why the key that seals the root key is unreachable."),
   CERTIFICATE_REFUSED(
       Severity.WARNING,
-      "Do not stop them. Their logs say what is wrong with the files; sound ones are loaded at"
-          + " once."),
+      "Do not stop them. Their logs say what is wrong with the files; valid files are loaded"
+          + " automatically."),
   CERTIFICATE_EXPIRING(
-      Severity.WARNING, "Find out why it was not renewed. The node loads the new files by itself."),
+      Severity.WARNING,
+      "Find out why it was not renewed. The node reloads the files automatically."),
   BLOBS_UNKNOWN(
-      Severity.UNKNOWN, "Mend the other conditions, if there are any, and wait for the count."),
+      Severity.UNKNOWN, "Fix the other conditions, if there are any, and wait for the count."),
   DISK_LOW(Severity.INFO, "Delete objects, enlarge the disk, or add nodes before it is full."),
   SCRUB_BEHIND(
       Severity.INFO,
       "Raise scrub.cap or scrub.period; \"coffer pace --data DIR\" shows and changes them. If the"
           + " scrub stays below its cap, check the disk."),
   EXPIRY_PAUSED(
-      Severity.INFO, "Check the clock, then run \"coffer clock confirm\" if it is right."),
+      Severity.INFO, "Check the clock, then run \"coffer clock confirm\" if it is correct."),
   LIFECYCLE_DAY_SHORTENED(
       Severity.INFO, "Remove the setting lifecycle.day, unless this store is for tests."),
   BLOBS_QUARANTINED(
-      Severity.INFO, "Nothing: they are deleted after the time of lifecycle.quarantine."),
-  NODES_OUTDATED(Severity.INFO, "Upgrade them, one after the other.");
+      Severity.INFO,
+      "No action is needed: they are deleted after lifecycle.quarantine has passed."),
+  NODES_OUTDATED(Severity.INFO, "Upgrade them one at a time.");
 
   private final Severity severity;
   private final String next;

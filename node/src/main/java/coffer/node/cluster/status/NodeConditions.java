@@ -95,7 +95,8 @@ final class NodeConditions {
             about(
                 ConditionKind.CERTIFICATE_REFUSED,
                 reports.finding(found -> found.certificate().refused()),
-                "The files of the TLS certificate cannot be used on %s: the previous one stays in use, and a restart would fail."),
+                "The files of the TLS certificate cannot be used on %s: the previous one stays in"
+                    + " use, and a restart would fail."),
             about(
                 ConditionKind.CERTIFICATE_EXPIRING,
                 reports.finding(found -> found.certificate().expiring()),

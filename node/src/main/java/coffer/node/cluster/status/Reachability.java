@@ -1,5 +1,6 @@
 package coffer.node.cluster.status;
 
+import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
@@ -86,9 +87,7 @@ public final class Reachability {
       if (silent.add(id)) {
         var cause = StageFailure.cause(failure);
         LOG.warn(
-            "node {} does not answer and will be avoided: {}",
-            describe(member),
-            String.valueOf(cause));
+            "node {} does not answer and will be avoided: {}", describe(member), Reason.of(cause));
       }
     }
   }

@@ -1,5 +1,6 @@
 package coffer.node.cluster.status;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.tls.EndpointTls;
@@ -97,7 +98,7 @@ public final class StatusPage {
           "the certificate of "
               + url
               + " is not trusted: pass the folder of a node of its cluster with --data ("
-              + refused.getMessage()
+              + Reason.of(refused)
               + ")");
     } catch (IOException | IllegalArgumentException failed) {
       // A port with TLS closes the connection of a client without.
@@ -139,9 +140,9 @@ public final class StatusPage {
   }
 
   private static String reason(Exception failed) {
-    return failed instanceof ConnectException || failed.getMessage() == null
-        ? "no node answers there; start it, or name another with --url"
-        : failed.getMessage();
+    return failed instanceof ConnectException
+        ? "no node answers there (" + Reason.of(failed) + "); start it, or name another with --url"
+        : Reason.of(failed);
   }
 
   /** A node as the status names it. */

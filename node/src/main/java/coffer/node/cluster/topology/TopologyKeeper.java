@@ -1,5 +1,6 @@
 package coffer.node.cluster.topology;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.ReplicatedLog;
@@ -86,7 +87,7 @@ public final class TopologyKeeper implements AutoCloseable {
         change(name, log, now, change.get());
       }
     } catch (RuntimeException failed) {
-      LOG.info("cannot change the replicas of {} yet: {}", name, failed.toString());
+      LOG.info("cannot change the replicas of {} yet: {}", name, Reason.of(failed));
     }
   }
 

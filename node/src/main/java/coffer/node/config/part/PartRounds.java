@@ -1,5 +1,6 @@
 package coffer.node.config.part;
 
+import coffer.kms.stage.Reason;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import java.io.IOException;
 import java.util.concurrent.Executors;
@@ -59,7 +60,7 @@ public final class PartRounds implements AutoCloseable {
       failing = false;
     } catch (IOException failed) {
       if (!failing) {
-        LOG.warn("cannot update the records of the data folder's parts: {}", failed.getMessage());
+        LOG.warn("cannot update the records of the data folder's parts: {}", Reason.of(failed));
       }
       failing = true;
     }

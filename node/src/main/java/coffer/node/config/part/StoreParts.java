@@ -3,6 +3,7 @@ package coffer.node.config.part;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeySource;
+import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.config.part.PartRecord.Owner;
@@ -98,7 +99,7 @@ public final class StoreParts {
   }
 
   private static StartException unreadable(Path data, IOException failed) {
-    return new StartException("cannot read the data folder " + data + ": " + failed.getMessage());
+    return new StartException("cannot read the data folder " + data + ": " + Reason.of(failed));
   }
 
   /** What was wrong when the parts were looked at. */
@@ -114,7 +115,8 @@ public final class StoreParts {
   /** The error of a start that these flaws prevent. */
   public StartException refusal(List<Flaw> flaws) {
     return new StartException(
-        ("%s. Mount its disk or put the right folder back, and start again. If it is permanently lost, restore a backup, or run coffer recover --data %s to see what can be saved")
+        ("%s. Mount its disk or put the right folder back, and start again. If it is permanently"
+             + " lost, restore a backup, or run coffer recover --data %s to see what can be saved")
             .formatted(text(flaws), data));
   }
 

@@ -2,12 +2,12 @@ package coffer.node.config.seal;
 
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.UnreachableKeyException;
+import coffer.kms.stage.Reason;
 import coffer.node.peer.tls.TlsContexts;
 import coffer.node.peer.tls.TlsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,7 +15,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -141,20 +140,12 @@ record JsonService(String name, URI url, Optional<Path> authority) {
         return new RootKeyException(
             name
                 + ": its certificate is not trusted ("
-                + each.getMessage()
+                + Reason.of(each)
                 + "); set ca-file to its certificate authority",
             cause);
       }
     }
-    var reason =
-        switch (cause) {
-          case HttpTimeoutException late -> "timed out";
-          case ConnectException refused when refused.getMessage() == null ->
-              refused.getCause() instanceof UnresolvedAddressException
-                  ? "unknown host " + url.getHost()
-                  : "connection refused";
-          default -> String.valueOf(cause.getMessage());
-        };
+    var reason = cause instanceof HttpTimeoutException ? "timed out" : Reason.of(cause);
     return cause instanceof SSLException && reason.contains("nrecognized SSL message")
         ? new RootKeyException(name + " does not use TLS: its URL must begin with http://", cause)
         : new UnreachableKeyException(name + " does not answer: " + reason, cause);
@@ -171,7 +162,11 @@ record JsonService(String name, URI url, Optional<Path> authority) {
       return TlsContexts.trustingOnly(Files.readAllBytes(file));
     } catch (IOException | CertificateException | TlsException failed) {
       throw new RootKeyException(
-          "cannot read the CA certificates in " + file + " for the root key's seal: " + failed, failed);
+          "cannot read the CA certificates in "
+              + file
+              + " for the root key's seal: "
+              + Reason.of(failed),
+          failed);
     }
   }
 }

@@ -4,6 +4,7 @@ import coffer.kms.envelope.TamperedException;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.UnreachableKeyException;
 import coffer.kms.rootkey.WrappingKey;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,6 +179,6 @@ public final class Pkcs11Key implements WrappingKey {
   }
 
   private static String reason(Throwable failed) {
-    return codes(failed).orElseGet(() -> String.valueOf(failed.getMessage()));
+    return codes(failed).orElseGet(() -> Reason.of(failed));
   }
 }

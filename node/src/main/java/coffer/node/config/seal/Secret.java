@@ -4,6 +4,7 @@ import coffer.kms.durable.ProcessUser;
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.SavedText;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ public final class Secret {
       throw new RootKeyException(
           "the user " + ProcessUser.name() + " may not read " + file, denied);
     } catch (IOException failed) {
-      throw new RootKeyException("cannot read " + file + ": " + failed.getMessage(), failed);
+      throw new RootKeyException("cannot read " + file + ": " + Reason.of(failed), failed);
     }
   }
 

@@ -1,6 +1,7 @@
 package coffer.node.config.seal;
 
 import coffer.kms.rootkey.RootKeyException;
+import coffer.kms.stage.Reason;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -39,7 +40,7 @@ final class TokenRenewal {
         token = present;
       }
     } catch (RootKeyException failed) {
-      warn(": " + failed.getMessage());
+      warn(": " + Reason.of(failed));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.index.call;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.UploadRecord;
@@ -135,7 +136,7 @@ public final class IndexCodec {
       value = MAPPER.readValue(bytes, type);
     } catch (IOException | RuntimeException e) {
       // The parser's message may quote the bytes.
-      throw new MalformedCallException("not a call or reply: " + e.getClass().getSimpleName());
+      throw new MalformedCallException("not a call or reply: " + Reason.kind(e));
     }
     if (value == null) {
       throw new MalformedCallException("not a call or reply: nothing");

@@ -1,5 +1,6 @@
 package coffer.node.index.checkpoint;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.checkpoint.Installation.Step;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowDamage;
@@ -89,7 +90,7 @@ final class Installer {
     long free = replica.freeBytes().getAsLong();
     if (free < needed) {
       throw new NoRoom(
-          "no room for another node's index rows: the disk of %s has %d MiB free, and needs %d MiB"
+          "not enough space for another node's index rows: the disk of %s has %d MiB free, and needs %d MiB"
               .formatted(replica.rows().directory(), free >> 20, Math.ceilDiv(needed, 1 << 20)));
     }
   }
@@ -109,7 +110,7 @@ final class Installer {
       incoming.clear();
       source.doubt();
       throw new IOException(
-          "the rows of node " + source.node() + " are damaged: " + failed.getMessage(), failed);
+          "the rows of node " + source.node() + " are damaged: " + Reason.of(failed), failed);
     }
   }
 

@@ -1,6 +1,7 @@
 package coffer.node.index.checkpoint;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.file.Folders;
 import coffer.node.index.log.raft.KeptLog;
 import java.io.IOException;
@@ -180,7 +181,7 @@ final class Sender {
     try {
       StagedRows.verify(replica.rows());
     } catch (IOException | RuntimeException failed) {
-      LOG.warn("{}: cannot verify the rows here: {}", replica.group(), failed.toString());
+      LOG.warn("{}: cannot verify the rows here: {}", replica.group(), Reason.of(failed));
     } finally {
       doubting.set(false);
     }
@@ -192,7 +193,8 @@ final class Sender {
       var node = folder.getFileName().toString();
       var heard = Files.getLastModifiedTime(folder).toInstant();
       if (Duration.between(heard, clock.instant()).abs().compareTo(LEASE) > 0) {
-        LOG.info("{}: nothing is kept for node {} any more: it is silent", replica.group(), node);
+        LOG.info(
+            "{}: nothing is kept for node {} any more: it does not respond", replica.group(), node);
         release(node);
       } else if (takesTooMuch(folder)) {
         LOG.warn(

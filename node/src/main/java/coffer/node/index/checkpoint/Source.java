@@ -1,5 +1,6 @@
 package coffer.node.index.checkpoint;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.log.CatchUp;
 import coffer.node.peer.Member;
@@ -98,7 +99,7 @@ record Source(Member member, String group, PeerCalls calls) {
     } catch (PeerException failed) {
       throw failed.status() == NOT_FOUND
           ? new SendsNoFiles(node())
-          : new IOException("node " + node() + ": " + failed.getMessage(), failed);
+          : new IOException("node " + node() + ": " + Reason.of(failed), failed);
     }
   }
 

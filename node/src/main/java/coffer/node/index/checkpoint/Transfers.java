@@ -1,5 +1,6 @@
 package coffer.node.index.checkpoint;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SnapshotHandler;
@@ -201,7 +202,7 @@ public final class Transfers implements PeerHandler, AutoCloseable {
     try {
       sender.answer(node, request, body);
     } catch (IOException | RuntimeException failed) {
-      LOG.warn("cannot send index rows to node {}: {}", node, failed.toString());
+      LOG.warn("cannot send index rows to node {}: {}", node, Reason.of(failed));
       throw failed;
     }
   }
@@ -221,12 +222,12 @@ public final class Transfers implements PeerHandler, AutoCloseable {
     try {
       group.sender.sweep();
     } catch (IOException | RuntimeException failed) {
-      LOG.warn("{}: cannot delete what was kept for other nodes: {}", name, failed.toString());
+      LOG.warn("{}: cannot delete what was kept for other nodes: {}", name, Reason.of(failed));
     }
     try {
       group.receiver.renew();
     } catch (IOException | RuntimeException failed) {
-      LOG.debug("{}: cannot reach the source of the rows: {}", name, failed.toString());
+      LOG.debug("{}: cannot reach the source of the rows: {}", name, Reason.of(failed));
     }
   }
 

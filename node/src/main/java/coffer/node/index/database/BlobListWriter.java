@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.BlobMention;
 import coffer.node.index.row.CorruptRowException;
@@ -101,7 +102,7 @@ final class BlobListWriter {
         return;
       }
     } catch (RocksDBException | RuntimeException unread) {
-      LOG.warn("the list of blobs is built again: {}", unread.toString());
+      LOG.warn("the list of blobs is built again: {}", Reason.of(unread));
     }
     discard(rocks);
   }

@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.database.BlobListWriter.Edition;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.IndexView;
@@ -245,7 +246,7 @@ public final class GroupBlobs {
       if (!(failed instanceof CorruptRowException)) {
         health.found(failed);
       }
-      discard(edition, failed.toString());
+      discard(edition, Reason.of(failed));
       throw new IncompleteListException();
     }
   }

@@ -1,6 +1,7 @@
 package coffer.node.index.database;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.LogPosition;
@@ -96,8 +97,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       durable = opened();
     } catch (RocksDBException | CorruptRowException e) {
       if (RowDamage.in(e)) {
-        throw new DamagedLogException(
-            "the index in " + directory + " is damaged: " + e.getMessage());
+        throw new DamagedLogException("the index in " + directory + " is damaged: " + Reason.of(e));
       }
       throw new UncheckedIOException("cannot open the index in " + directory, new IOException(e));
     } catch (IOException e) {
@@ -282,7 +282,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     try (var use = database.use()) {
       use.database().checkpoint(folder);
     } catch (RocksDBException e) {
-      throw new IOException("cannot save the index in " + folder + ": " + e.getMessage(), e);
+      throw new IOException("cannot save the index in " + folder + ": " + Reason.of(e), e);
     }
   }
 

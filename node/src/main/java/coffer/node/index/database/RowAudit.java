@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.database.BlobListWriter.Edition;
 import coffer.node.index.database.GroupBlobs.Audited;
 import coffer.node.index.row.BlobMention;
@@ -134,7 +135,7 @@ final class RowAudit {
           ? new Finding.Abandoned(blobId)
           : new Finding.Sound(row.key().length + value.length);
     } catch (CorruptRowException damaged) {
-      return new Finding.Lacking(damaged.toString());
+      return new Finding.Lacking(Reason.of(damaged));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.raft.LeadershipTransfer;
@@ -133,7 +134,7 @@ public final class RowScrubber implements AutoCloseable {
         try {
           repair();
         } catch (IOException | RuntimeException failed) {
-          LOG.warn("cannot replace the damaged index rows of {} yet: {}", group, failed.toString());
+          LOG.warn("cannot replace the damaged index rows of {} yet: {}", group, Reason.of(failed));
         }
         Thread.sleep(again);
         again = Math.min(AGAIN_MS_MAX, 2 * again);
@@ -165,7 +166,7 @@ public final class RowScrubber implements AutoCloseable {
             "cannot fetch the index rows of {} from node {}: {}",
             group,
             source.nodeId(),
-            failed.toString());
+            Reason.of(failed));
       }
     }
     throw failure;
@@ -176,7 +177,7 @@ public final class RowScrubber implements AutoCloseable {
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
-    return cause.toString();
+    return Reason.of(cause);
   }
 
   /** Stops the threads, and ends all waiting for repairs. Blocks. */

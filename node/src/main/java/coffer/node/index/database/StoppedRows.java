@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.file.Folders;
 import coffer.node.index.row.CorruptRowException;
@@ -133,10 +134,10 @@ public final class StoppedRows implements AutoCloseable {
   private IOException failed(Exception cause) {
     if (RowDamage.in(cause)) {
       throw new DamagedLogException(
-          "the index in " + directory + " is damaged: " + cause.getMessage());
+          "the index in " + directory + " is damaged: " + Reason.of(cause));
     }
     return new IOException(
-        "cannot rewrite the index in " + directory + ": " + cause.getMessage(), cause);
+        "cannot rewrite the index in " + directory + ": " + Reason.of(cause), cause);
   }
 
   @Override

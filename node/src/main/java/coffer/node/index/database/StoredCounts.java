@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.BucketCount;
 import coffer.node.index.row.BucketCount.BucketId;
@@ -52,7 +53,7 @@ record StoredCounts(RowGuard guard, WriteOptions write) {
         return partial;
       }
     } catch (RocksDBException | CorruptRowException unread) {
-      LOG.warn("the objects of buckets are counted again: {}", unread.getMessage());
+      LOG.warn("the objects of buckets are counted again: {}", Reason.of(unread));
       counts.clear();
     }
     try (var batch = new WriteBatch()) {

@@ -1,5 +1,6 @@
 package coffer.node.index.group;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.call.CallId;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.call.NotLeadingException;
@@ -188,7 +189,7 @@ final class IndexGroupActor {
     try {
       return rows.decide(view -> decideBatch(view, term));
     } catch (UncheckedIOException | CorruptRowException unread) {
-      context.getLog().error("cannot read the index rows: {}", unread.toString());
+      context.getLog().error("cannot read the index rows: {}", Reason.of(unread));
       refuseWaiting();
       return new Batch(new RowChanges(), List.of(), Map.of());
     }

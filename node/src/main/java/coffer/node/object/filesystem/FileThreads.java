@@ -1,5 +1,6 @@
 package coffer.node.object.filesystem;
 
+import coffer.kms.stage.Reason;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.io.IOException;
@@ -61,7 +62,7 @@ final class FileThreads implements AutoCloseable {
           Failure.FORBIDDEN, "Access Denied: the file system does not permit it to this node.");
     }
     var reason = failed instanceof FileSystemException known ? known.getReason() : null;
-    LOG.warn("a file system failed: {}", reason == null ? failed.getClass().getName() : reason);
+    LOG.warn("a file system failed: {}", reason == null ? Reason.kind(failed) : reason);
     return new StoreException(
         Failure.UNAVAILABLE,
         "The file system failed" + (reason == null ? "." : ": " + reason + "."));

@@ -1,5 +1,6 @@
 package coffer.node.object.filesystem;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -45,7 +46,7 @@ final class LeftoverFiles implements AutoCloseable {
       lock.lock(0, Long.MAX_VALUE, true);
     } catch (IOException | OverlappingFileLockException unavailable) {
       // A file system without locks, or a second name for the same directory: the files stay.
-      LOG.debug("leftover files were not removed: {}", unavailable.toString());
+      LOG.debug("leftover files were not removed: {}", Reason.of(unavailable));
     }
     return new LeftoverFiles(lock);
   }

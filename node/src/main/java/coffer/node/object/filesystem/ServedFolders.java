@@ -1,5 +1,6 @@
 package coffer.node.object.filesystem;
 
+import coffer.kms.stage.Reason;
 import coffer.store.accesspoint.AccessPoint;
 import coffer.store.accesspoint.FileSystems;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class ServedFolders implements AutoCloseable {
             "cannot serve "
                 + folder.getValue()
                 + ": it must be a directory in which this node may write ("
-                + failed
+                + Reason.of(failed)
                 + ")",
             failed);
       }

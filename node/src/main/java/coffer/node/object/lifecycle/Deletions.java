@@ -2,6 +2,7 @@ package coffer.node.object.lifecycle;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
@@ -93,10 +94,10 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
     if (!failures.isEmpty()) {
       progress.failed(failures.size());
       LOG.warn(
-          "lifecycle of bucket {}: {} deletions have failed, the first with {}",
+          "lifecycle of bucket {}: failed deletions: {}; first cause: {}",
           bucket.name(),
           failures.size(),
-          failures.element().toString());
+          Reason.of(failures.element()));
     }
     if (!outages.isEmpty()) {
       throw (StoreException) outages.element();

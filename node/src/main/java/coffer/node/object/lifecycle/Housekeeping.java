@@ -2,6 +2,7 @@ package coffer.node.object.lifecycle;
 
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.ring.KeyRing;
+import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.ObjectIndex;
@@ -71,7 +72,7 @@ public final class Housekeeping implements AutoCloseable {
     if (settings.dayIsShortened()) {
       LOG.warn(
           "lifecycle.day is {}, not 24 h: lifecycle rules delete objects sooner than their days"
-              + " say; this is for trying rules out",
+              + " say; this is for testing rules",
           text(settings.day()));
     }
     var garbage =
@@ -86,7 +87,7 @@ public final class Housekeeping implements AutoCloseable {
     every(SCARCE_INTERVAL, "garbage while room is scarce", garbage::collectIfScarce);
     metrics.counter(
         "coffer_garbage_collected_total",
-        "Blobs of deleted objects that this node has had removed from the disks.",
+        "Blobs of deleted objects that this node has garbage-collected.",
         garbage::collected);
     var rules =
         new LifecycleRun(
@@ -112,7 +113,7 @@ public final class Housekeeping implements AutoCloseable {
           try {
             work.run();
           } catch (RuntimeException failed) {
-            LOG.debug("{} failed and will be retried: {}", name, failed.toString());
+            LOG.debug("{} failed and will be retried: {}", name, Reason.of(failed));
             once(name, work);
           }
         });

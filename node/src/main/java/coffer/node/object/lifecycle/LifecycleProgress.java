@@ -13,7 +13,7 @@ final class LifecycleProgress {
   LifecycleProgress(Metrics metrics) {
     metrics.counter(
         "coffer_lifecycle_examined_total",
-        "Objects, versions and uploads that this node has compared with lifecycle rules.",
+        "Objects, versions and uploads that this node has evaluated against lifecycle rules.",
         examined::sum);
     metrics.counter(
         "coffer_lifecycle_deleted_total",
@@ -25,7 +25,7 @@ final class LifecycleProgress {
         failed::sum);
     metrics.gauge(
         "coffer_lifecycle_unfinished_buckets",
-        "Buckets in which this node has begun a pass of the lifecycle rules and not ended it.",
+        "Buckets in which this node has a lifecycle pass in progress.",
         () -> unfinished);
   }
 

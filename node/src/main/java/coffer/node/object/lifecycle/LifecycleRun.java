@@ -1,7 +1,7 @@
 package coffer.node.object.lifecycle;
 
 import coffer.kms.ring.Bookmarks;
-import coffer.kms.stage.StageFailure;
+import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
@@ -141,7 +141,7 @@ final class LifecycleRun {
     try {
       buckets.forEach(List.of(BucketKind.values()), this::begin);
     } catch (RuntimeException failed) {
-      LOG.warn("lifecycle cannot list the buckets: {}", StageFailure.cause(failed).toString());
+      LOG.warn("lifecycle cannot list the buckets: {}", Reason.of(failed));
     }
     surveyedAt = nanoTime.getAsLong();
   }
@@ -170,7 +170,7 @@ final class LifecycleRun {
       work.waiting = Deletions.isOutage(failed);
       if (!work.waiting) {
         // From the start next time: a page that cannot be read must not block those before it.
-        LOG.warn("lifecycle of bucket {}: {}", name, StageFailure.cause(failed).toString());
+        LOG.warn("lifecycle of bucket {}: {}", name, Reason.of(failed));
         forget(name);
       }
     }

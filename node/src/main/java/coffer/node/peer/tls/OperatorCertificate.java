@@ -1,5 +1,6 @@
 package coffer.node.peer.tls;
 
+import coffer.kms.stage.Reason;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -90,7 +91,7 @@ public final class OperatorCertificate {
     try {
       return new Read(PemIdentity.read(chainFile, keyFile));
     } catch (TlsException unreadable) {
-      return new Unreadable(String.valueOf(unreadable.getMessage()));
+      return new Unreadable(Reason.of(unreadable));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.peer.tls;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
@@ -73,7 +74,7 @@ record PemIdentity(Path chainFile, String chainText, Path keyFile, String keyTex
     } catch (AccessDeniedException closed) {
       throw refusal(kind, file, "cannot be read by the user " + System.getProperty("user.name"));
     } catch (IOException failed) {
-      throw refusal(kind, file, "cannot be read: " + failed.getMessage());
+      throw refusal(kind, file, "cannot be read: " + Reason.of(failed));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.runtime.clock;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -142,7 +143,7 @@ public final class NodeClock implements AutoCloseable {
         store();
       }
     } catch (IOException | RuntimeException failed) {
-      LOG.warn("cannot store the trusted clock, retrying: {}", failed.toString());
+      LOG.warn("cannot store the trusted clock, retrying: {}", Reason.of(failed));
     }
   }
 
@@ -178,8 +179,9 @@ public final class NodeClock implements AutoCloseable {
           now.instant());
     } else {
       LOG.warn(
-          "the clock says {}, which is {} this node's trusted clock: no keys, objects or uploads expire for {} of uptime, unless 'coffer clock confirm --data {}'"
-              + " confirms that the clock is correct",
+          "the clock says {}, which is {} this node's trusted clock: no keys, objects or uploads"
+              + " expire for {} of uptime, unless 'coffer clock confirm --data {}' confirms that"
+              + " the clock is correct",
           now.instant(),
           apart(now),
           DurationText.text(Math.abs(now.now() - now.witnessed()) / CATCH_UP_RATE),
@@ -205,7 +207,7 @@ public final class NodeClock implements AutoCloseable {
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     } catch (IOException failed) {
-      LOG.warn("cannot store the trusted clock: {}", failed.toString());
+      LOG.warn("cannot store the trusted clock: {}", Reason.of(failed));
     }
   }
 }

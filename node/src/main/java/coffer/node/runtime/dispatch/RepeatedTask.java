@@ -1,5 +1,6 @@
 package coffer.node.runtime.dispatch;
 
+import coffer.kms.stage.Reason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +16,7 @@ public record RepeatedTask(String name, Runnable work) implements Runnable {
     try {
       work.run();
     } catch (RuntimeException failed) {
-      LOG.warn("{} failed and will be retried: {}", name, failed.toString());
+      LOG.warn("{} failed and will be retried: {}", name, Reason.of(failed));
     } catch (Error failed) {
       LOG.error("{} failed and will be retried", name, failed);
     }

@@ -1,5 +1,6 @@
 package coffer.node.runtime.rocksdb;
 
+import coffer.kms.stage.Reason;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -72,7 +73,7 @@ public final class BlobCollector implements AutoCloseable {
         percent = wished;
       }
     } catch (RocksDBException failed) {
-      LOG.warn("cannot collect the garbage of {}: {}", folder, failed.toString());
+      LOG.warn("cannot collect the garbage of {}: {}", folder, Reason.of(failed));
     }
     return percent > 0;
   }

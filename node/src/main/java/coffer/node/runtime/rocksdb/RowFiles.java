@@ -1,5 +1,6 @@
 package coffer.node.runtime.rocksdb;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class RowFiles {
     } catch (NoSuchFileException missing) {
       throw damage(file + " is missing");
     } catch (IOException failed) {
-      throw failure(Status.Code.IOError, file + " cannot be read: " + failed);
+      throw failure(Status.Code.IOError, file + " cannot be read: " + Reason.of(failed));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.runtime.scratch;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -63,8 +64,7 @@ public final class Scratch implements AutoCloseable {
       rocks = RocksDB.open(options, folder.path().resolve("tables").toString());
     } catch (RocksDBException failed) {
       release();
-      throw new IOException(
-          "cannot write to " + folder.path() + ": " + failed.getMessage(), failed);
+      throw new IOException("cannot write to " + folder.path() + ": " + Reason.of(failed), failed);
     }
   }
 
@@ -92,7 +92,7 @@ public final class Scratch implements AutoCloseable {
   public UncheckedIOException failure(Exception cause) {
     return new UncheckedIOException(
         new IOException(
-            "cannot use the temporary folder " + folder() + ": " + cause.getMessage(), cause));
+            "cannot use the temporary folder " + folder() + ": " + Reason.of(cause), cause));
   }
 
   @Override

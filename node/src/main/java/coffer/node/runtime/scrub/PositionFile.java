@@ -1,6 +1,7 @@
 package coffer.node.runtime.scrub;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ record PositionFile(Path path) {
       var text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.ISO_8859_1);
       return Optional.of(ScrubPosition.parse(text).orElseThrow(() -> new IOException("damaged")));
     } catch (IOException failed) {
-      LOG.warn("cannot read {}, so the scrub starts over: {}", path, failed.getMessage());
+      LOG.warn("cannot read {}, so the scrub starts over: {}", path, Reason.of(failed));
       return Optional.empty();
     }
   }
@@ -31,7 +32,7 @@ record PositionFile(Path path) {
     try {
       DurableFile.replace(path, position.text().getBytes(StandardCharsets.US_ASCII));
     } catch (IOException failed) {
-      LOG.debug("cannot save the position of the scrub: {}", failed.toString());
+      LOG.debug("cannot save the position of the scrub: {}", Reason.of(failed));
     }
   }
 }

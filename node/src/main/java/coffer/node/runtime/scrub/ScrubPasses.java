@@ -1,5 +1,6 @@
 package coffer.node.runtime.scrub;
 
+import coffer.kms.stage.Reason;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.runtime.pace.Work;
@@ -64,7 +65,7 @@ final class ScrubPasses {
       return Duration.ofMillis(Math.min(WAIT_MS_MAX, work()));
     } catch (RuntimeException failed) {
       if (attempts <= 1) {
-        LOG.warn("the scrub of {} failed and will be retried: {}", setup.name(), failed.toString());
+        LOG.warn("the scrub of {} failed and will be retried: {}", setup.name(), Reason.of(failed));
       }
       return Duration.ofMillis(Math.min(WAIT_MS_MAX, setup.pause().toMillis()));
     }

@@ -1,5 +1,6 @@
 package coffer.node.runtime.scrub;
 
+import coffer.kms.stage.Reason;
 import coffer.node.runtime.pace.Pacing;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +68,7 @@ public final class Scrubber implements AutoCloseable {
         items.size().ifPresent(passes::planFor);
       }
     } catch (RuntimeException failed) {
-      LOG.debug("cannot measure {} yet: {}", setup.name(), failed.toString());
+      LOG.debug("cannot measure {} yet: {}", setup.name(), Reason.of(failed));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.start.trace;
 
+import coffer.kms.stage.Reason;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.ReadWriteSpan;
@@ -88,10 +89,12 @@ final class SpanLosses {
             () -> {
               if (result.isSuccess()) {
                 if (failing.compareAndSet(true, false)) {
-                  LOG.warn("the collector accepts traces again; {} were lost since the start", lost);
+                  LOG.warn(
+                      "the collector accepts traces again; {} were lost since the start", lost);
                 }
               } else {
-                lose(spans.size(), String.valueOf(result.getFailureThrowable()));
+                var failure = result.getFailureThrowable();
+                lose(spans.size(), failure == null ? "the export failed" : Reason.of(failure));
               }
             });
         return result;

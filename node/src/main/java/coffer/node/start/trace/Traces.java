@@ -2,6 +2,7 @@ package coffer.node.start.trace;
 
 import coffer.http.server.ExchangeListener;
 import coffer.kms.envelope.DataKeys;
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
@@ -82,7 +83,7 @@ public final class Traces implements AutoCloseable {
     try {
       return new Traces(nodeId, zone, properties);
     } catch (ConfigurationException | IllegalArgumentException invalid) {
-      throw new StartException("cannot send traces: " + invalid.getMessage());
+      throw new StartException("cannot send traces: " + Reason.of(invalid));
     }
   }
 

@@ -1,6 +1,7 @@
 package coffer.node.storage.disk;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.runtime.mark.Watermark;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
@@ -135,10 +136,10 @@ final class ChunkStore implements AutoCloseable {
     } catch (RocksDBException failed) {
       throw new ChunkStoreException(
           ChunkStoreException.of(failed).kind(),
-          "the chunk store in " + folder + " cannot be opened: " + failed.getMessage());
+          "the chunk store in " + folder + " cannot be opened: " + Reason.of(failed));
     } catch (IOException failed) {
       throw new ChunkStoreException(
-          Kind.FAILED, "the chunk store in " + folder + ": " + failed.getMessage());
+          Kind.FAILED, "the chunk store in " + folder + ": " + Reason.of(failed));
     }
   }
 
@@ -380,7 +381,7 @@ final class ChunkStore implements AutoCloseable {
         watermark.close();
       }
     } catch (IOException failed) {
-      throw new ChunkStoreException(Kind.FAILED, folder + ": " + failed.getMessage());
+      throw new ChunkStoreException(Kind.FAILED, folder + ": " + Reason.of(failed));
     } finally {
       lease.writeLock().unlock();
     }

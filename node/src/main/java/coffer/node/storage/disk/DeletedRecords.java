@@ -1,6 +1,7 @@
 package coffer.node.storage.disk;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.journal.Place;
 import java.io.IOException;
@@ -67,7 +68,7 @@ final class DeletedRecords {
         }
       }
     } catch (IOException failed) {
-      LOG.debug("blob {} will be back after a restart: {}", blob.id(), failed.toString());
+      LOG.debug("blob {} will be back after a restart: {}", blob.id(), Reason.of(failed));
     }
   }
 

@@ -1,6 +1,7 @@
 package coffer.node.storage.disk;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.runtime.rocksdb.DatabaseState;
 import coffer.node.storage.BlobId;
@@ -83,7 +84,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
                           running.set(false);
                           if (failure != null) {
                             LOG.warn(
-                                "maintenance of the chunk store failed: {}", failure.toString());
+                                "maintenance of the chunk store failed: {}", Reason.of(failure));
                           }
                         });
               }
@@ -118,7 +119,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
         throw failed;
       }
       var aside = folder.resolveSibling(folder.getFileName() + ".damaged-" + clock.millis());
-      LOG.error("{}; moved the folder to {}", failed.getMessage(), aside);
+      LOG.error("{}; moved the folder to {}", Reason.of(failed), aside);
       try {
         Files.move(folder, aside);
         DurableFile.forceFolder(aside.toAbsolutePath().resolveSibling(""));

@@ -1,5 +1,6 @@
 package coffer.node.storage.disk;
 
+import coffer.kms.stage.Reason;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ChunkStoreException;
 import java.io.IOException;
@@ -94,7 +95,7 @@ public final class FreeSpace {
       try {
         usableBytes = disk.getUsableSpace();
       } catch (IOException failed) {
-        throw new ChunkStoreException(ChunkStoreException.Kind.FAILED, failed.toString());
+        throw new ChunkStoreException(ChunkStoreException.Kind.FAILED, Reason.of(failed));
       }
       checkedAtNanos = System.nanoTime();
     }

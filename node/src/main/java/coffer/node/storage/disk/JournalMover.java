@@ -1,5 +1,6 @@
 package coffer.node.storage.disk;
 
+import coffer.kms.stage.Reason;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
@@ -75,7 +76,7 @@ final class JournalMover implements AutoCloseable {
       }
     } catch (ChunkStoreException failed) {
       if (failed.kind() != Kind.CLOSED) {
-        LOG.warn("cannot move chunks from the journal to tables: {}", failed.getMessage());
+        LOG.warn("cannot move chunks from the journal to tables: {}", Reason.of(failed));
       }
     }
   }

@@ -1,5 +1,6 @@
 package coffer.node.storage.disk;
 
+import coffer.kms.stage.Reason;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobId.Lane;
 import coffer.node.storage.catalogue.Entry;
@@ -84,7 +85,7 @@ final class ShelvedBlobs {
 
   private void miss(BlobId blob, Exception failed) {
     missed.incrementAndGet();
-    LOG.debug("the entry of blob {} is left to the next audit: {}", blob, failed.toString());
+    LOG.debug("the entry of blob {} is left to the next audit: {}", blob, Reason.of(failed));
   }
 
   /** How often an entry could not be written; only an audit that began later makes up for it. */

@@ -1,5 +1,6 @@
 package coffer.node.storage.disk;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.partition.HeldBlob;
@@ -77,7 +78,7 @@ final class StoredCatalogue implements Catalogue {
     } catch (ChunkStoreException failed) {
       dueNanos = System.nanoTime() + (failed.kind() == Kind.BUSY ? 0 : RETRY_NANOS);
       if (failed.kind() != Kind.CLOSED) {
-        LOG.warn("cannot audit the catalogue of blobs: {}", failed.getMessage());
+        LOG.warn("cannot audit the catalogue of blobs: {}", Reason.of(failed));
       }
     } finally {
       auditing.unlock();

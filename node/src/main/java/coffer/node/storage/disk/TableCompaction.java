@@ -1,5 +1,6 @@
 package coffer.node.storage.disk;
 
+import coffer.kms.stage.Reason;
 import coffer.node.storage.ChunkStoreException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -189,7 +190,7 @@ final class TableCompaction {
       if (!ChunkStoreException.isDamage(failed)) {
         throw failed;
       }
-      LOG.error("table {} is damaged and will not be compacted: {}", table, failed.getMessage());
+      LOG.error("table {} is damaged and will not be compacted: {}", table, Reason.of(failed));
       damaged.add(table);
       return null;
     }

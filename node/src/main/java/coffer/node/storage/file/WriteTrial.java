@@ -1,6 +1,7 @@
 package coffer.node.storage.file;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,7 @@ public final class WriteTrial {
       }
       return found.orElse(WriteMode.CACHED);
     } catch (IOException failed) {
-      LOG.info("cannot measure the disk of {}: {}", folder, failed.toString());
+      LOG.info("cannot measure the disk of {}: {}", folder, Reason.of(failed));
       return WriteMode.CACHED;
     }
   }
@@ -67,7 +68,7 @@ public final class WriteTrial {
     try (var channel = WriteMode.DIRECT.open(file)) {
       return channel.write(block(ALIGNED_BYTES)) == ALIGNED_BYTES;
     } catch (IOException | UnsupportedOperationException refused) {
-      LOG.info("the disk does not support direct writes: {}", refused.toString());
+      LOG.info("the disk does not support direct writes: {}", Reason.of(refused));
       return false;
     } finally {
       Files.deleteIfExists(file);
@@ -97,7 +98,7 @@ public final class WriteTrial {
         direct[pair] = nanos(file, WriteMode.DIRECT, block);
       }
     } catch (IOException | UnsupportedOperationException refused) {
-      LOG.info("the disk does not support direct writes: {}", refused.toString());
+      LOG.info("the disk does not support direct writes: {}", Reason.of(refused));
       return Optional.of(WriteMode.CACHED);
     } finally {
       Files.deleteIfExists(file);

@@ -1,5 +1,6 @@
 package coffer.node.storage.quarantine;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.mark.RequestFile;
@@ -65,7 +66,7 @@ public final class KeptQuarantine implements AutoCloseable {
     try {
       return QuarantineFile.read(folder);
     } catch (IOException unreadable) {
-      LOG.warn("the quarantine of unreferenced blobs starts over: {}", unreadable.getMessage());
+      LOG.warn("the quarantine of unreferenced blobs starts over: {}", Reason.of(unreadable));
       discard(folder);
       return QuarantineList.EMPTY;
     }
@@ -98,7 +99,8 @@ public final class KeptQuarantine implements AutoCloseable {
       }
     } catch (IOException failed) {
       LOG.warn(
-          "cannot write the quarantine's list; it starts over after a restart: {}", failed.getMessage());
+          "cannot write the quarantine's list; it starts over after a restart: {}",
+          Reason.of(failed));
       discard(folder);
     }
   }
@@ -108,7 +110,7 @@ public final class KeptQuarantine implements AutoCloseable {
     try {
       QuarantineFile.delete(folder);
     } catch (IOException failed) {
-      LOG.warn("cannot delete the quarantine's outdated list: {}", failed.getMessage());
+      LOG.warn("cannot delete the quarantine's outdated list: {}", Reason.of(failed));
     }
   }
 

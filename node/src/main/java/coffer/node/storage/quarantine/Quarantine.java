@@ -1,9 +1,9 @@
 package coffer.node.storage.quarantine;
 
-import coffer.node.runtime.Count;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Partitions;
+import coffer.node.runtime.Count;
 import coffer.node.storage.disk.LocalBlobs;
 import java.time.Duration;
 import java.time.Instant;
@@ -135,14 +135,15 @@ public final class Quarantine {
     change(current -> current.reviewed(review, blobs, steady.instant()));
     if (list.paused()) {
       LOG.error(
-          "the index does not reference {} of this node's {} blobs, which is more than interrupted writes can explain: the index"
-              + " may have lost rows. None of them is deleted; 'coffer quarantine list' shows them"
-              + " and what to do",
+          "the index does not reference {} of this node's {} blobs, which is more than interrupted"
+              + " writes can explain: the index may have lost rows. None of them is deleted;"
+              + " 'coffer quarantine list' shows them and what to do",
           list.count(),
           blobs);
     } else if (before.paused()) {
       LOG.info(
-          "the index references the quarantined blobs again, except for {}: the sweep resumes", list.count());
+          "the index references the quarantined blobs again, except for {}: the sweep resumes",
+          list.count());
     } else if (list.count() > before.count()) {
       LOG.info("{} in quarantine", Count.of(list.count(), "unreferenced blob"));
     }
@@ -184,7 +185,8 @@ public final class Quarantine {
     var named = index.namedByRows(Set.copyOf(due));
     var unnamed = due.stream().filter(blob -> !named.contains(blob)).toList();
     if (!named.isEmpty()) {
-      LOG.warn("keeping {} that the index references again", Count.of(named.size(), "quarantined blob"));
+      LOG.warn(
+          "keeping {} that the index references again", Count.of(named.size(), "quarantined blob"));
     }
     // The scan can take hours, and a restore may have begun and ended behind it.
     index.catchUp();
@@ -209,7 +211,9 @@ public final class Quarantine {
   synchronized void resume() {
     if (list.paused()) {
       change(QuarantineList::resumed);
-      LOG.warn("an operator allowed the deletion of {} after the quarantine period", Count.of(list.count(), "blob"));
+      LOG.warn(
+          "an operator allowed the deletion of {} after the quarantine period",
+          Count.of(list.count(), "blob"));
     }
   }
 

@@ -1,6 +1,6 @@
 package coffer.node.storage.repair;
 
-import coffer.kms.stage.StageFailure;
+import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.BlobStore;
@@ -71,7 +71,7 @@ final class BlobCopier {
         local.requireRoom(blob.bytes());
         new Copy(blob).start(window, outcomes);
       } catch (ChunkStoreException refused) {
-        outcomes.accept(blob.blobId(), new Later(refused.toString()));
+        outcomes.accept(blob.blobId(), new Later(Reason.of(refused)));
       }
     }
     window.drain();
@@ -179,7 +179,7 @@ final class BlobCopier {
 
     private Outcome abandon(Throwable failed) {
       writer.abandon();
-      return new Later(String.valueOf(StageFailure.cause(failed)));
+      return new Later(Reason.of(failed));
     }
 
     /** Reads a chunk from the first holder that has it undamaged. */

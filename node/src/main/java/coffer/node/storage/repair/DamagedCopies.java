@@ -1,6 +1,7 @@
 package coffer.node.storage.repair;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +48,7 @@ final class DamagedCopies {
           .limit(COPIES_MAX)
           .forEach(line -> chunks.put(line.group(1), Integer.valueOf(line.group(2))));
     } catch (IOException | UncheckedIOException failed) {
-      LOG.warn("cannot read the list of damaged blobs in {}: {}", from, failed.getMessage());
+      LOG.warn("cannot read the list of damaged blobs in {}: {}", from, Reason.of(failed));
     }
   }
 
@@ -97,7 +98,7 @@ final class DamagedCopies {
       }
     } catch (IOException failed) {
       unsaved.set(true);
-      LOG.debug("cannot save the list of damaged blobs: {}", failed.toString());
+      LOG.debug("cannot save the list of damaged blobs: {}", Reason.of(failed));
     }
   }
 }

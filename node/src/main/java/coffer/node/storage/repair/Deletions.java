@@ -1,9 +1,9 @@
 package coffer.node.storage.repair;
 
-import coffer.node.runtime.Count;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.placement.Placement;
+import coffer.node.runtime.Count;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.repair.Comparison.Blob;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package coffer.node.storage.repair;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.RateLimit;
@@ -140,7 +141,7 @@ public final class LocalCopies implements AutoCloseable {
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException failed) {
-      LOG.debug("cannot read blob {} now: {}", blobId, failed.toString());
+      LOG.debug("cannot read blob {} now: {}", blobId, Reason.of(failed));
     } finally {
       doubts.remove(blobId);
     }

@@ -1,9 +1,9 @@
 package coffer.node.storage.repair;
 
-import coffer.node.runtime.Count;
 import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Partitions;
+import coffer.node.runtime.Count;
 import coffer.node.storage.repair.Comparison.Blob;
 import coffer.node.storage.repair.Holders.Located;
 import java.time.InstantSource;

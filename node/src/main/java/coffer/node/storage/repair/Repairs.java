@@ -1,7 +1,8 @@
 package coffer.node.storage.repair;
 
-import coffer.node.runtime.Count;
+import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
+import coffer.node.runtime.Count;
 import coffer.node.storage.repair.BlobCopier.Copied;
 import coffer.node.storage.repair.BlobCopier.Later;
 import coffer.node.storage.repair.BlobCopier.Nowhere;
@@ -178,7 +179,7 @@ final class Repairs {
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException failed) {
-      LOG.warn("cannot copy {}: {}", Count.of(blobIds.size(), "blob"), failed.toString());
+      LOG.warn("cannot copy {}: {}", Count.of(blobIds.size(), "blob"), Reason.of(failed));
       blobIds.forEach(blobId -> shortfall.failed(blobId, false));
       schedule.again();
     } finally {

@@ -1,5 +1,6 @@
 package coffer.node.storage.replica;
 
+import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Placement;
@@ -266,7 +267,7 @@ final class ReplicatedBlob implements BlobWriter {
       return;
     }
     LOG.debug(
-        "blob {}: replica on node {} failed: {}", blobId, copy.member.nodeId(), cause.toString());
+        "blob {}: replica on node {} failed: {}", blobId, copy.member.nodeId(), Reason.of(cause));
     causes.add(cause);
     copy.stop();
     if (!piece.last) {

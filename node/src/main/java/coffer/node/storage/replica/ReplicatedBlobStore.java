@@ -1,5 +1,6 @@
 package coffer.node.storage.replica;
 
+import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.placement.Placement;
@@ -171,7 +172,7 @@ public final class ReplicatedBlobStore implements BlobStore {
                 .exceptionallyCompose(
                     failed -> {
                       LOG.debug(
-                          "cannot delete blobs on node {}: {}", member.nodeId(), failed.toString());
+                          "cannot delete blobs on node {}: {}", member.nodeId(), Reason.of(failed));
                       return CompletableFuture.completedFuture(null);
                     });
         all = all.thenCombine(there, (here, done) -> here);

@@ -84,7 +84,8 @@ final class DoctorTest {
     assertTrue(Doctor.examine(settings).getLast().text().endsWith("is created at the first start"));
     assertTrue(Files.notExists(data));
     Files.createDirectory(data);
-    assertEquals("empty, initialized at the first start", Doctor.examine(settings).getLast().text());
+    assertEquals(
+        "empty, initialized at the first start", Doctor.examine(settings).getLast().text());
     assertEquals(0, data.toFile().list().length);
     Files.createFile(data.resolve("something"));
     assertEquals(Level.PROBLEM, Doctor.examine(settings).getLast().level());

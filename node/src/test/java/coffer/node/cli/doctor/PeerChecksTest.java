@@ -80,7 +80,7 @@ final class PeerChecksTest {
     var authority = authority("ours");
     try (var silent = listening()) {
       assertRefused(
-          "accepts connections but says nothing",
+          "accepts connections but does not respond",
           refusal(authority, "b", silent.getLocalPort(), Duration.ofMillis(100)));
     }
     try (var talking = listening()) {

@@ -91,7 +91,7 @@ final class ClusterPaceTest {
 
   @Test
   void invalidChangeIsRefusedByName() {
-    assertEquals(List.of("z/a repair.cap must be from 64 KiB to 1 TiB a second"), cap(1, false));
+    assertEquals(List.of("z/a repair.cap must be from 64 KiB to 1 TiB per second"), cap(1, false));
     assertEquals(PaceLimits.USUAL, here.limits());
   }
 

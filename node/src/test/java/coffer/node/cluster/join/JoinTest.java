@@ -133,14 +133,15 @@ final class JoinTest {
       assertTrue(refusal(CLUSTER, forged).contains("does not know the join token"));
     }
     assertTrue(refusal(CLUSTER, "nonsense").contains("malformed"));
-    assertTrue(refusal("c2", token(Duration.ofHours(1))).contains("not of the cluster"));
+    assertTrue(
+        refusal("c2", token(Duration.ofHours(1))).contains("does not belong to the cluster"));
   }
 
   @Test
   void nodeOfOtherAuthorityIsNotContacted() {
     var theirs = PeerNode.authority(folder.resolve("theirs"));
     var token = JoinTokens.make(rootKey, CLUSTER, theirs.certificate(), Duration.ofHours(1), CLOCK);
-    assertTrue(refusal(CLUSTER, token).contains("not of the cluster"));
+    assertTrue(refusal(CLUSTER, token).contains("does not belong to the cluster"));
   }
 
   @Test
@@ -171,7 +172,7 @@ final class JoinTest {
     for (int attempt = 0; attempt < FailedAttempts.ATTEMPTS_MAX; attempt++) {
       assertTrue(refusal(CLUSTER, token).contains("expired"));
     }
-    assertTrue(refusal(CLUSTER, token(Duration.ofHours(1))).contains("no more attempts"));
+    assertTrue(refusal(CLUSTER, token(Duration.ofHours(1))).contains("refuses attempts"));
   }
 
   @Test

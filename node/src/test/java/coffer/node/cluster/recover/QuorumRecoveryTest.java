@@ -73,7 +73,7 @@ final class QuorumRecoveryTest {
 
     var refusal = refusal(Duration.ZERO, Duration.ZERO, true);
 
-    assertTrue(refusal.startsWith("node zone/b was reached, but does not say"), refusal);
+    assertTrue(refusal.startsWith("node zone/b was reached, but does not report"), refusal);
     assertEquals(List.of(), steps);
   }
 

@@ -52,7 +52,7 @@ final class ConditionsTest {
     assertTrue(
         text.contains(
             " b\n    repair: 18 %, 190 blobs done, 1.5 MiB/s, about 2 h 20 min left\n"
-                + "    list-build: under way\n"),
+                + "    list-build: in progress\n"),
         text);
   }
 

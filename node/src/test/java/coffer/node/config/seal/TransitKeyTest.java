@@ -180,7 +180,7 @@ final class TransitKeyTest {
       Thread.ofVirtual().start(() -> answerInPlaintext(plain));
       var url = URI.create("https://127.0.0.1:" + plain.getLocalPort());
       var key = key(url, "transit", "coffer", token(FakeTransit.TOKEN));
-      assertReason("has no TLS", assertThrows(RootKeyException.class, () -> key.wrap(KEY)));
+      assertReason("does not use TLS", assertThrows(RootKeyException.class, () -> key.wrap(KEY)));
     }
   }
 

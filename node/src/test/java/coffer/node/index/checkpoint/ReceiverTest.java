@@ -263,7 +263,7 @@ final class ReceiverTest {
   @Test
   void lackOfRoomIsSaidBeforeAnyFileIsFetched() throws IOException {
     behind.freeBytes = INDEX_BYTES;
-    assertTrue(assertRowsStay().matches(".*no room .* has 3 MiB free, and needs 7 MiB"));
+    assertTrue(assertRowsStay().matches(".*not enough space .* has 3 MiB free, and needs 7 MiB"));
     assertTrue(source.sent < 1_000);
     behind.freeBytes = 3 * INDEX_BYTES;
     assertCatchesUpWith(source);

@@ -1,6 +1,7 @@
 package coffer.node.index.log.raft;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.CatchUp;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.file.Folders;
@@ -104,7 +105,7 @@ public final class KeptLog {
       DurableFile.forceFolder(kept);
       trim();
     } catch (IOException failed) {
-      LOG.warn("cannot keep the log of {} for other replicas: {}", group, failed.toString());
+      LOG.warn("cannot keep the log of {} for other replicas: {}", group, Reason.of(failed));
     }
   }
 

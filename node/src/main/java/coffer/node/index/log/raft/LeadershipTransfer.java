@@ -1,5 +1,6 @@
 package coffer.node.index.log.raft;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.ReplicatedLog;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public final class LeadershipTransfer {
             .get(EACH_MAX.toMillis(), TimeUnit.MILLISECONDS);
         return;
       } catch (ExecutionException | TimeoutException failed) {
-        LOG.warn("cannot transfer leadership of {} to {} yet: {}", group, heir, failed.toString());
+        LOG.warn("cannot transfer leadership of {} to {} yet: {}", group, heir, Reason.of(failed));
         if (!log.leadership().leader()) {
           return;
         }

@@ -1,5 +1,6 @@
 package coffer.node.index.log.raft;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -71,7 +72,7 @@ final class RaftRoleMonitor implements AutoCloseable {
           try {
             keep(log);
           } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot check the replica of {}: {}", log.group(), e.toString());
+            LOG.warn("cannot check the replica of {}: {}", log.group(), Reason.of(e));
           }
         }
         Thread.sleep(PAUSE_MS);

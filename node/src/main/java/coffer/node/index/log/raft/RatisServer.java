@@ -1,5 +1,6 @@
 package coffer.node.index.log.raft;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogPeer;
@@ -83,7 +84,7 @@ public final class RatisServer implements ReplicatedLogs {
       throw new UncheckedIOException("cannot start the replicated log in " + directory, e);
     } catch (CompletionException e) {
       // Ratis does not say which file is wrong.
-      throw new DamagedLogException("the log in " + directory + " cannot be read: " + e.getCause());
+      throw new DamagedLogException("the log in " + directory + " cannot be read: " + Reason.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while the replicated log started", e);

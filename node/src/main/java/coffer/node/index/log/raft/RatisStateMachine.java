@@ -211,7 +211,7 @@ final class RatisStateMachine extends BaseStateMachine {
     } catch (IOException | RuntimeException e) {
       var cause = e instanceof RuntimeException known ? known : new IllegalStateException(e);
       failure = cause;
-      LOG.error("cannot apply entry {} of {}", at, getId(), e);
+      LOG.error("cannot apply entry {} of {}", at.index(), getId(), e);
       failIfFull(cause);
       return CompletableFuture.failedFuture(cause);
     }

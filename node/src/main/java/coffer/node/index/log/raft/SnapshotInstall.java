@@ -1,5 +1,6 @@
 package coffer.node.index.log.raft;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogPosition;
 import java.io.IOException;
@@ -119,11 +120,11 @@ final class SnapshotInstall implements AutoCloseable {
         install(leader);
       }
       var at = persist();
-      LOG.info("{}: caught up to entry {}, and goes on with the leader's log", group, at.index());
+      LOG.info("{}: caught up to entry {}, and continues with the leader's log", group, at.index());
       pauseMs = PAUSE_MS_MIN;
       lastFailure = "";
     } catch (IOException | RuntimeException e) {
-      pauseAfter(e.toString());
+      pauseAfter(Reason.of(e));
     }
   }
 

@@ -138,7 +138,7 @@ final class StandaloneLog implements ReplicatedLog, AutoCloseable {
       // Before the answer, so that the loss of an acknowledged entry is always detected.
       mark.acknowledged(at);
     } catch (IOException | RuntimeException e) {
-      LOG.error("{}: cannot store entry {}; refusing all writes from now on", group, at, e);
+      LOG.error("{}: cannot store entry {}; refusing all writes from now on", group, at.index(), e);
       failed(e);
       return refused("the entry was not acknowledged", true, e);
     }
