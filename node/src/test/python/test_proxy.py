@@ -17,7 +17,7 @@ from unittest import mock
 import boto3
 import urllib3.util.connection
 from botocore.config import Config
-from botocore.exceptions import ClientError
+from botocore.exceptions import ClientError, ConnectionClosedError
 
 SECURE, PLAIN, NODE = (os.environ[name] for name in ("AWS_ENDPOINT_URL", "PLAIN_URL", "NODE_URL"))
 OFFICE, ELSEWHERE = "127.0.0.2", "127.0.0.3"
@@ -106,7 +106,11 @@ class ThroughProxy(unittest.TestCase):
             for length in (200_000, 17 << 20):
                 with self.assertRaisesRegex(ClientError, "NoSuchBucket"):
                     client.put_object(Bucket="absent", Key="a", Body=io.BytesIO(bytes(length)))
-                client.head_object(**self.object)
+                try:
+                    client.head_object(**self.object)
+                except ConnectionClosedError:
+                    # nginx announces keep-alive with the refusal, and then closes for the unread body. Clients retry that.
+                    client.head_object(**self.object)
 
     def test_customer_keys_need_https(self):
         rule = {"ApplyServerSideEncryptionByDefault": {"SSEAlgorithm": "AES256"}, "BlockedEncryptionTypes": {"EncryptionType": ["NONE"]}}
