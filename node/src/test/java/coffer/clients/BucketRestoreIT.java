@@ -227,7 +227,7 @@ final class BucketRestoreIT {
       client.createBucket(bucket -> bucket.bucket("own"));
       client.putObject(put -> put.bucket("own").key("k"), RequestBody.fromBytes(SHORT));
       var without = restore(other, "--bucket all");
-      assertTrue(without.endsWith("exit 1") && without.contains("lacking: all/kms"), without);
+      assertTrue(without.endsWith("exit 1") && without.contains("missing: all/kms"), without);
       assertEquals(List.of(), other.kms().listKeys().keys());
       assertDone(restore(other, "--bucket all --with-keys"));
       other.restart();

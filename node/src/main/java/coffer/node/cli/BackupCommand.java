@@ -2,6 +2,7 @@ package coffer.node.cli;
 
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.stage.Reason;
 import coffer.node.backup.Backup;
 import coffer.node.backup.Prune;
 import coffer.node.backup.Verification;
@@ -171,7 +172,7 @@ final class BackupCommand implements Runnable {
                         ? ""
                         : ", without " + Count.of(manifest.unreadable(), "unreadable blob")));
       } catch (IOException damaged) {
-        System.out.println(each + "  " + damaged.getMessage());
+        System.out.println(each + "  " + Reason.of(damaged));
       }
     }
     if (ids.isEmpty()) {
