@@ -3,8 +3,8 @@ package coffer.http;
 import coffer.audit.Audit;
 import coffer.audit.AuditTrail;
 import coffer.http.auth.SessionTickets;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
 import coffer.metrics.Metrics;
 import coffer.store.bucket.Buckets;
@@ -43,8 +43,8 @@ record GatewayParts(
             new KeyServiceGateway.Dependencies(
                 identities,
                 new SessionTickets(new byte[32], random, clock),
-                InMemoryKeyRing.service(clock),
-                InMemoryKeyRing.iam(clock),
+                EmptyServices.kms(clock),
+                EmptyServices.iam(clock),
                 audit,
                 new AuditTrail(Map::of, "000000000000"),
                 metrics,
@@ -58,7 +58,7 @@ record GatewayParts(
             keys,
             random,
             settings,
-            InMemoryKeyRing.points(),
+            EmptyServices.points(),
             Optional.empty()));
   }
 }

@@ -13,9 +13,7 @@ final class StoredRows implements AutoCloseable {
   static final int OBJECT = 2;
   static final int EXTENT = 3;
   static final int UPLOAD = 4;
-  static final int GARBAGE = 5;
   static final int VERSION = 14;
-  static final int NULL_VERSION = 15;
 
   private final Options options = new Options();
   private final RocksDB rocks;

@@ -3,11 +3,12 @@ package coffer.http.auth;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.fakes.InMemoryKeyRing;
+import coffer.http.fakes.EmptyServices;
 import coffer.iam.operation.IamCall;
 import coffer.iam.operation.IamParameters;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.KmsCallListener.Origin;
+import coffer.kms.ring.MemoryKeyRing;
 import coffer.policy.Principal;
 import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.identity.ConfiguredIdentities.Account;
@@ -31,7 +32,7 @@ final class SessionCreatorTest {
   private static final Credentials ROOT_KEY = new Credentials("AKIAROOT", "first");
 
   private final Clock clock = Clock.systemUTC();
-  private final IamService iam = InMemoryKeyRing.iam(clock);
+  private final IamService iam = EmptyServices.iam(clock);
   private final SessionTickets tickets =
       new SessionTickets(new byte[32], new SecureRandom(), clock);
   private final Identities identities = configured(List.of(ROOT_KEY), List.of());
@@ -40,7 +41,7 @@ final class SessionCreatorTest {
     return new ReplicatedIdentities(
         new ConfiguredIdentities(List.of(new Account(ACCOUNT, rootKeys, users))),
         iam,
-        new KeyUses(new InMemoryKeyRing(), iam.directory(), clock, "us-east-1"));
+        new KeyUses(new MemoryKeyRing(), iam.directory(), clock, "us-east-1"));
   }
 
   private void manage(String operation, Map<String, String> parameters) {

@@ -1,8 +1,8 @@
 package coffer.http.control;
 
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.ReferencePage;
 import coffer.http.fakes.Samples;
 import coffer.http.s3.access.Access;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class ControlApiPageTest {
   @Test
   void pageMatchesOperationsTable() throws IOException {
-    var points = InMemoryKeyRing.points();
+    var points = EmptyServices.points();
     var buckets = new InMemoryBuckets();
     var clock = Clock.systemUTC();
     var region = "us-east-1";

@@ -16,6 +16,10 @@ public final class InMemoryBuckets implements Buckets {
   /** Runs once before the next replacement, to simulate a concurrent change. */
   private Optional<Runnable> beforeReplace = Optional.empty();
 
+  public InMemoryBuckets(Bucket... present) {
+    List.of(present).forEach(this::put);
+  }
+
   public void beforeNextReplace(Runnable other) {
     beforeReplace = Optional.of(other);
   }

@@ -1,6 +1,6 @@
 package coffer.http.iam;
 
-import coffer.http.fakes.InMemoryKeyRing;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.ReferencePage;
 import coffer.iam.directory.AwsManagedPolicies;
 import coffer.iam.operation.IamOperation;
@@ -29,7 +29,7 @@ final class IamApiPageTest {
   }
 
   private static String operations(Area area) {
-    return InMemoryKeyRing.iam(Clock.systemUTC()).operations().stream()
+    return EmptyServices.iam(Clock.systemUTC()).operations().stream()
         .filter(operation -> operation.area() == area)
         .map(IamOperation::name)
         .sorted()

@@ -10,7 +10,7 @@ import coffer.http.auth.Caller;
 import coffer.http.auth.SessionTicket;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.sigv4.SigV4Verifier;
-import coffer.http.fakes.InMemoryKeyRing;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.Samples;
 import coffer.http.fakes.Signer;
 import coffer.http.observe.audit.AuditRecords;
@@ -18,6 +18,7 @@ import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.operation.IamService;
+import coffer.kms.ring.MemoryKeyRing;
 import coffer.policy.PolicyEvaluator;
 import coffer.policy.Principal;
 import coffer.store.identity.ConfiguredIdentities;
@@ -83,12 +84,12 @@ final class TwoAccounts {
   }
 
   TwoAccounts() {
-    IamService iam = InMemoryKeyRing.iam(CLOCK);
+    IamService iam = EmptyServices.iam(CLOCK);
     var identities =
         new ReplicatedIdentities(
             new ConfiguredIdentities(List.of(account(ACCOUNT, ROOT), account(OTHER, OTHER_ROOT))),
             iam,
-            new KeyUses(new InMemoryKeyRing(), iam.directory(), CLOCK, REGION));
+            new KeyUses(new MemoryKeyRing(), iam.directory(), CLOCK, REGION));
     authentication = new Authentication(identities, tickets, new SigV4Verifier(REGION, CLOCK));
     endpoint =
         new QueryEndpoint(

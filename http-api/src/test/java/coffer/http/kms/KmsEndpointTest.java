@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.sigv4.SigV4Verifier;
-import coffer.http.fakes.InMemoryKeyRing;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.wire.S3Response;
 import coffer.kms.key.KmsCallListener;
 import coffer.policy.Principal;
@@ -39,7 +39,7 @@ final class KmsEndpointTest {
               new ConfiguredIdentities(List.of()),
               new SessionTickets(new byte[32], new SecureRandom(), CLOCK),
               new SigV4Verifier("us-east-1", CLOCK)),
-          InMemoryKeyRing.service(CLOCK));
+          EmptyServices.kms(CLOCK));
 
   private S3Response send(String target, String body) {
     return endpoint

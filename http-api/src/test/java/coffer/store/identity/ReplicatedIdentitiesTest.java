@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamCall;
 import coffer.iam.operation.IamParameters;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.KmsCallListener.Origin;
+import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.rootkey.RootKey;
 import coffer.policy.Principal;
 import coffer.store.identity.TemporaryTicket.Kind;
@@ -33,7 +33,7 @@ final class ReplicatedIdentitiesTest {
       "{\"Statement\": {\"Effect\": \"Allow\", \"Principal\": {\"AWS\": \"000000000000\"},"
           + " \"Action\": \"sts:AssumeRole\"}}";
 
-  private final InMemoryKeyRing ring = new InMemoryKeyRing();
+  private final MemoryKeyRing ring = new MemoryKeyRing();
   private final IamService iam =
       new IamService(
           ring,

@@ -15,6 +15,7 @@ import coffer.kms.service.MovableClock;
 import coffer.policy.PolicyDocument;
 import coffer.policy.Principal;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -33,7 +34,7 @@ public final class KmsFixture {
       new KmsCallListener.Origin("127.0.0.1", "test", "request-1", "AKIAEXAMPLE", false);
 
   public final MemoryKeyRing ring = new MemoryKeyRing();
-  public final MovableClock clock = new MovableClock();
+  public final MovableClock clock = new MovableClock(Instant.parse("2026-01-01T00:00:00Z"));
   public final SecureRandom random = new SecureRandom();
   public final List<KmsCallListener.Call> heard = Collections.synchronizedList(new ArrayList<>());
   public final KmsService service =

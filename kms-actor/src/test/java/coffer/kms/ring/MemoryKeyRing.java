@@ -12,6 +12,7 @@ public final class MemoryKeyRing implements KeyRing {
   private volatile long revision;
   private Runnable beforeNextWrite = () -> {};
   private boolean complete = true;
+  private Optional<RuntimeException> failure = Optional.empty();
 
   /** Simulates a node that has just started. */
   public synchronized void complete(boolean now) {
@@ -26,6 +27,11 @@ public final class MemoryKeyRing implements KeyRing {
   /** Runs once before the next write, to simulate a concurrent write by another node. */
   public synchronized void beforeNextWrite(Runnable other) {
     beforeNextWrite = other;
+  }
+
+  /** Simulates the loss of the quorum. */
+  public synchronized void failWrites(RuntimeException with) {
+    failure = Optional.of(with);
   }
 
   @Override
@@ -45,6 +51,9 @@ public final class MemoryKeyRing implements KeyRing {
 
   @Override
   public synchronized CompletionStage<Boolean> write(List<Write> writes) {
+    if (failure.isPresent()) {
+      return CompletableFuture.failedFuture(failure.get());
+    }
     var other = beforeNextWrite;
     beforeNextWrite = () -> {};
     other.run();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.envelope.SealedKey;
+import coffer.kms.service.MovableClock;
 import coffer.node.bucket.BucketActor.Command;
 import coffer.node.bucket.BucketActor.CurrentKey;
 import coffer.node.bucket.BucketActor.Find;
@@ -17,7 +18,6 @@ import coffer.node.bucket.BucketActor.Refused;
 import coffer.node.bucket.BucketActor.Replace;
 import coffer.node.bucket.BucketActor.Reply;
 import coffer.node.bucket.BucketActor.Shown;
-import coffer.node.runtime.clock.MovableClock;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;

@@ -1,12 +1,13 @@
 package coffer.http.observe.inventory;
 
+import coffer.http.fakes.EmptyServices;
+import coffer.kms.ring.MemoryKeyRing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
 import coffer.http.observe.delivery.DeliveredObjects;
 import coffer.http.observe.inventory.InventoryReport.Limits;
@@ -50,7 +51,7 @@ final class InventoryRunTest {
       """;
 
   private final InMemoryBuckets buckets = new InMemoryBuckets();
-  private final InMemoryKeyRing ring = new InMemoryKeyRing();
+  private final MemoryKeyRing ring = new MemoryKeyRing();
   private final Map<String, byte[]> stored = new ConcurrentSkipListMap<>();
   private final List<String> pages = new CopyOnWriteArrayList<>();
   private int pagesWhileLeading = Integer.MAX_VALUE;

@@ -8,9 +8,9 @@ import coffer.http.auth.S3Call;
 import coffer.http.auth.SessionTicket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
 import coffer.http.s3.access.Access.Need;
 import coffer.http.s3.accesspoint.AccessPoints;
@@ -31,7 +31,7 @@ final class AccessPointAccessTest {
   private static final AccessPoint POINT = Samples.accessPoint("point", Samples.GENERAL);
 
   private final InMemoryBuckets buckets = new InMemoryBuckets();
-  private final AccessPoints points = InMemoryKeyRing.points();
+  private final AccessPoints points = EmptyServices.points();
   private final Access access =
       new Access(
           buckets,

@@ -3,9 +3,9 @@ package coffer.http.s3.access;
 import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Exception;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
 import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.kms.stage.StageFailure;
@@ -30,7 +30,7 @@ public final class AccessScene {
   public static final PublicAccessBlock OPEN = new PublicAccessBlock(false, false, false, false);
 
   public final InMemoryBuckets buckets = new InMemoryBuckets();
-  public final AccessPoints points = InMemoryKeyRing.points();
+  public final AccessPoints points = EmptyServices.points();
   final Map<String, ObjectInfo> objects = new HashMap<>();
   public final Access access =
       new Access(

@@ -8,9 +8,9 @@ import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.SessionTicket;
 import coffer.http.error.S3Exception;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
 import coffer.http.s3.operation.object.Fixtures;
 import coffer.policy.Principal;
@@ -38,7 +38,7 @@ final class AccessTest {
           new FakeKeys(),
           "us-east-1",
           Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-          InMemoryKeyRing.points());
+          EmptyServices.points());
   private final Principal alice = Samples.user("alice");
 
   @BeforeEach
@@ -175,7 +175,7 @@ final class AccessTest {
             new FakeKeys(),
             "us-east-1",
             Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-            InMemoryKeyRing.points());
+            EmptyServices.points());
     var statement =
         policy("Allow", "s3:*")
             .replace("}]}", ",\"Condition\":{\"StringEquals\":{\"%s/Team\":\"a\"}}}]}");

@@ -3,9 +3,9 @@ package coffer.http.s3.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.http.auth.Caller;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
 import coffer.http.s3.operation.object.Fixtures;
 import coffer.policy.Principal;
@@ -47,7 +47,7 @@ final class AclAccessTest {
             new FakeKeys(),
             "us-east-1",
             Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-            InMemoryKeyRing.points());
+            EmptyServices.points());
     Caller caller =
         account.equals("anonymous")
             ? new Caller.Anonymous()

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import coffer.http.auth.S3Call;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
 import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.wire.RequestFacts;
@@ -33,7 +33,7 @@ final class S3CallContextTest {
       new S3CallContext.ServerContext(CLOCK, "us-east-1", new FakeKeys(), points());
 
   private static AccessPoints points() {
-    var points = InMemoryKeyRing.points();
+    var points = EmptyServices.points();
     points.create(Samples.accessPoint("point", Samples.GENERAL)).toCompletableFuture().join();
     return points;
   }

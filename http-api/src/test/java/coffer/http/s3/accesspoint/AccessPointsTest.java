@@ -6,11 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.fakes.InMemoryKeyRing;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.Samples;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Request.Via;
 import coffer.kms.ring.KeyRing.Write;
+import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.stage.StageFailure;
 import coffer.store.accesspoint.AccessPoint;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class AccessPointsTest {
   private static final AccessPoint POINT = Samples.accessPoint("point", Samples.GENERAL);
   private static final String DIRECTORY = "point--zone1-az1--xa-s3";
 
-  private final AccessPoints points = InMemoryKeyRing.points();
+  private final AccessPoints points = EmptyServices.points();
 
   private static <T> T done(CompletionStage<T> stage) {
     return stage.toCompletableFuture().join();
@@ -129,7 +130,7 @@ final class AccessPointsTest {
 
   @Test
   void anAccountHasAtMostTenThousand() {
-    var ring = new InMemoryKeyRing();
+    var ring = new MemoryKeyRing();
     var rows = new ArrayList<Write>();
     for (int number = 0; number < AccessPoints.OF_ACCOUNT_MAX; number++) {
       rows.add(new Write("access-point/" + Samples.ACCOUNT + "/" + number, 0, new byte[] {1}));
@@ -143,7 +144,7 @@ final class AccessPointsTest {
   void creationNeedsTheSupportOfAllNodes() {
     var refused = new S3Exception(S3Error.NotImplemented, "Node 2 runs an earlier release.");
     var mixed =
-        new AccessPoints(new InMemoryKeyRing(), () -> CompletableFuture.failedFuture(refused));
+        new AccessPoints(new MemoryKeyRing(), () -> CompletableFuture.failedFuture(refused));
     assertEquals(S3Error.NotImplemented, refusal(() -> done(mixed.create(POINT))));
   }
 }

@@ -14,8 +14,8 @@ import coffer.http.auth.sigv4.PayloadSigning;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
+import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.s3.operation.S3Operation;
-import coffer.http.s3.operation.object.FakeBuckets;
 import coffer.http.s3.operation.object.FakeObjects;
 import coffer.http.s3.operation.object.FakeUploads;
 import coffer.http.s3.operation.object.Fixtures;
@@ -57,7 +57,7 @@ class ObjectOperationsTest {
   /** JUnit creates an instance of the class for each test. */
   private final List<Route> operations =
       Tables.of(
-          new FakeBuckets(),
+          new InMemoryBuckets(Fixtures.DIRECTORY, Fixtures.GENERAL),
           new FakeObjects(MATERIALIZER),
           new FakeUploads(MATERIALIZER),
           Clock.fixed(Fixtures.MODIFIED, ZoneOffset.UTC));

@@ -3,9 +3,9 @@ package coffer.http.s3.routing;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.sigv4.SigV4Verifier;
+import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
-import coffer.http.fakes.InMemoryKeyRing;
 import coffer.http.fakes.Samples;
 import coffer.http.fakes.Unreachable;
 import coffer.http.s3.access.Access;
@@ -41,7 +41,7 @@ final class Tables {
     var random = new SecureRandom();
     var tickets = new SessionTickets(new byte[32], random, clock);
     var verifier = new SigV4Verifier(region, clock);
-    var points = InMemoryKeyRing.points();
+    var points = EmptyServices.points();
     return S3Operations.of(
         new S3Environment(
             buckets,

@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.MemoryKeyRing;
 import coffer.node.backup.service.RestoreMark.Progress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 final class RestoreMarkTest {
-  private final OneRow ring = new OneRow();
+  private final MemoryKeyRing ring = new MemoryKeyRing();
   private final RestoreMark mark = new RestoreMark(ring);
 
   @Test
@@ -29,8 +29,8 @@ final class RestoreMarkTest {
 
   @Test
   void secondRestoreAtTheSameTimeIsRefused() throws IOException {
-    ring.beforeWrite =
-        () -> done(ring.write(List.of(new KeyRing.Write("restore", 0, new byte[1]))));
+    ring.beforeNextWrite(
+        () -> done(ring.write(List.of(new KeyRing.Write("restore", 0, new byte[1])))));
     assertFalse(done(mark.write(new Progress("a", false))));
   }
 
@@ -54,41 +54,5 @@ final class RestoreMarkTest {
 
   private static boolean done(CompletionStage<Boolean> stage) {
     return stage.toCompletableFuture().join();
-  }
-
-  /** A key ring that has only this row. */
-  private static final class OneRow implements KeyRing {
-    private Optional<Row> row = Optional.empty();
-    private Runnable beforeWrite = () -> {};
-
-    @Override
-    public Optional<Row> read(String id) {
-      return row;
-    }
-
-    @Override
-    public List<Row> scan(String prefix) {
-      return row.stream().toList();
-    }
-
-    @Override
-    public long revision() {
-      return 0;
-    }
-
-    @Override
-    public CompletionStage<Boolean> write(List<Write> writes) {
-      var before = beforeWrite;
-      beforeWrite = () -> {};
-      before.run();
-      var write = writes.getFirst();
-      if (row.map(Row::version).orElse(0L) != write.expectedVersion()) {
-        return CompletableFuture.completedFuture(false);
-      }
-      row =
-          Optional.ofNullable(write.value())
-              .map(value -> new Row(write.id(), write.expectedVersion() + 1, value));
-      return CompletableFuture.completedFuture(true);
-    }
   }
 }

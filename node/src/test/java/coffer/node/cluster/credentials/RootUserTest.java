@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.rootkey.RootKey;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -14,7 +14,6 @@ import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,7 +26,7 @@ final class RootUserTest {
   private static final Credentials OLD = new Credentials("AKIAOLD", "the old secret");
   private static final CompletionStage<Void> ALL_FOLLOW = CompletableFuture.completedStage(null);
 
-  private final Ring ring = new Ring();
+  private final MemoryKeyRing ring = new MemoryKeyRing();
   private final BlockingQueue<Credentials> saved = new LinkedBlockingQueue<>();
 
   private RootUser node(CompletionStage<Void> others) {
@@ -58,7 +57,7 @@ final class RootUserTest {
 
       var credentials = saved.remove();
       assertEquals(credentials, saved.poll(1, TimeUnit.MINUTES));
-      var row = new String(ring.row.orElseThrow().value(), StandardCharsets.ISO_8859_1);
+      var row = new String(ring.scan("").getFirst().value(), StandardCharsets.ISO_8859_1);
       assertFalse(row.contains(credentials.secret()));
     }
   }
@@ -77,43 +76,10 @@ final class RootUserTest {
 
   @Test
   void withoutAQuorumNothingIsReportedOrSaved() {
-    ring.quorum = false;
+    ring.failWrites(new S3Exception(S3Error.ServiceUnavailable));
     try (var asked = node(ALL_FOLLOW)) {
       assertInstanceOf(Rotation.Failed.class, asked.rotate());
       assertTrue(accepts(asked, OLD.accessKeyId()) && saved.isEmpty());
-    }
-  }
-
-  /** A key ring of one row. */
-  private static final class Ring implements KeyRing {
-    private volatile Optional<Row> row = Optional.empty();
-    private boolean quorum = true;
-
-    @Override
-    public Optional<Row> read(String id) {
-      return row;
-    }
-
-    @Override
-    public List<Row> scan(String prefix) {
-      return row.stream().toList();
-    }
-
-    @Override
-    public long revision() {
-      return row.map(Row::version).orElse(0L);
-    }
-
-    @Override
-    public CompletionStage<Boolean> write(List<Write> writes) {
-      if (!quorum) {
-        return CompletableFuture.failedStage(new StoreException(Failure.UNAVAILABLE));
-      }
-      var write = writes.getFirst();
-      row =
-          Optional.ofNullable(write.value())
-              .map(value -> new Row(write.id(), revision() + 1, value));
-      return CompletableFuture.completedStage(true);
     }
   }
 }

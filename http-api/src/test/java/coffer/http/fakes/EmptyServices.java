@@ -1,0 +1,48 @@
+package coffer.http.fakes;
+
+import coffer.http.s3.access.UserPolicies;
+import coffer.http.s3.accesspoint.AccessPoints;
+import coffer.iam.directory.IamDirectory;
+import coffer.iam.operation.IamService;
+import coffer.kms.key.RootKeySealer;
+import coffer.kms.ring.MemoryKeyRing;
+import coffer.kms.rootkey.RootKey;
+import coffer.kms.service.KmsService;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The real services over key rings in memory that are empty. */
+public final class EmptyServices {
+  private EmptyServices() {}
+
+  /** Creates a key service with an empty key ring. */
+  public static KmsService kms(Clock clock) {
+    return new KmsService(
+        new MemoryKeyRing(),
+        new RootKeySealer(RootKey.copyOf(new byte[32])),
+        new SecureRandom(),
+        clock,
+        "us-east-1",
+        call -> {});
+  }
+
+  /** An identity service over one that is empty. */
+  public static IamService iam(Clock clock) {
+    var ring = new MemoryKeyRing();
+    return new IamService(
+        ring,
+        new IamDirectory(ring, List.of()),
+        RootKey.copyOf(new byte[32]),
+        UserPolicies::check,
+        new SecureRandom(),
+        clock,
+        "us-east-1");
+  }
+
+  /** No access points. */
+  public static AccessPoints points() {
+    return new AccessPoints(new MemoryKeyRing(), () -> CompletableFuture.completedFuture(null));
+  }
+}
