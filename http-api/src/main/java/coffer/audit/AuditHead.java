@@ -21,7 +21,6 @@ import java.util.Optional;
  */
 record AuditHead(Link before, Link last) {
   static final String FILE = "audit-head";
-  static final AuditHead NEW = new AuditHead(Link.NONE, Link.NONE);
 
   private static final int LINKS = 4;
 

@@ -49,18 +49,9 @@ public final class AuditVerification {
   }
 
   /**
-   * Checks a log.
+   * Checks a log, whose key may have been {@linkplain AuditRekey changed}.
    *
    * @param log the current file
-   * @param key that of the log
-   */
-  public static Report verify(Path log, byte[] key) throws IOException {
-    return verify(log, List.of(key));
-  }
-
-  /**
-   * Checks a log whose key was {@linkplain AuditRekey changed}.
-   *
    * @param keys the present one first
    */
   public static Report verify(Path log, List<byte[]> keys) throws IOException {

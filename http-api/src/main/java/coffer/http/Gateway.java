@@ -108,17 +108,7 @@ public final class Gateway {
       ObjectOwnership newBucketOwnership,
       List<String> domains,
       boolean kmsRequiresSigV4,
-      boolean tagsGrantWithoutAbac) {
-    /** The settings of a store that commit 3bcc319 created. */
-    public Settings(
-        Supplier<Set<String>> zones,
-        boolean strictSessions,
-        boolean newBucketsUnblocked,
-        ObjectOwnership newBucketOwnership,
-        List<String> domains) {
-      this(zones, strictSessions, newBucketsUnblocked, newBucketOwnership, domains, false, true);
-    }
-  }
+      boolean tagsGrantWithoutAbac) {}
 
   public Gateway(Dependencies parts) {
     this.dependencies = parts;

@@ -56,7 +56,8 @@ public final class KeyServiceGateway {
             new Authentication(
                 parts.identities(),
                 parts.tickets(),
-                new SigV4Verifier(parts.region(), parts.clock())),
+                new SigV4Verifier(parts.region(), parts.clock()),
+                false),
             new AuditRecords(parts.audit(), parts.clock(), parts.region()),
             responses);
   }

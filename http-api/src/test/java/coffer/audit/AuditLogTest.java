@@ -49,7 +49,7 @@ final class AuditLogTest {
   }
 
   private List<String> findings() throws Exception {
-    return AuditVerification.verify(file, KEY).findings();
+    return AuditVerification.verify(file, List.of(KEY)).findings();
   }
 
   private static String event(String line) {
@@ -73,7 +73,7 @@ final class AuditLogTest {
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     assertEquals(
         new AuditVerification.Report(20_000, 0, List.of(), List.of()),
-        AuditVerification.verify(file, KEY));
+        AuditVerification.verify(file, List.of(KEY)));
   }
 
   @Test
@@ -140,7 +140,7 @@ final class AuditLogTest {
     write(NEVER, "a");
     assertEquals(
         new AuditVerification.Report(1, 2, List.of(), List.of()),
-        AuditVerification.verify(file, KEY));
+        AuditVerification.verify(file, List.of(KEY)));
   }
 
   @Test

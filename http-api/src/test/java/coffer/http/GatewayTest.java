@@ -91,7 +91,9 @@ final class GatewayTest {
                 strict,
                 false,
                 ObjectOwnership.BUCKET_OWNER_ENFORCED,
-                List.of("example.org")));
+                List.of("example.org"),
+                false,
+                true));
   }
 
   private static String readOnly() {

@@ -10,6 +10,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.fakes.Samples;
 import coffer.http.server.ErrorResponse;
 import coffer.http.server.HttpServer;
+import coffer.http.server.TrustedProxies;
 import coffer.http.wire.Connection;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -92,8 +93,10 @@ final class LongRunningResponsesTest {
     var answers = new LongRunningResponses(INTERVAL_MAX);
     return HttpServer.bind(
             system,
-            new HttpServer.Settings("127.0.0.1", 0, List.of(), Optional.empty()),
-            request -> answers.keepAlive(request, operation.apply(request)))
+            new HttpServer.Settings(
+                "127.0.0.1", 0, List.of(), Optional.empty(), TrustedProxies.NONE),
+            request -> answers.keepAlive(request, operation.apply(request)),
+            Optional.empty())
         .toCompletableFuture()
         .get(10, TimeUnit.SECONDS)
         .port();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.Folders;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -319,7 +320,7 @@ final class ClusterIT {
       client(turn).putObject(b -> b.bucket(bucket).key(key), RequestBody.fromBytes(bytes));
     }
     cluster.kill(1, 3);
-    StartedCluster.delete(cluster.data(1, 3));
+    Folders.delete(cluster.data(1, 3));
     cluster.up();
     var status = cluster.awaitHealthy(1, 3);
     assertEquals(3, status.nodes().size());

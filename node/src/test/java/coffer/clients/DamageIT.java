@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +84,7 @@ final class DamageIT {
         server.close();
       }
     } finally {
-      delete(pristine);
+      Folders.delete(pristine);
     }
     System.out.printf("damage: %d all, %d some, %d not started%n", servedAll, servedSome, refused);
     assertEquals(ROUNDS, servedAll + servedSome + refused);
@@ -169,22 +169,12 @@ final class DamageIT {
   }
 
   private static void replace(Path target, Path source) throws IOException {
-    delete(target);
+    Folders.delete(target);
     try (var walk = Files.walk(source)) {
       // A killed node leaves its socket.
       for (var file : walk.filter(one -> !one.endsWith("backup.sock")).toList()) {
         Files.copy(
             file, target.resolve(source.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-      }
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      try (var walk = Files.walk(folder)) {
-        for (var file : walk.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
       }
     }
   }

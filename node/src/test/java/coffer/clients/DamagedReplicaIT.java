@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -152,7 +153,7 @@ final class DamagedReplicaIT {
     cluster.kill(1, 1);
     // The first node has formed the groups, and must not do so again.
     for (var part : List.of("index", "chunks")) {
-      StartedCluster.delete(data.resolve(part));
+      Folders.delete(data.resolve(part));
       Files.createDirectories(data.resolve(part).resolve("lost+found"));
     }
     cluster.up();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,7 @@ final class RecoveryIT {
    */
   private static void assertKeepsLogWithoutQuorum(Path data) throws Exception {
     var voter = Files.readString(data.resolve("raft/peer"));
-    StartedCluster.delete(data.resolve("index"));
+    Folders.delete(data.resolve("index"));
     var impatient = Map.of("COFFER_JAVA_OPTS", "-Dcoffer.peers.wait.ms=3000");
     var said = StoredData.coffer(impatient, "serve", "--data", data.toString(), "--port", "0");
     assertSays(said, "no quorum without this one", "nothing was deleted", "exit 1");

@@ -2,6 +2,7 @@ package coffer.clients;
 
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -266,20 +266,12 @@ final class StartedCluster implements AutoCloseable {
     throw new IllegalStateException("no node knows who leads zone " + zone);
   }
 
-  static void delete(Path tree) throws IOException {
-    try (var files = Files.walk(tree)) {
-      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    }
-  }
-
   @Override
   public void close() throws IOException {
     try {
       run("down");
     } finally {
-      delete(folder);
+      Folders.delete(folder);
     }
   }
 }

@@ -1,16 +1,15 @@
 package coffer.clients;
 
+import coffer.node.runtime.Folders;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -278,18 +277,7 @@ final class StartedServer implements AutoCloseable {
       process.destroyForcibly();
       exitsWithin(Duration.ofSeconds(20));
     }
-    try (var files = Files.walk(data)) {
-      files
-          .sorted(Comparator.reverseOrder())
-          .forEach(
-              file -> {
-                try {
-                  Files.delete(file);
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
-    }
+    Folders.delete(data);
   }
 
   private boolean exitsWithin(Duration time) {

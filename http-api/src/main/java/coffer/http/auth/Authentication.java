@@ -92,10 +92,6 @@ public final class Authentication {
     }
   }
 
-  public Authentication(Identities identities, SessionTickets tickets, SigV4Verifier verifier) {
-    this(identities, tickets, verifier, false);
-  }
-
   /**
    * @param kmsRequiresSigV4 whether objects under KMS keys are closed to requests with another
    *     signature or none
@@ -108,11 +104,7 @@ public final class Authentication {
     this(identities, tickets, new Verified(verifier), kmsRequiresSigV4);
   }
 
-  Authentication(Identities identities, SessionTickets tickets, Signatures signatures) {
-    this(identities, tickets, signatures, false);
-  }
-
-  private Authentication(
+  Authentication(
       Identities identities,
       SessionTickets tickets,
       Signatures signatures,

@@ -25,17 +25,6 @@ public record SessionTicket(
     Instant expires,
     boolean doubledSlash) {
 
-  /** Creates a ticket for a client without a superfluous slash. */
-  public SessionTicket(
-      String accessKeyId,
-      String bucket,
-      Mode mode,
-      String principalArn,
-      Optional<ObjectEncryption> encryption,
-      Instant expires) {
-    this(accessKeyId, bucket, mode, principalArn, encryption, expires, false);
-  }
-
   /** The permissions of a session. */
   public enum Mode {
     READ_ONLY,

@@ -82,15 +82,6 @@ public final class SessionTickets {
     }
   }
 
-  /** Creates a session that expires after {@link #LIFETIME}. */
-  public Credentials issue(
-      String bucket,
-      SessionTicket.Mode mode,
-      String principalArn,
-      Optional<ObjectEncryption> encryption) {
-    return issue(bucket, mode, principalArn, encryption, false);
-  }
-
   /**
    * Creates a session for a client that may insert {@linkplain DoubledSlash a superfluous slash}
    * before keys.

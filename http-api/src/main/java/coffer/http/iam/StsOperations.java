@@ -2,23 +2,18 @@ package coffer.http.iam;
 
 import coffer.http.auth.Caller;
 import coffer.http.auth.TemporaryCredentials;
-import coffer.http.auth.sigv4.SignedRequest;
-import coffer.http.wire.S3Request;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.operation.Fields;
-import coffer.iam.operation.IamParameters;
 import coffer.iam.operation.IamService;
 import coffer.policy.Decision;
 import coffer.policy.PolicyEvaluator;
 import coffer.policy.Principal;
 import coffer.policy.Verdict;
-import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.identity.Identities;
 import coffer.store.identity.IssuingKey;
 import coffer.store.identity.TemporaryTicket.Kind;
 import java.time.Clock;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -39,12 +34,6 @@ public final class StsOperations {
   private final String region;
   private final Identities identities;
 
-  /** Operations whose credentials outlive the access key of a root user who asked for them. */
-  public StsOperations(
-      IamService iam, TemporaryCredentials credentials, Clock clock, String region) {
-    this(iam, credentials, clock, region, new ConfiguredIdentities(List.of()));
-  }
-
   public StsOperations(
       IamService iam,
       TemporaryCredentials credentials,
@@ -57,25 +46,6 @@ public final class StsOperations {
     this.exchange = new WebIdentityExchange(iam, issuer, clock, region);
     this.clock = clock;
     this.region = region;
-  }
-
-  /** An operation for a caller with a verified signature. */
-  @FunctionalInterface
-  public interface Operation {
-    /** Fails with IamException. */
-    Fields perform(Principal caller, S3Request request, IamParameters parameters);
-  }
-
-  /** Finds an operation by its name, for callers who have only the principal of a request. */
-  public Optional<Operation> operation(String name) {
-    return signed(name)
-        .map(
-            operation ->
-                (principal, request, parameters) -> {
-                  var key = SignedRequest.parse(request).map(SignedRequest::accessKeyId);
-                  var caller = new Caller.Iam(principal, key.orElse(""), "sts");
-                  return operation.apply(new StsCall(caller, request, parameters));
-                });
   }
 
   /** Finds an operation that needs a signature. It fails with IamException. */
@@ -172,15 +142,6 @@ public final class StsOperations {
         .map(IssuingKey::of)
         .orElseThrow(
             () -> new IamException(Code.AccessDenied, "The access key has been replaced."));
-  }
-
-  /**
-   * Exchanges the ID token of a configured OpenID Connect provider for credentials of a role. Fails
-   * with IamException.
-   */
-  public CompletionStage<Fields> assumeRoleWithWebIdentity(
-      S3Request request, IamParameters parameters) {
-    return assumeRoleWithWebIdentity(new StsCall(new Caller.Anonymous(), request, parameters));
   }
 
   CompletionStage<Fields> assumeRoleWithWebIdentity(StsCall call) {

@@ -39,11 +39,6 @@ public final class HttpServer {
     public Settings {
       domains = List.copyOf(domains);
     }
-
-    /** Settings that trust no proxy. */
-    public Settings(String host, int port, List<String> domains, Optional<SSLContext> tls) {
-      this(host, port, domains, tls, TrustedProxies.NONE);
-    }
   }
 
   /** A running server. */
@@ -69,25 +64,18 @@ public final class HttpServer {
     }
   }
 
-  /**
-   * Starts the server.
-   *
-   * @param handler handles requests. It may fail with {@link coffer.http.error.S3Exception}; other
-   *     failures are logged and reported to the client as InternalError
-   */
-  public static CompletionStage<Bound> bind(
-      ClassicActorSystemProvider system,
-      Settings settings,
-      Function<S3Request, CompletionStage<S3Response>> handler) {
-    return bind(system, settings, handler, Optional.empty());
-  }
-
   /** The bytes that the servers of an actor system have received and sent. */
   public static Traffic traffic(ClassicActorSystemProvider system) {
     return LimitedHttp.of(system.classicSystem()).traffic();
   }
 
-  /** Starts the server with a listener for its exchanges. */
+  /**
+   * Starts the server.
+   *
+   * @param handler handles requests. It may fail with {@link coffer.http.error.S3Exception}; other
+   *     failures are logged and reported to the client as InternalError
+   * @param listener is told of each exchange
+   */
   public static CompletionStage<Bound> bind(
       ClassicActorSystemProvider system,
       Settings settings,

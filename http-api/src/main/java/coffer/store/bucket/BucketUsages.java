@@ -1,7 +1,6 @@
 package coffer.store.bucket;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The content of the buckets that this node has rows of: all general purpose buckets, and the
@@ -18,7 +17,4 @@ public interface BucketUsages {
 
   /** All buckets, in no particular order. */
   List<BucketUsage> all();
-
-  /** One bucket; empty if this node does not know or has not counted it. */
-  Optional<BucketUsage> find(String bucket);
 }

@@ -59,33 +59,4 @@ public record TemporaryTicket(
     transitiveTagKeys = Set.copyOf(transitiveTagKeys);
     claims = Map.copyOf(claims);
   }
-
-  /** A ticket without issuing key, transitive tags, source identity and claims. */
-  public TemporaryTicket(
-      Kind kind,
-      String accessKeyId,
-      String issuerArn,
-      String issuerId,
-      String name,
-      long issuedMillis,
-      long expiresMillis,
-      List<String> policies,
-      List<String> policyArns,
-      Map<String, String> tags) {
-    this(
-        kind,
-        accessKeyId,
-        issuerArn,
-        issuerId,
-        name,
-        issuedMillis,
-        expiresMillis,
-        policies,
-        policyArns,
-        tags,
-        null,
-        Set.of(),
-        null,
-        Map.of());
-  }
 }

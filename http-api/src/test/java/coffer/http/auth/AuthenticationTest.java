@@ -41,7 +41,7 @@ final class AuthenticationTest {
 
   private static SessionTickets.Credentials issue(SessionTickets tickets) {
     return tickets.issue(
-        Samples.DIRECTORY, SessionTicket.Mode.READ_ONLY, ROOT_ARN, Optional.empty());
+        Samples.DIRECTORY, SessionTicket.Mode.READ_ONLY, ROOT_ARN, Optional.empty(), false);
   }
 
   /** A fake in which the signature is the secret itself. */
@@ -54,7 +54,8 @@ final class AuthenticationTest {
             throw new S3Exception(S3Error.SignatureDoesNotMatch);
           }
           return new PayloadSigning.Unsigned();
-        });
+        },
+        false);
   }
 
   private S3Call authenticate(

@@ -35,7 +35,8 @@ final class DoubledSlashTest {
                       List.of(new ConfiguredIdentities.Credentials("AKIDEXAMPLE", "secret")),
                       List.of()))),
           tickets,
-          (request, signed, secret, body) -> new PayloadSigning.Unsigned());
+          (request, signed, secret, body) -> new PayloadSigning.Unsigned(),
+          false);
 
   private S3Request authenticated(
       String target, String accessKeyId, Optional<String> token, Map<String, String> headers) {

@@ -112,7 +112,7 @@ final class SessionCreatorTest {
   @Test
   void sessionOfRootFromAnEarlierReleaseIsAccepted() {
     var root = Principal.root(ACCOUNT).arn();
-    var issued = tickets.issue("b", SessionTicket.Mode.READ_WRITE, root, Optional.empty());
+    var issued = tickets.issue("b", SessionTicket.Mode.READ_WRITE, root, Optional.empty(), false);
     assertEquals(Optional.of("root"), creator(issued.ticket(), identities));
   }
 }

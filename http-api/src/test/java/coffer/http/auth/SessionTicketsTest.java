@@ -31,7 +31,7 @@ final class SessionTicketsTest {
   }
 
   private SessionTickets.Credentials issue(Optional<ObjectEncryption> encryption) {
-    return tickets.issue(Samples.DIRECTORY, SessionTicket.Mode.READ_WRITE, ARN, encryption);
+    return tickets.issue(Samples.DIRECTORY, SessionTicket.Mode.READ_WRITE, ARN, encryption, false);
   }
 
   @Test
@@ -67,7 +67,7 @@ final class SessionTicketsTest {
     var token = issue(Optional.empty()).token();
     var elsewhere =
         tickets((byte) 8, CLOCK)
-            .issue(Samples.DIRECTORY, SessionTicket.Mode.READ_WRITE, ARN, Optional.empty())
+            .issue(Samples.DIRECTORY, SessionTicket.Mode.READ_WRITE, ARN, Optional.empty(), false)
             .token();
     for (var bad :
         List.of("", "A", token.substring(1), token + "=", token + "A", token + token, elsewhere)) {
@@ -92,7 +92,8 @@ final class SessionTicketsTest {
   @Test
   void expiryHasMillisecondResolution() {
     var exact = tickets((byte) 7, Clock.fixed(Samples.NOW.plusMillis(123), ZoneOffset.UTC));
-    var made = exact.issue("b--z--x-s3", SessionTicket.Mode.READ_WRITE, "arn", Optional.empty());
+    var made =
+        exact.issue("b--z--x-s3", SessionTicket.Mode.READ_WRITE, "arn", Optional.empty(), false);
     assertEquals(
         Samples.NOW.plusMillis(123).plus(SessionTickets.LIFETIME),
         exact.open(made.token()).expires());

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class TemporaryCredentialsTest {
@@ -64,6 +65,10 @@ final class TemporaryCredentialsTest {
         now + SECONDS * 1000L,
         policies,
         List.of(),
+        Map.of(),
+        null,
+        Set.of(),
+        null,
         Map.of());
   }
 
@@ -79,7 +84,8 @@ final class TemporaryCredentialsTest {
                 throw new S3Exception(S3Error.SignatureDoesNotMatch);
               }
               return new PayloadSigning.Unsigned();
-            });
+            },
+            false);
     var signed =
         new SignedRequest(
             id,
@@ -120,7 +126,8 @@ final class TemporaryCredentialsTest {
     assertEquals(S3Error.InvalidToken, refusal(0, "ASIAONE", secret, issued.token() + "A"));
     assertEquals(
         S3Error.SignatureDoesNotMatch, refusal(0, "ASIAONE", other.secret(), issued.token()));
-    var session = at(0).issue("bucket", SessionTicket.Mode.READ_ONLY, ANN.arn(), Optional.empty());
+    var session =
+        at(0).issue("bucket", SessionTicket.Mode.READ_ONLY, ANN.arn(), Optional.empty(), false);
     assertEquals(S3Error.InvalidToken, refusal(0, "ASIAONE", secret, session.token()));
     deleted = true;
     assertEquals(S3Error.InvalidAccessKeyId, refusal(0, "ASIAONE", secret, issued.token()));
@@ -138,7 +145,8 @@ final class TemporaryCredentialsTest {
                 Samples.DIRECTORY,
                 SessionTicket.Mode.READ_ONLY,
                 creator.reference(),
-                Optional.empty());
+                Optional.empty(),
+                false);
     var headers = Map.of("x-amz-s3session-token", session.token());
     var id = session.ticket().accessKeyId();
     var call = authenticate(SECONDS - 1, Samples.DIRECTORY, id, session.secret(), headers);

@@ -24,7 +24,14 @@ final class ControlApiPageTest {
     var region = "us-east-1";
     var access =
         new Access(
-            buckets, new Permissions(), Samples.NO_OBJECTS, new FakeKeys(), region, clock, points);
+            buckets,
+            new Permissions(),
+            Samples.NO_OBJECTS,
+            new FakeKeys(),
+            region,
+            clock,
+            points,
+            true);
     var operations =
         ControlOperations.of(
             points, buckets, access, Optional.empty(), region, clock, new SecureRandom());

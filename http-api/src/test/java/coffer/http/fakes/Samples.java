@@ -118,7 +118,13 @@ public final class Samples {
   public static Caller session(Principal maker, String bucket, SessionTicket.Mode mode) {
     var ticket =
         new SessionTicket(
-            "ASIAEXAMPLE", bucket, mode, maker.arn(), Optional.empty(), NOW.plusSeconds(300));
+            "ASIAEXAMPLE",
+            bucket,
+            mode,
+            maker.arn(),
+            Optional.empty(),
+            NOW.plusSeconds(300),
+            false);
     return new Caller.Session(maker, "ASIAEXAMPLE", ticket);
   }
 

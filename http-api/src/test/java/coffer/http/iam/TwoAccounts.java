@@ -90,7 +90,8 @@ final class TwoAccounts {
             new ConfiguredIdentities(List.of(account(ACCOUNT, ROOT), account(OTHER, OTHER_ROOT))),
             iam,
             new KeyUses(new MemoryKeyRing(), iam.directory(), CLOCK, REGION));
-    authentication = new Authentication(identities, tickets, new SigV4Verifier(REGION, CLOCK));
+    authentication =
+        new Authentication(identities, tickets, new SigV4Verifier(REGION, CLOCK), false);
     endpoint =
         new QueryEndpoint(
             authentication,
@@ -228,7 +229,8 @@ final class TwoAccounts {
   Principal inBucketSession(Keys keys) {
     var creator = caller(keys, "s3").reference();
     var made =
-        tickets.issue(Samples.DIRECTORY, SessionTicket.Mode.READ_ONLY, creator, Optional.empty());
+        tickets.issue(
+            Samples.DIRECTORY, SessionTicket.Mode.READ_ONLY, creator, Optional.empty(), false);
     return caller(new Keys(made.ticket().accessKeyId(), made.secret(), made.token()), "s3express")
         .principal();
   }

@@ -38,7 +38,8 @@ final class KmsEndpointTest {
           new Authentication(
               new ConfiguredIdentities(List.of()),
               new SessionTickets(new byte[32], new SecureRandom(), CLOCK),
-              new SigV4Verifier("us-east-1", CLOCK)),
+              new SigV4Verifier("us-east-1", CLOCK),
+              false),
           EmptyServices.kms(CLOCK));
 
   private S3Response send(String target, String body) {

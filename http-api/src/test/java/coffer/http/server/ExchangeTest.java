@@ -40,7 +40,7 @@ final class ExchangeTest {
   private static Exchange exchange(CompletableFuture<S3Response> answer) {
     return new Exchange(
         system,
-        new HttpServer.Settings("127.0.0.1", 0, List.of(), Optional.empty()),
+        new HttpServer.Settings("127.0.0.1", 0, List.of(), Optional.empty(), TrustedProxies.NONE),
         Duration.ofMillis(50),
         new ConnectionRegistry(1),
         request -> {

@@ -63,7 +63,9 @@ class HttpServerTest {
 
   @BeforeEach
   void bind() throws Exception {
-    var settings = new HttpServer.Settings("127.0.0.1", 0, List.of("s3.test"), Optional.empty());
+    var settings =
+        new HttpServer.Settings(
+            "127.0.0.1", 0, List.of("s3.test"), Optional.empty(), TrustedProxies.NONE);
     server =
         HttpServer.bind(
                 system,
@@ -71,7 +73,8 @@ class HttpServerTest {
                 request -> {
                   seen.add(request);
                   return handler.apply(request);
-                })
+                },
+                Optional.empty())
             .toCompletableFuture()
             .get(10, TimeUnit.SECONDS);
   }

@@ -51,8 +51,10 @@ final class RequestLimitsTest {
     server =
         HttpServer.bind(
                 system,
-                new HttpServer.Settings("127.0.0.1", 0, List.of(), Optional.empty()),
-                RequestLimitsTest::answer)
+                new HttpServer.Settings(
+                    "127.0.0.1", 0, List.of(), Optional.empty(), TrustedProxies.NONE),
+                RequestLimitsTest::answer,
+                Optional.empty())
             .toCompletableFuture()
             .get(10, TimeUnit.SECONDS);
   }

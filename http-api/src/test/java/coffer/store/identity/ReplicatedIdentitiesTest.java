@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ReplicatedIdentitiesTest {
@@ -107,6 +108,10 @@ final class ReplicatedIdentitiesTest {
             0,
             List.of(),
             List.of(),
+            Map.of(),
+            null,
+            Set.of(),
+            null,
             Map.of());
     var principal = identities.principal(ticket).orElseThrow();
     assertEquals("arn:aws:sts::000000000000:assumed-role/r/s", principal.arn());

@@ -4,6 +4,7 @@ import coffer.kms.durable.DurableFile;
 import coffer.kms.durable.ProcessUser;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
+import coffer.node.runtime.Folders;
 import coffer.node.runtime.mark.LaterVersionException;
 import coffer.node.runtime.mark.StoredVersion;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
@@ -14,7 +15,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -292,10 +292,8 @@ public final class DataFolder implements AutoCloseable {
     if (!Files.exists(tree)) {
       return;
     }
-    try (var files = Files.walk(tree)) {
-      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    try {
+      Folders.delete(tree);
       DurableFile.forceFolder(tree.toAbsolutePath().resolveSibling(""));
     } catch (IOException failed) {
       throw new StartException("cannot delete " + tree + ": " + Reason.of(failed));

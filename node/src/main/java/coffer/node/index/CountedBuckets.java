@@ -37,17 +37,6 @@ final class CountedBuckets implements BucketUsages, AutoCloseable {
     return all;
   }
 
-  @Override
-  public Optional<BucketUsage> find(String bucket) {
-    for (var group : rows.entrySet()) {
-      var count = group.getValue().counters().of(bucket);
-      if (count.isPresent()) {
-        return Optional.of(usage(group.getKey(), bucket, count.get()));
-      }
-    }
-    return Optional.empty();
-  }
-
   private static BucketUsage usage(String group, String name, BucketCount count) {
     var kind =
         group.equals(BucketGroups.REGION) ? BucketKind.GENERAL_PURPOSE : BucketKind.DIRECTORY;

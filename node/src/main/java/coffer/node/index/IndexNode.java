@@ -63,17 +63,6 @@ public final class IndexNode implements AutoCloseable {
     public Cluster {
       seeds = List.copyOf(seeds);
     }
-
-    /** For a node whose kept log only the free space limits. */
-    public Cluster(
-        PeerTransport over,
-        PeerCalls calls,
-        Member self,
-        List<Member> seeds,
-        boolean region,
-        boolean zone) {
-      this(over, calls, self, seeds, region, zone, Long.MAX_VALUE);
-    }
   }
 
   /**
@@ -368,11 +357,6 @@ public final class IndexNode implements AutoCloseable {
   /** Number of times that all rows of a group were replaced because of damage, since the start. */
   public long replacements() {
     return rows.values().stream().mapToLong(of -> of.health().replacements()).sum();
-  }
-
-  /** Whether damaged rows are waiting to be replaced. */
-  public boolean damaged() {
-    return rows.values().stream().anyMatch(of -> of.health().damaged());
   }
 
   /** Refuses waiting calls, stops the logs and closes the rows. Blocks. */

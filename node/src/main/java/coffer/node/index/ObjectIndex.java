@@ -195,18 +195,6 @@ public interface ObjectIndex {
   /** Removes garbage rows of deleted blobs. */
   CompletionStage<Void> collected(String group, List<String> blobIds);
 
-  /**
-   * Visits every blob that an object, part or garbage row of {@link #groups} refers to, as applied
-   * on this node; a full scan. Blocks.
-   *
-   * @deprecated reads every extent; use {@link GroupBlobLists}
-   */
-  @Deprecated
-  void forEachBlob(BlobVisitor visitor);
-
-  /** Whether the blob is garbage in the group, as applied on this node. */
-  boolean isGarbage(String group, String blobId);
-
   /** A callback for blob ids. */
   @FunctionalInterface
   interface BlobVisitor {

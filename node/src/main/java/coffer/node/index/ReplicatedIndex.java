@@ -4,7 +4,6 @@ import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
-import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.group.IndexGroup;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
@@ -368,23 +367,5 @@ final class ReplicatedIndex implements ObjectIndex {
     return calls
         .call(group, new IndexCall.Collected(List.copyOf(blobIds)), IndexReply.Done.class)
         .thenAccept(done -> {});
-  }
-
-  @Deprecated
-  @Override
-  public void forEachBlob(BlobVisitor visitor) {
-    own.forEach(
-        (group, replica) ->
-            replica.readNow(
-                view -> {
-                  GarbageDecisions.forEachBlob(view, blob -> visitor.visit(group, blob));
-                  return true;
-                }));
-  }
-
-  @Override
-  public boolean isGarbage(String group, String blobId) {
-    var replica = own.get(group);
-    return replica != null && replica.readNow(view -> GarbageDecisions.isGarbage(view, blobId));
   }
 }

@@ -14,8 +14,6 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -23,45 +21,31 @@ import java.util.function.Consumer;
  *
  * @param applied the index of the last entry that changed a row
  * @param digest SHA-256 of all keys and values, in hex
- * @param blobs ids of the blobs that objects and uploads consist of, without garbage
  */
-public record RowContents(long applied, String digest, SortedSet<String> blobs) {
-
-  /**
-   * Reads all rows, with memory for each blob.
-   *
-   * @deprecated use {@link #visit}
-   */
-  @Deprecated
-  public static RowContents of(Path directory) {
-    var blobs = new TreeSet<String>();
-    var summary = visit(directory, blobs::add);
-    return new RowContents(summary.applied, summary.digest, blobs);
-  }
-
-  /** The contents without the blobs. */
-  public record Summary(long applied, String digest) {}
+public record RowContents(long applied, String digest) {
 
   /**
    * Reads all rows of a database that no process has open.
    *
-   * @param blobs receives their ids, in the same order on each replica
+   * @param blobs receives the ids of the blobs that objects and uploads consist of, in the same
+   *     order on each replica
    * @throws UncheckedIOException when it cannot be opened or read
    */
-  public static Summary visit(Path directory, Consumer<String> blobs) {
+  public static RowContents visit(Path directory, Consumer<String> blobs) {
     try (var rows = new IndexRows(directory)) {
       return rows.read(view -> visit(view, blobs));
     }
   }
 
-  private static Summary visit(IndexView view, Consumer<String> blobs) {
+  private static RowContents visit(IndexView view, Consumer<String> blobs) {
     try {
       var sha256 = MessageDigest.getInstance("SHA-256");
       // Positions differ between replicas where entries changed nothing.
       RowSnapshot.write(
           view, LogPosition.NONE, new DigestOutputStream(OutputStream.nullOutputStream(), sha256));
       GarbageDecisions.forEachLiveBlob(view, blobs);
-      return new Summary(PositionCodec.of(view).index(), HexFormat.of().formatHex(sha256.digest()));
+      return new RowContents(
+          PositionCodec.of(view).index(), HexFormat.of().formatHex(sha256.digest()));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     } catch (NoSuchAlgorithmException impossible) {

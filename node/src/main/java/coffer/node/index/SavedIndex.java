@@ -58,15 +58,8 @@ public final class SavedIndex implements AutoCloseable {
   }
 
   /**
-   * As {@link #forEachBlob}, for the rows in one table file of the folder. What an unchanged table
-   * has in a later checkpoint is at most the same.
-   */
-  public void forEachBlobOf(Path table, Consumer<Extent.Blob> visitor) throws IOException {
-    rows.forEachOf(table, RowKeys.kind(RowKeys.EXTENT), (key, stored) -> blob(stored, visitor));
-  }
-
-  /**
-   * As {@link #forEachBlobOf}, in steps.
+   * As {@link #forEachBlob}, in steps, for the rows in one table file of the folder. What an
+   * unchanged table has in a later checkpoint is at most the same.
    *
    * @param after what the last step returned; empty for the first
    * @param bytes of the rows that one step reads
@@ -98,17 +91,14 @@ public final class SavedIndex implements AutoCloseable {
     return count[0];
   }
 
-  /** Visits the rows of objects, versions and uploads, for {@link IndexBackup#restore}. */
-  public void forEachDataBatch(Batches visitor) throws IOException {
-    forEachDataBatchAfter(new byte[0], visitor);
-  }
-
-  /** As {@link #forEachDataBatch(Batches)}, for the rows after a {@link #lastKey}. */
+  /** Visits the rows of objects, versions and uploads after a {@link #lastKey}. */
   public void forEachDataBatchAfter(byte[] key, Batches visitor) throws IOException {
     forEachDataBatch(key, (any, stored) -> false, visitor);
   }
 
-  /** As {@link #forEachDataBatch(Batches)}, without what is damaged. */
+  /**
+   * Visits the undamaged rows of objects, versions and uploads, for {@link IndexBackup#restore}.
+   */
   public void forEachDataBatch(SavedDamage leftOut, Batches visitor) throws IOException {
     forEachDataBatch(new byte[0], leftOut::has, visitor);
   }

@@ -50,17 +50,6 @@ final class ReplicaReads {
 
   /**
    * @param storedBytes length of the blob
-   */
-  ReplicaReads(
-      Extent extent,
-      BlobReader blob,
-      long storedBytes,
-      CiphertextBuffers buffers,
-      Decryption decryption) {
-    this(extent, blob, storedBytes, buffers, decryption, chunk -> {});
-  }
-
-  /**
    * @param lost receives the numbers of chunks that are missing or damaged on all replicas
    */
   ReplicaReads(

@@ -17,15 +17,6 @@ public final class StoredStreams {
   private final RandomIds ids;
   private final Clock clock;
 
-  public StoredStreams(
-      DataKeys keys,
-      BucketKeys bucketKeys,
-      BlobStore blobs,
-      Materializer materializer,
-      Clock clock) {
-    this(keys, bucketKeys, blobs, materializer, clock, SuspectChunks.NONE);
-  }
-
   /**
    * @param suspects learns what reads find lost, and is consulted before each
    */

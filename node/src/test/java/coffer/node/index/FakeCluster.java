@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** A cluster of nodes in one process, whose region group shares a single log. */
@@ -201,11 +200,6 @@ public final class FakeCluster implements AutoCloseable {
     @Override
     public boolean writable() {
       return !stopped;
-    }
-
-    @Override
-    public void onLeadership(Consumer<Leadership> listener) {
-      throw new UnsupportedOperationException();
     }
 
     @Override

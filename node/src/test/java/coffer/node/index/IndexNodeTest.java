@@ -120,8 +120,8 @@ final class IndexNodeTest {
       }
       assertEquals(299, get(index.list(query(bucket))).objects().size());
       assertEquals(
-          Optional.of(new BucketUsage(bucket.name(), bucket.kind(), 299, 3 * 299)),
-          node.usages().find(bucket.name()));
+          List.of(new BucketUsage(bucket.name(), bucket.kind(), 299, 3 * 299)),
+          node.usages().all().stream().filter(use -> use.bucket().equals(bucket.name())).toList());
     }
     assertEquals(
         List.of(DIRECTORY), get(index.listBuckets(BucketKind.DIRECTORY, "000000000000", "", 10)));

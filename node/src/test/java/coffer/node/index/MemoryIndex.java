@@ -31,7 +31,14 @@ public final class MemoryIndex {
     var index =
         new ReplicatedIndex(
             (group, call, deadline) ->
-                before.apply(call).thenApply(passed -> carryOut(view, group, call, clock)),
+                before
+                    .apply(call)
+                    .thenApply(
+                        passed -> {
+                          synchronized (view) {
+                            return carryOut(view, group, call, clock);
+                          }
+                        }),
             Map.of(),
             new BucketGroups("zone1-az1", Optional.empty()),
             feature -> CompletableFuture.completedFuture(null));

@@ -104,7 +104,8 @@ final class ChunkSourceTest {
             blob,
             CHUNKS * (long) BlobStore.CHUNK_BYTES,
             buffers,
-            (stored, chunk) -> ByteString.fromArray(new byte[] {stored[0], (byte) chunk}));
+            (stored, chunk) -> ByteString.fromArray(new byte[] {stored[0], (byte) chunk}),
+            lost -> {});
     return Source.fromGraph(new ChunkSource(copies, 0, CHUNKS - 1, 2))
         .map(plain -> plain.apply(0) * 10 + plain.apply(1));
   }

@@ -49,7 +49,7 @@ final class MemoryBlobStore implements BlobStore {
 
   @Override
   public BlobWriter begin(Scope scope, OptionalLong storedBytes) {
-    var id = "run-" + next.incrementAndGet();
+    var id = "%032x".formatted(next.incrementAndGet());
     blobs.put(id, new ArrayList<>());
     return new BlobWriter() {
       @Override

@@ -11,8 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.kms.envelope.CustomerKey;
 import coffer.kms.envelope.SealedKey.Purpose;
 import coffer.node.bucket.SampleBucket;
+import coffer.node.index.MemoryIndex;
+import coffer.node.index.ObjectIndex;
+import coffer.node.index.call.IndexCall;
 import coffer.node.index.record.Extent;
 import coffer.node.storage.BlobStore;
+import coffer.node.storage.SuspectChunks;
 import coffer.policy.Principal;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -45,6 +49,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StoredObjectsTest {
   private static final int SEGMENT = 65_536;
   private static final int CHUNK = 16 * SEGMENT;
+  private static final int PART_BYTES_MIN = 5 << 20;
   private static final ActorSystem SYSTEM = ActorSystem.create("objects");
   private static final Principal CALLER = Principal.root("000000000000");
   private static final CustomerKey KEY = CustomerKey.copyOf(new byte[CustomerKey.BYTES]);
@@ -60,16 +66,28 @@ final class StoredObjectsTest {
 
   private final MemoryBlobStore blobs = new MemoryBlobStore();
   private final MemoryKeys keys = new MemoryKeys();
-  private final MemoryIndex index = new MemoryIndex();
+  private volatile CompletionStage<?> commit = CompletableFuture.completedStage(true);
+  private final ObjectIndex index =
+      MemoryIndex.of(
+          Clock.systemUTC(),
+          () -> true,
+          call ->
+              call instanceof IndexCall.Write ? commit : CompletableFuture.completedStage(true));
   private final StoredStreams streams =
       new StoredStreams(
           keys,
           (bucket, arn, context, caller) -> keys.seal(Purpose.BUCKET_KEY, arn, context, caller),
           blobs,
           org.apache.pekko.stream.Materializer.matFromSystem(SYSTEM),
-          Clock.systemUTC());
+          Clock.systemUTC(),
+          SuspectChunks.NONE);
   private final StoredObjects objects = new StoredObjects(index, streams);
   private final StoredUploads uploads = new StoredUploads(index, streams);
+
+  @BeforeEach
+  void createBucket() throws Exception {
+    get(index.createBucket(BUCKET));
+  }
 
   @AfterAll
   static void stop() {
@@ -98,7 +116,12 @@ final class StoredObjectsTest {
       var info = get(objects.put(put("key", body(bytes, announced, 10_000))));
       assertEquals(length, info.size());
       assertArrayEquals(bytes, read("key", 0, length));
-      var location = index.objects.values().iterator().next().extents().getFirst().location();
+      var location =
+          get(index.find(BUCKET, "key", Optional.empty()))
+              .orElseThrow()
+              .extents()
+              .getFirst()
+              .location();
       assertEquals(length + 16 <= 16_384, location instanceof Extent.Inline, "inline");
       for (int piece : new int[] {SEGMENT, 3 * SEGMENT + 7}) {
         get(objects.put(put("key", body(bytes, announced, piece))));
@@ -254,12 +277,12 @@ final class StoredObjectsTest {
   @Test
   void blobIsDeletedOnlyAfterRejectedCommit() throws Exception {
     var bytes = random(CHUNK);
-    index.refusal = new StoreException(Failure.CONDITION_FAILED);
+    commit = CompletableFuture.failedStage(new StoreException(Failure.CONDITION_FAILED));
     assertEquals(
         Failure.CONDITION_FAILED,
         refused(() -> get(objects.put(put("key", body(bytes, OptionalLong.of(CHUNK), 90_000))))));
     assertNothingStored();
-    index.refusal = new StoreException(Failure.UNAVAILABLE);
+    commit = CompletableFuture.failedStage(new StoreException(Failure.UNAVAILABLE));
     assertEquals(
         Failure.UNAVAILABLE,
         refused(() -> get(objects.put(put("key", body(bytes, OptionalLong.of(CHUNK), 90_000))))));
@@ -299,18 +322,20 @@ final class StoredObjectsTest {
             CALLER.arn());
     var upload = get(uploads.create(BUCKET, draft, CALLER));
     var whole = new ByteArrayOutputStream();
+    var listed = new ArrayList<Uploads.ListedPart>();
     for (int number = 1; number <= 3; number++) {
-      var bytes = random(CHUNK / 2 + number);
+      var bytes = random(PART_BYTES_MIN + number);
       whole.write(bytes);
       var body = body(bytes, OptionalLong.of(bytes.length), 30_000);
-      assertEquals(
-          bytes.length, get(uploads.putPart(BUCKET, upload, number, body, REQUESTER)).size());
+      var part = get(uploads.putPart(BUCKET, upload, number, body, REQUESTER));
+      assertEquals(bytes.length, part.size());
+      listed.add(new Uploads.ListedPart(number, part.etag(), Optional.empty()));
     }
     var complete =
         new Uploads.Complete(
             BUCKET,
             upload,
-            List.of(),
+            listed,
             Optional.empty(),
             OptionalLong.empty(),
             WriteCondition.NONE,
@@ -335,7 +360,7 @@ final class StoredObjectsTest {
             Optional.empty(),
             CALLER.arn());
     var upload = get(uploads.create(BUCKET, draft, CALLER));
-    index.parts.clear();
+    get(uploads.abort(BUCKET, "key", upload.uploadId()));
     var body = body(random(CHUNK), OptionalLong.of(CHUNK), 30_000);
     assertEquals(
         Failure.NO_SUCH_UPLOAD,
@@ -404,7 +429,7 @@ final class StoredObjectsTest {
   }
 
   private void assertNothingStored() throws Exception {
-    assertTrue(index.objects.isEmpty());
+    assertEquals(Optional.empty(), get(index.find(BUCKET, "key", Optional.empty())));
     // The stream's own thread deletes the blob shortly after the response.
     var deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
     while (!blobs.blobs.isEmpty() && System.nanoTime() < deadline) {
@@ -452,29 +477,6 @@ final class StoredObjectsTest {
   private record FakeBody(
       Source<ByteString, NotUsed> bytes, OptionalLong length, CompletionStage<Body.Digests> digests)
       implements Body {}
-
-  private record WholeBody(byte[] content) implements Body {
-    @Override
-    public OptionalLong length() {
-      return OptionalLong.of(content.length);
-    }
-
-    @Override
-    public Source<ByteString, NotUsed> bytes() {
-      throw new AssertionError("run, though it is all there");
-    }
-
-    @Override
-    public Optional<ByteString> whole() {
-      return Optional.of(ByteString.fromArray(content));
-    }
-
-    @Override
-    public CompletionStage<Digests> digests() {
-      return CompletableFuture.completedFuture(
-          new Digests(content.length, Optional.empty(), Optional.empty()));
-    }
-  }
 
   private static byte[] random(int length) {
     var bytes = new byte[length];

@@ -8,7 +8,6 @@ import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketUsage;
 import coffer.store.bucket.BucketUsages;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -24,11 +23,6 @@ final class BucketMetricsTest {
     @Override
     public List<BucketUsage> all() {
       return BUCKETS;
-    }
-
-    @Override
-    public Optional<BucketUsage> find(String bucket) {
-      return Optional.empty();
     }
   }
 

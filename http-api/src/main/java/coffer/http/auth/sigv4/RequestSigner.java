@@ -1,8 +1,6 @@
 package coffer.http.auth.sigv4;
 
 import coffer.http.wire.Headers;
-import coffer.http.wire.Query;
-import coffer.store.text.PercentCoding;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -25,12 +23,6 @@ public final class RequestSigner {
   private final String region;
   private final String service;
 
-  /** Creates a signer of requests to S3. */
-  public RequestSigner(
-      String accessKeyId, String secret, Optional<String> sessionToken, String region) {
-    this(accessKeyId, secret, sessionToken, region, "s3");
-  }
-
   /**
    * @param service its name in signatures, for example {@code kms}
    */
@@ -47,25 +39,11 @@ public final class RequestSigner {
     this.service = service;
   }
 
-  /** A path as it is sent and signed. */
-  public static String path(String decoded) {
-    return PercentCoding.encode(decoded, true);
-  }
-
-  /** A query as it is sent and signed. */
-  public static String query(Map<String, String> parameters) {
-    return CanonicalRequest.query(
-        new Query(
-            parameters.entrySet().stream()
-                .map(each -> new Query.Parameter(each.getKey(), each.getValue()))
-                .toList()));
-  }
-
   /**
    * Signs a request.
    *
-   * @param path the result of {@link #path}
-   * @param query the result of {@link #query}
+   * @param path percent-encoded, as it is sent
+   * @param query percent-encoded and sorted by name, as it is sent
    * @param headers by their names in lower case, {@code host} among them
    * @return all headers of the signed request
    */

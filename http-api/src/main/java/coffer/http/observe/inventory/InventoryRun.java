@@ -68,23 +68,6 @@ public final class InventoryRun {
   /** A report that has files, and lacks more. */
   private record Begun(Order order, InventoryReport report, ReportDraft draft) {}
 
-  /** As the other constructor; a report that is cut short begins anew. */
-  public InventoryRun(
-      Buckets buckets,
-      Objects objects,
-      DeliveredObjects delivered,
-      Set<String> accounts,
-      Predicate<Bucket> ours) {
-    this(
-        buckets,
-        objects,
-        delivered,
-        accounts,
-        ours,
-        Optional.empty(),
-        InventoryReport.Limits.USUAL);
-  }
-
   /**
    * @param ours the buckets that this node is responsible for now
    * @param ring keeps the drafts of reports

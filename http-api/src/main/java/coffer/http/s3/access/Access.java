@@ -36,18 +36,6 @@ public final class Access {
   private final AccessPointAccess pointAccess;
   private final S3Keys keys;
 
-  /** An authorization in which the tags of all buckets can give access. */
-  public Access(
-      Buckets buckets,
-      Permissions permissions,
-      ObjectLookup objects,
-      S3Keys keys,
-      String region,
-      Clock clock,
-      AccessPoints points) {
-    this(buckets, permissions, objects, keys, region, clock, points, true);
-  }
-
   /**
    * @param objects the look-up of objects whose tags or ACL decide
    * @param keys the look-up of KMS keys, for policies with conditions on them
@@ -210,24 +198,6 @@ public final class Access {
       Need need) {
     var asked = new Action(action, key, versionId, Optional.empty(), Existing.NONE);
     return refusal(call, bucket, need, asked).isEmpty();
-  }
-
-  /**
-   * Whether the caller may perform {@code action} on an object whose tags are known.
-   *
-   * @param existing its tags
-   */
-  public boolean permits(
-      S3Call call, Bucket bucket, String key, String action, Need need, TagSet existing) {
-    var versionId = call.request().query().first("versionId");
-    var tagged = new Existing(existing, Optional.empty());
-    var asked = new Action(action, key, versionId, Optional.empty(), tagged);
-    return refusal(call, bucket, need, asked).isEmpty();
-  }
-
-  /** Whether the caller may choose the ACL of an object that it may store. */
-  public boolean permitsChosenAcl(S3Call call, Bucket bucket, String key) {
-    return on(call, bucket).chosenAclRefusal(key).isEmpty();
   }
 
   /**

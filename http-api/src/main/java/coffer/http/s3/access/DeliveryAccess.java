@@ -51,17 +51,6 @@ public final class DeliveryAccess {
   private final Permissions permissions = new Permissions();
   private final InstantSource clock = InstantSource.system();
 
-  /**
-   * Whether a bucket lets a service store an object under its default encryption.
-   *
-   * @param sourceArn of the bucket that the delivery is about
-   * @param sourceAccount that owns it
-   */
-  public boolean permits(
-      Bucket target, String key, String service, String sourceArn, String sourceAccount) {
-    return permits(target, key, principal(target, service, sourceArn, sourceAccount), Map.of());
-  }
-
   /** The service in whose place Coffer writes to a bucket and uses its keys. */
   public Principal principal(
       Bucket target, String service, String sourceArn, String sourceAccount) {

@@ -22,34 +22,6 @@ public final class Permissions {
   private final ParsedDocuments<PolicyDocument> policies = ParsedDocuments.policies();
 
   /**
-   * Whether the caller's own policies permit a request. The bucket, if it exists, must belong to
-   * the caller's account.
-   */
-  public boolean permits(AccessRequest request) {
-    return PolicyEvaluator.evaluate(request).allowed();
-  }
-
-  /** Whether the caller's own policies and the bucket policy permit a request. */
-  public boolean permits(AccessRequest request, Bucket bucket) {
-    return refusal(request, bucket).isEmpty();
-  }
-
-  /** Whether one of the caller's own policies or the bucket policy explicitly denies a request. */
-  public boolean denies(AccessRequest request, Bucket bucket) {
-    return refusal(request, bucket).filter(Refusal::explicit).isPresent();
-  }
-
-  private Optional<Refusal> refusal(AccessRequest request, Bucket bucket) {
-    boolean restricted = PublicAccess.block(bucket, Optional.empty()).restrictPublicBuckets();
-    return refusal(
-        request,
-        bucket.account(),
-        bucket.policy(),
-        AclOutcome.NO_ACLS,
-        policy -> restricted && policy.isPublic());
-  }
-
-  /**
    * Decides about a request to a bucket or access point.
    *
    * @param stored its policy

@@ -7,7 +7,6 @@ import coffer.store.acl.Acl;
 import coffer.store.acl.Acl.Grant;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Bucket;
-import coffer.store.bucket.PublicAccessBlock;
 import coffer.store.identity.CanonicalId;
 import java.util.List;
 import java.util.Map;
@@ -101,16 +100,6 @@ public sealed interface RequestedAcl {
   static boolean isOwnerOnly(Bucket bucket, RequestedAcl asked) {
     var owner = CanonicalId.of(bucket.account());
     return asked.of(owner, owner).equals(Acl.ofOwner(owner));
-  }
-
-  /** Fails with AccessDenied if the ACL is public, and the bucket blocks such ACLs. */
-  static void requireNotBlocked(Bucket bucket, Acl acl) {
-    if (acl.isPublic()
-        && bucket.publicAccessBlock().filter(PublicAccessBlock::blockPublicAcls).isPresent()) {
-      throw new S3Exception(
-          S3Error.AccessDenied,
-          "Access Denied: the ACL is public, and the bucket blocks public ACLs.");
-    }
   }
 
   /** Creates an InvalidArgument error. */

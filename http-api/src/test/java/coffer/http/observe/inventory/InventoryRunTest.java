@@ -1,7 +1,5 @@
 package coffer.http.observe.inventory;
 
-import coffer.http.fakes.EmptyServices;
-import coffer.kms.ring.MemoryKeyRing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,6 +11,7 @@ import coffer.http.observe.delivery.DeliveredObjects;
 import coffer.http.observe.inventory.InventoryReport.Limits;
 import coffer.http.s3.configuration.InventoryConfiguration;
 import coffer.http.s3.encryption.EncryptionDecider;
+import coffer.kms.ring.MemoryKeyRing;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;

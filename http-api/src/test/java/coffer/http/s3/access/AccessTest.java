@@ -38,7 +38,8 @@ final class AccessTest {
           new FakeKeys(),
           "us-east-1",
           Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-          EmptyServices.points());
+          EmptyServices.points(),
+          true);
   private final Principal alice = Samples.user("alice");
 
   @BeforeEach
@@ -175,7 +176,8 @@ final class AccessTest {
             new FakeKeys(),
             "us-east-1",
             Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-            EmptyServices.points());
+            EmptyServices.points(),
+            true);
     var statement =
         policy("Allow", "s3:*")
             .replace("}]}", ",\"Condition\":{\"StringEquals\":{\"%s/Team\":\"a\"}}}]}");

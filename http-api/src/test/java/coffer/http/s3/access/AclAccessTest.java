@@ -47,7 +47,8 @@ final class AclAccessTest {
             new FakeKeys(),
             "us-east-1",
             Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-            EmptyServices.points());
+            EmptyServices.points(),
+            true);
     Caller caller =
         account.equals("anonymous")
             ? new Caller.Anonymous()

@@ -53,7 +53,8 @@ final class EncryptionDeciderTest {
             SessionTicket.Mode.READ_WRITE,
             "arn",
             setting,
-            Samples.NOW.plusSeconds(300));
+            Samples.NOW.plusSeconds(300),
+            false);
     return new Caller.Session(Principal.root(Samples.ACCOUNT), "ASIA", ticket);
   }
 

@@ -89,7 +89,7 @@ final class PostObjectTest {
             List.of(new ConfiguredIdentities.Account(Samples.ACCOUNT, List.of(root), List.of())));
     var verifier = new SigV4Verifier("us-east-1", clock);
     var tickets = new SessionTickets(new byte[32], new SecureRandom(), clock);
-    var authentication = new Authentication(identities, tickets, verifier);
+    var authentication = new Authentication(identities, tickets, verifier, false);
     var post =
         new PostObject(
             call -> {

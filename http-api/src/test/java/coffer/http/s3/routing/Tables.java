@@ -47,9 +47,10 @@ final class Tables {
             buckets,
             objects,
             uploads,
-            new Access(buckets, new Permissions(), Samples.NO_OBJECTS, keys, region, clock, points),
+            new Access(
+                buckets, new Permissions(), Samples.NO_OBJECTS, keys, region, clock, points, true),
             new EncryptionDecider(keys),
-            new Authentication(new ConfiguredIdentities(List.of()), tickets, verifier),
+            new Authentication(new ConfiguredIdentities(List.of()), tickets, verifier, false),
             verifier,
             tickets,
             false,

@@ -123,11 +123,7 @@ public sealed interface IndexCall {
       String uploadId,
       Extent part,
       Optional<List<Checksum>> otherChecksums)
-      implements Write {
-    public PutPart(Bucket bucket, String key, String uploadId, Extent part) {
-      this(bucket, key, uploadId, part, Optional.empty());
-    }
-  }
+      implements Write {}
 
   record CompleteUpload(Uploads.Complete complete, String opaqueEtag, Instant now)
       implements Write {}
@@ -147,12 +143,7 @@ public sealed interface IndexCall {
    *
    * @param level the node's feature level; absent from, and ignored by, earlier versions
    */
-  record Announce(Member member, Optional<Integer> level) implements Write {
-    /** As earlier versions send it. */
-    public Announce(Member member) {
-      this(member, Optional.empty());
-    }
-  }
+  record Announce(Member member, Optional<Integer> level) implements Write {}
 
   /** Stores the members' feature levels. Only the region's leader calls it, on itself. */
   record NoteLevels(List<Sighting> sightings) implements Write {}
@@ -205,11 +196,7 @@ public sealed interface IndexCall {
   /**
    * @param from the earliest date of interest; ignored by earlier versions
    */
-  record OldestGarbage(int limit, Optional<Instant> from) implements Read {
-    public OldestGarbage(int limit) {
-      this(limit, Optional.empty());
-    }
-  }
+  record OldestGarbage(int limit, Optional<Instant> from) implements Read {}
 
   /**
    * Confirms leadership and returns the read index.

@@ -1,7 +1,7 @@
 package coffer.node.index.checkpoint;
 
 import coffer.kms.durable.DurableFile;
-import coffer.node.index.log.file.Folders;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

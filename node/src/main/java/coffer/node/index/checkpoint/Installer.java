@@ -6,7 +6,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogPosition;
-import coffer.node.index.log.file.Folders;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.file.Path;

@@ -16,8 +16,6 @@ import java.util.function.BooleanSupplier;
  * @param allBound whether all rows here have a code
  */
 public record RowKeyring(List<RowBinding> bindings, BooleanSupplier allBound) {
-  /** For rows that are not authenticated. */
-  public static final RowKeyring NONE = new RowKeyring(List.of(), () -> true);
 
   /** No row has this key, so that its code is of no use to a forger. */
   private static final byte[] NO_ROW = {RowKeys.META, (byte) 0xff};

@@ -2,8 +2,8 @@ package coffer.node.index.checkpoint;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
-import coffer.node.index.log.file.Folders;
 import coffer.node.index.log.raft.KeptLog;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -70,14 +70,6 @@ public final class BucketCounters {
     return all;
   }
 
-  /** The count of one bucket; empty while not {@link #complete}, and for an unknown bucket. */
-  public Optional<BucketCount> of(String bucket) {
-    return complete()
-        ? Optional.ofNullable(names.get(bucket))
-            .map(id -> counts.getOrDefault(id, BucketCount.NONE))
-        : Optional.empty();
-  }
-
   /** Whether the group has a bucket; empty while not {@link #complete}. */
   public Optional<Boolean> hasBuckets() {
     return complete() ? Optional.of(!names.isEmpty()) : Optional.empty();

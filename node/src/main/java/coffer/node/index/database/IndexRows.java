@@ -66,11 +66,6 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     this(directory, new RowCache(OWN_CACHE_BYTES), true, RowGuard.none());
   }
 
-  /** Opens the rows without authentication. */
-  public IndexRows(Path directory, RowCache cache) {
-    this(directory, cache, RowGuard.none());
-  }
-
   /**
    * @param directory created if missing
    * @param cache not closed with the rows
@@ -286,7 +281,10 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     }
   }
 
-  @Override
+  /**
+   * Writes a consistent snapshot with its position, for a replica that lags too far behind. Blocks;
+   * {@link #apply} continues meanwhile.
+   */
   public void writeSnapshot(OutputStream to) throws IOException {
     try (var use = database.use()) {
       RowSnapshot.write(use.rocks(), guard, to);

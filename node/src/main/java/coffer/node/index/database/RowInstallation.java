@@ -2,9 +2,9 @@ package coffer.node.index.database;
 
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.LogPosition;
-import coffer.node.index.log.file.Folders;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

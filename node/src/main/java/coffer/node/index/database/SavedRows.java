@@ -89,17 +89,8 @@ public final class SavedRows implements AutoCloseable {
   }
 
   /**
-   * Visits the rows whose keys are in one table file, unless they are deleted. The values come from
-   * the database: for a long one the table has only its place in another file.
-   *
-   * @param table of this folder
-   */
-  public void forEachOf(Path table, byte[] prefix, Visitor visitor) throws IOException {
-    forSomeOf(table, prefix, new byte[0], Long.MAX_VALUE, visitor);
-  }
-
-  /**
-   * As {@link #forEachOf}, for the rows after a key.
+   * Visits the rows after a key whose keys are in one table file, unless they are deleted. The
+   * values come from the database: for a long one the table has only its place in another file.
    *
    * @param bytes it stops when the values that it has read are so long
    * @return the last key, if it has stopped before the end

@@ -2,10 +2,10 @@ package coffer.node.index.database;
 
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
-import coffer.node.index.log.file.Folders;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

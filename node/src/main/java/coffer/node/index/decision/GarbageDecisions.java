@@ -50,10 +50,6 @@ public final class GarbageDecisions {
     }
   }
 
-  static List<Garbage> oldest(IndexView view, int limit) {
-    return oldest(view, Instant.EPOCH, limit);
-  }
-
   static List<Garbage> oldest(IndexView view, Instant from, int limit) {
     var found = new ArrayList<Garbage>();
     var prefix = RowKeys.kind(RowKeys.GARBAGE);
@@ -82,20 +78,6 @@ public final class GarbageDecisions {
               });
     }
     return BucketDecisions.done(changes);
-  }
-
-  /**
-   * Visits every blob that an extent or a garbage row refers to, some several times; a full scan.
-   */
-  public static void forEachBlob(IndexView view, Consumer<String> seen) {
-    forEachLiveBlob(view, seen);
-    try (var cursor = view.cursor()) {
-      var garbage = RowKeys.kind(RowKeys.GARBAGE_BLOB);
-      for (cursor.seek(garbage); cursor.on(garbage); cursor.next()) {
-        cursor.verify();
-        seen.accept(HexFormat.of().formatHex(cursor.key(), 1, 1 + RowKeys.ID_BYTES));
-      }
-    }
   }
 
   /**
@@ -146,12 +128,7 @@ public final class GarbageDecisions {
     changes.put(key, value).put(RowKeys.expiry(when, key), new byte[0]);
   }
 
-  /** Deletes up to {@code limit} expired rows. */
-  public static Decision<Void> expired(IndexView view, Instant now, int limit) {
-    return expired(view, Instant.EPOCH, now, limit);
-  }
-
-  /** As above, for rows that expire at {@code from} or later. */
+  /** Deletes up to {@code limit} expired rows that expire at {@code from} or later. */
   public static Decision<Void> expired(IndexView view, Instant from, Instant now, int limit) {
     var changes = new RowChanges();
     var prefix = RowKeys.kind(RowKeys.EXPIRY);

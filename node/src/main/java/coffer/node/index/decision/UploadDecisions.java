@@ -44,11 +44,6 @@ final class UploadDecisions {
   }
 
   static Decision<Void> putPart(
-      IndexView view, Bucket bucket, String key, String uploadId, Extent part, Instant now) {
-    return putPart(view, bucket, key, uploadId, part, List.of(), now);
-  }
-
-  static Decision<Void> putPart(
       IndexView view,
       Bucket bucket,
       String key,

@@ -259,12 +259,6 @@ public final class IndexGroup implements GroupReplica {
     return rows.health().damaged() ? notLeading() : failure;
   }
 
-  /** Reads on the caller's thread, without a barrier. */
-  public <R> R readNow(Function<IndexView, R> read) {
-    requireOpen();
-    return rows.read(read);
-  }
-
   private void requireOpen() {
     if (closed) {
       throw notLeading();

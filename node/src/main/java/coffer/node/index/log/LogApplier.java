@@ -2,7 +2,6 @@ package coffer.node.index.log;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 
 /**
  * The state machine of a replicated log. One thread applies the entries in log order. The log is
@@ -30,12 +29,6 @@ public interface LogApplier {
    * @return the new {@link #durable} position
    */
   LogPosition persist();
-
-  /**
-   * Writes a consistent snapshot with its position, for a replica that lags too far behind. Blocks;
-   * {@link #apply} continues meanwhile.
-   */
-  void writeSnapshot(OutputStream to) throws IOException;
 
   /**
    * Replaces the whole state by a snapshot, which is complete and durable when this returns. After

@@ -28,7 +28,7 @@ public record LogGroup(
   @FunctionalInterface
   public interface SnapshotSource {
     /**
-     * Opens a snapshot as the leader's {@link LogApplier#writeSnapshot} writes it. Blocks.
+     * Opens a snapshot of the leader, for {@link LogApplier#installSnapshot}. Blocks.
      *
      * @param leader the id of the group's leader
      */

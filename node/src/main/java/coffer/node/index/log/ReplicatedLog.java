@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
 /**
  * The replicated log of one Raft group. Entries are opaque; each is applied to the group's {@link
@@ -70,12 +69,6 @@ public interface ReplicatedLog {
 
   /** Whether the log stopped because the disk was full. */
   boolean stoppedByFullDisk();
-
-  /**
-   * Registers a listener, which is called with the present leadership and each change, in order; it
-   * must not block.
-   */
-  void onLeadership(Consumer<Leadership> listener);
 
   /**
    * Number of entries that this replica knows to be committed and has not applied yet. None on a

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 
 /** Something that a listing has shown to be due under a lifecycle rule. */
 sealed interface Due {
-  String key();
 
   /**
    * The latest version of a key.

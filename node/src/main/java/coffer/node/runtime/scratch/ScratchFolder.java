@@ -1,12 +1,12 @@
 package coffer.node.runtime.scratch;
 
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.UUID;
 
 /**
@@ -62,15 +62,12 @@ record ScratchFolder(Path path, FileChannel lock) implements AutoCloseable {
   /** The lock goes last, so that a deletion that is interrupted is taken up again. */
   private static void delete(Path tree) throws IOException {
     var lock = tree.resolve(LOCK);
-    try (var files = Files.walk(tree)) {
-      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-        if (!file.equals(lock) && !file.equals(tree)) {
-          Files.deleteIfExists(file);
-        }
+    for (var file : Folders.list(tree)) {
+      if (!file.equals(lock)) {
+        Folders.delete(file);
       }
     }
-    Files.deleteIfExists(lock);
-    Files.deleteIfExists(tree);
+    Folders.delete(tree);
   }
 
   @Override

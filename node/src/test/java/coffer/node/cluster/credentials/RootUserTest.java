@@ -76,7 +76,7 @@ final class RootUserTest {
 
   @Test
   void withoutAQuorumNothingIsReportedOrSaved() {
-    ring.failWrites(new S3Exception(S3Error.ServiceUnavailable));
+    ring.failWrites(new StoreException(Failure.UNAVAILABLE));
     try (var asked = node(ALL_FOLLOW)) {
       assertInstanceOf(Rotation.Failed.class, asked.rotate());
       assertTrue(accepts(asked, OLD.accessKeyId()) && saved.isEmpty());

@@ -174,7 +174,7 @@ final class IndexClientTest {
   @Test
   void nodeCannotAnnounceOtherNode() {
     var other = FakeCluster.member(2);
-    assertRefused(Failure.INTERNAL, send(1, new IndexCall.Announce(other)));
+    assertRefused(Failure.INTERNAL, send(1, new IndexCall.Announce(other, Optional.empty())));
   }
 
   @Test

@@ -99,7 +99,8 @@ final class IndexCodecTest {
             new Objects.Rename(
                 bucket, "a", "b", condition, WriteCondition.NONE, Optional.of("token"))),
         new IndexCall.CreateUpload(bucket, upload),
-        new IndexCall.PutPart(bucket, "k", "u", Samples.extent(3, 4, 5, Samples.run(6))),
+        new IndexCall.PutPart(
+            bucket, "k", "u", Samples.extent(3, 4, 5, Samples.run(6)), Optional.empty()),
         new IndexCall.CompleteUpload(complete, "etag", Samples.NOW),
         new IndexCall.AbortUpload(bucket, "k", "u"),
         new IndexCall.Collected(List.of(Samples.id(1), Samples.id(2))),
@@ -121,7 +122,7 @@ final class IndexCodecTest {
         new IndexCall.FindUpload(bucket, "k", "u"),
         new IndexCall.ListParts(bucket, upload.upload(), 1, 2),
         new IndexCall.ListUploads(new Uploads.ListQuery(bucket, "p", "/", "a", "b", 5)),
-        new IndexCall.OldestGarbage(9),
+        new IndexCall.OldestGarbage(9, Optional.empty()),
         new IndexCall.Barrier(Optional.of(new VoterTerm("n1", 7))));
   }
 

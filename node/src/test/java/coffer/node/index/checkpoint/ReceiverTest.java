@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.database.StoppedRows;
 import coffer.node.index.log.TestCluster;
-import coffer.node.index.log.file.Folders;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.RandomAccessFile;

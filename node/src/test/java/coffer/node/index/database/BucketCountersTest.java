@@ -145,7 +145,7 @@ final class BucketCountersTest {
     var left = folder.resolve("killed");
     try (var rows = open(folder.resolve("rows"))) {
       apply(rows, buckets());
-      assertEquals(Optional.of(BucketCount.NONE), rows.counters().of("one"));
+      assertEquals(BucketCount.NONE, rows.counters().all().get("one"));
       changeMuch(rows, random, 300);
       assertCounted(rows);
       rows.persist();
@@ -170,12 +170,12 @@ final class BucketCountersTest {
   void deletedBucketsHaveNoCounts() {
     try (var rows = open(folder)) {
       apply(rows, buckets().put(RowKeys.object(id("one"), "a"), object(5)));
-      assertEquals(Optional.of(new BucketCount(1, 5)), rows.counters().of("one"));
+      assertEquals(new BucketCount(1, 5), rows.counters().all().get("one"));
       apply(
           rows,
           new RowChanges().delete(RowKeys.object(id("one"), "a")).delete(RowKeys.bucket("one")));
       assertEquals(Map.of("two", BucketCount.NONE), rows.counters().all());
-      assertEquals(Optional.empty(), rows.counters().of("one"));
+      assertFalse(rows.counters().all().containsKey("one"));
     }
   }
 
@@ -255,7 +255,7 @@ final class BucketCountersTest {
         do {
           assertFalse(rows.counters().complete());
           assertEquals(Map.of(), rows.counters().all());
-          assertEquals(Optional.empty(), rows.counters().of("one"));
+          assertFalse(rows.counters().all().containsKey("one"));
           changeMuch(rows, random, 30);
           steps++;
         } while (rows.countNext());

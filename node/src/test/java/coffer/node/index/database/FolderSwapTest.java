@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.TestCluster;
-import coffer.node.index.log.file.Folders;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

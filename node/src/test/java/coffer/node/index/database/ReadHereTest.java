@@ -39,7 +39,7 @@ final class ReadHereTest {
   }
 
   private IndexRows filled() {
-    var rows = new IndexRows(folder, cache);
+    var rows = new IndexRows(folder, cache, RowGuard.none());
     var changes = new RowChanges();
     for (int number = 0; number < 2_000; number++) {
       changes.put(RowKeys.bucket("bucket-" + number), new byte[100]);
@@ -64,11 +64,11 @@ final class ReadHereTest {
   @Test
   void idleDiskIsReadOnCallingThread() {
     filled().close();
-    try (var rows = new IndexRows(folder, cache)) {
+    try (var rows = new IndexRows(folder, cache, RowGuard.none())) {
       assertEquals(Optional.of(100), rows.readHere(LENGTH, new PartialRead(), true));
       assertFalse(rows.health().damaged());
     }
-    try (var rows = new IndexRows(folder, cache)) {
+    try (var rows = new IndexRows(folder, cache, RowGuard.none())) {
       assertEquals(Optional.of(true), rows.readHere(SEEK, new PartialRead(), true));
     }
   }
@@ -76,7 +76,7 @@ final class ReadHereTest {
   @Test
   void busyDiskIsNotReadOnCallingThread() {
     filled().close();
-    try (var rows = new IndexRows(folder, cache)) {
+    try (var rows = new IndexRows(folder, cache, RowGuard.none())) {
       assertTrue(
           whileAnotherReads(() -> rows.readHere(LENGTH, new PartialRead(), true)).isEmpty(), "get");
       assertTrue(
@@ -94,7 +94,7 @@ final class ReadHereTest {
   @Test
   void nonBlockingThreadReadsMemoryOnly() {
     filled().close();
-    try (var rows = new IndexRows(folder, cache)) {
+    try (var rows = new IndexRows(folder, cache, RowGuard.none())) {
       assertTrue(rows.readHere(LENGTH, new PartialRead(), false).isEmpty());
       assertEquals(100, rows.read(LENGTH));
       assertEquals(Optional.of(100), rows.readHere(LENGTH, new PartialRead(), false));
@@ -105,7 +105,7 @@ final class ReadHereTest {
   void continuedReadUsesSameSnapshot() {
     var other = RowKeys.bucket("bucket-500");
     filled().close();
-    try (var rows = new IndexRows(folder, cache)) {
+    try (var rows = new IndexRows(folder, cache, RowGuard.none())) {
       rows.read(LENGTH);
       var found = new PartialRead();
       Function<IndexView, Integer> both =

@@ -121,7 +121,8 @@ final class SavedRowsTest {
 
   private static List<Integer> values(SavedRows rows, Path table) throws Exception {
     var values = new ArrayList<Integer>();
-    rows.forEachOf(table, KIND, (key, stored) -> values.add((int) stored[0]));
+    rows.forSomeOf(
+        table, KIND, new byte[0], Long.MAX_VALUE, (key, stored) -> values.add((int) stored[0]));
     return values;
   }
 

@@ -52,7 +52,7 @@ final class UnboundRowsTest {
   }
 
   private void writtenByAnOlderRelease() {
-    try (var rows = new IndexRows(folder, cache)) {
+    try (var rows = new IndexRows(folder, cache, RowGuard.none())) {
       var changes = new RowChanges();
       for (int number = 0; number < ROWS; number++) {
         changes.put(key(number), value(number));
@@ -144,7 +144,8 @@ final class UnboundRowsTest {
     var older = folder.resolve("older");
     var newer = folder.resolve("newer");
     for (var directory : new Path[] {older, newer}) {
-      try (var rows = directory == older ? new IndexRows(older, cache) : open(newer, true)) {
+      try (var rows =
+          directory == older ? new IndexRows(older, cache, RowGuard.none()) : open(newer, true)) {
         rows.installSnapshot(new ByteArrayInputStream(snapshot.toByteArray()));
         readAll(rows);
       }

@@ -5,6 +5,7 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowCursor;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ public final class MapView implements IndexView {
 
   /** The numbers of the garbage blobs. */
   List<Integer> garbage() {
-    return GarbageDecisions.oldest(this, 1000).stream()
+    return GarbageDecisions.oldest(this, Instant.EPOCH, 1000).stream()
         .map(garbage -> Integer.parseInt(garbage.runId(), 16))
         .sorted()
         .collect(Collectors.toList());

@@ -119,9 +119,7 @@ final class ObjectDecisionsTest {
   void garbageIsKnownButNotLive() {
     put("k", "e1", Samples.extent(1, 11, 3, Samples.run(21)));
     put("k", "e2", Samples.extent(1, 12, 3, Samples.run(22)));
-    var known = new ArrayList<String>();
-    GarbageDecisions.forEachBlob(view, known::add);
-    assertEquals(List.of(Samples.id(22), Samples.id(21)), known);
+    assertEquals(List.of(21), view.garbage());
     var live = new ArrayList<String>();
     GarbageDecisions.forEachLiveBlob(view, live::add);
     assertEquals(List.of(Samples.id(22)), live);
@@ -331,12 +329,13 @@ final class ObjectDecisionsTest {
     assertRefused(Failure.TOKEN_REUSED, () -> rename("a", "c", "t"));
     var later = NOW.plus(Duration.ofMinutes(15));
     rename("a", "b", "t", ALWAYS, ALWAYS, later);
-    view.apply(GarbageDecisions.expired(view, later, 100));
+    view.apply(GarbageDecisions.expired(view, Instant.EPOCH, later, 100));
     assertRefused(Failure.NO_SUCH_KEY, () -> rename("a", "b", "t", ALWAYS, ALWAYS, later));
     rename("b", "a", "t", ALWAYS, ALWAYS, later);
-    view.apply(GarbageDecisions.expired(view, later, 100));
+    view.apply(GarbageDecisions.expired(view, Instant.EPOCH, later, 100));
     assertEquals(1, view.count(RowKeys.TOKEN), "the token was used again since");
-    view.apply(GarbageDecisions.expired(view, later.plus(Duration.ofMinutes(15)), 100));
+    view.apply(
+        GarbageDecisions.expired(view, Instant.EPOCH, later.plus(Duration.ofMinutes(15)), 100));
     assertEquals(0, view.count(RowKeys.TOKEN) + view.count(RowKeys.EXPIRY));
   }
 }

@@ -10,6 +10,7 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -55,7 +56,7 @@ final class RestoreDecisionTest {
 
   private void putPart(int blob) {
     var part = Samples.extent(1, blob, 10, Samples.run(blob));
-    view.apply(UploadDecisions.putPart(view, bucket, "k", "u", part, Samples.NOW));
+    view.apply(UploadDecisions.putPart(view, bucket, "k", "u", part, List.of(), Samples.NOW));
   }
 
   @Test

@@ -40,7 +40,7 @@ final class UploadConflictsTest {
   private void begin() {
     view.apply(UploadDecisions.create(view, BUCKET, Samples.upload("k", "u")));
     var part = Samples.extent(1, 50, 5, Samples.run(50));
-    view.apply(UploadDecisions.putPart(view, BUCKET, "k", "u", part, Samples.NOW));
+    view.apply(UploadDecisions.putPart(view, BUCKET, "k", "u", part, List.of(), Samples.NOW));
   }
 
   private Decision<ObjectRecord> complete(WriteCondition condition) {

@@ -56,7 +56,9 @@ final class UploadDecisionsTest {
   }
 
   private void part(Extent extent) {
-    view.apply(UploadDecisions.putPart(view, BUCKET, "k", upload.upload().uploadId(), extent, NOW));
+    view.apply(
+        UploadDecisions.putPart(
+            view, BUCKET, "k", upload.upload().uploadId(), extent, List.of(), NOW));
   }
 
   private static ListedPart listed(int number, int stream) {
@@ -146,7 +148,7 @@ final class UploadDecisionsTest {
     assertEquals(
         made.info().etag(),
         CompleteDecision.complete(view, call, "", later, later).result().info().etag());
-    view.apply(GarbageDecisions.expired(view, later, 10));
+    view.apply(GarbageDecisions.expired(view, Instant.EPOCH, later, 10));
     assertRefused(Failure.NO_SUCH_UPLOAD, () -> make(call));
     assertEquals(0, view.count(RowKeys.COMPLETED));
   }

@@ -1,11 +1,11 @@
 package coffer.node.index.log;
 
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 
 /** A copy of a log or database folder in the state that a killed process leaves. */
 public final class KilledFolder {
@@ -24,15 +24,7 @@ public final class KilledFolder {
         if (attempt == ATTEMPTS_MAX) {
           throw givenUp;
         }
-        delete(copy);
-      }
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (var files = Files.walk(folder)) {
-      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
+        Folders.delete(copy);
       }
     }
   }

@@ -63,7 +63,6 @@ public final class Notebook implements LogApplier {
     return durable;
   }
 
-  @Override
   public synchronized void writeSnapshot(OutputStream to) throws IOException {
     var out = new DataOutputStream(to);
     out.writeLong(applied.term());

@@ -10,14 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.index.log.ReplicatedLog.Leadership;
 import coffer.node.index.log.TestCluster.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -174,13 +172,12 @@ final class RatisMembersTest {
       var voters = cluster.formed("a", "b", "c");
       var a = cluster.awaitLeader();
       var others = voters.stream().filter(voter -> voter != a).toList();
-      var heard = new CopyOnWriteArrayList<Leadership>();
-      a.log().onLeadership(heard::add);
+
       var handed = assertThrows(ProposalException.class, () -> change(a, others, List.of()));
       assertFalse(handed.maybeApplied());
       var next = cluster.changed(others, List.of());
       assertTrue(next != a);
-      assertFalse(heard.getLast().leader());
+      assertFalse(a.log().leadership().leader());
       var refused = assertThrows(ProposalException.class, () -> a.propose("late"));
       assertFalse(refused.maybeApplied());
       next.propose("without a");

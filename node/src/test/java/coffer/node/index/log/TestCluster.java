@@ -186,10 +186,6 @@ public final class TestCluster implements AutoCloseable {
     return add(new Member(name, false, other));
   }
 
-  PeerTransport transportOf(Member member) {
-    return transport(authority, member.name, member.port);
-  }
-
   private Member add(Member member) {
     members.add(member);
     return member;

@@ -51,7 +51,6 @@ public final class DeleteObjects implements S3Operation {
 
   /** The result for an entry. */
   sealed interface Result {
-    Entry entry();
 
     /** The object was deleted or did not exist. */
     record Deleted(Entry entry, Deletion deletion) implements Result {}

@@ -1,9 +1,9 @@
 package coffer.node.index.log.raft;
 
-import coffer.node.index.log.file.Folders;
 import coffer.node.index.log.file.LogSegment;
 import coffer.node.index.log.file.SegmentFile;
 import coffer.node.index.log.file.SegmentWriter;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;

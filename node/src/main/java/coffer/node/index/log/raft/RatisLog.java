@@ -11,15 +11,12 @@ import coffer.node.index.log.VoterTerm;
 import coffer.node.index.log.VoterTerms;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -52,7 +49,6 @@ public final class RatisLog implements ReplicatedLog {
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
   private final AtomicLong bytesSinceSnapshot = new AtomicLong();
-  private final List<Consumer<Leadership>> listeners = new ArrayList<>();
   private final ReadBarriers<Boolean> barriers = new ReadBarriers<>(this::confirmLeadership);
   private final LeadershipCheck check;
   private Leadership leadership = new Leadership(false, 0);
@@ -262,12 +258,6 @@ public final class RatisLog implements ReplicatedLog {
     return leadership;
   }
 
-  @Override
-  public synchronized void onLeadership(Consumer<Leadership> listener) {
-    listeners.add(listener);
-    listener.accept(leadership);
-  }
-
   public synchronized void changed(Leadership now) {
     if (now.leader() && broken.isDone()) {
       return;
@@ -275,7 +265,6 @@ public final class RatisLog implements ReplicatedLog {
     if (!now.equals(leadership)) {
       leadership = now;
       notifyAll();
-      listeners.forEach(listener -> listener.accept(now));
     }
   }
 

@@ -24,8 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
@@ -52,7 +50,6 @@ final class StandaloneLog implements ReplicatedLog, AutoCloseable {
   private final SegmentWriter writer;
   private final StandaloneSnapshots snapshots;
   private final ClientId client = ClientId.randomId();
-  private final List<Consumer<Leadership>> listeners = new CopyOnWriteArrayList<>();
   private volatile @Nullable Throwable broken;
 
   private StandaloneLog(
@@ -165,7 +162,6 @@ final class StandaloneLog implements ReplicatedLog, AutoCloseable {
 
   private void failed(Throwable cause) {
     broken = cause;
-    listeners.forEach(listener -> listener.accept(leadership()));
   }
 
   @Override
@@ -202,12 +198,6 @@ final class StandaloneLog implements ReplicatedLog, AutoCloseable {
   public boolean stoppedByFullDisk() {
     var cause = broken;
     return cause != null && DiskFull.in(cause);
-  }
-
-  @Override
-  public synchronized void onLeadership(Consumer<Leadership> listener) {
-    listeners.add(listener);
-    listener.accept(leadership());
   }
 
   @Override

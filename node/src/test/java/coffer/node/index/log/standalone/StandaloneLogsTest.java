@@ -12,7 +12,6 @@ import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.Notebook;
 import coffer.node.index.log.ProposalException;
 import coffer.node.index.log.ReplicatedLog;
-import coffer.node.index.log.ReplicatedLog.Leadership;
 import coffer.node.index.log.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -36,10 +34,6 @@ final class StandaloneLogsTest {
 
   /** A state machine in memory, which needs all entries again after a restart. */
   private static final class Recorder implements LogApplier {
-    @Override
-    public void writeSnapshot(java.io.OutputStream to) {
-      throw new UnsupportedOperationException();
-    }
 
     @Override
     public LogPosition installSnapshot(java.io.InputStream from) {
@@ -180,16 +174,6 @@ final class StandaloneLogsTest {
       assertTrue(a.attempts.get() > 0, "no snapshot");
       get(log.propose(term, bytes("later")));
       assertEquals("later", a.entries.getLast());
-    }
-  }
-
-  @Test
-  void lateListenersLearnCurrentLeadership() {
-    try (var server = start(new Recorder(), new Recorder())) {
-      var heard = new ArrayList<Leadership>();
-      server.replicatedLog("b").onLeadership(heard::add);
-      assertEquals(List.of(server.replicatedLog("b").leadership()), heard);
-      assertTrue(heard.getFirst().leader());
     }
   }
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A list of blobs that are in memory already, for an index that keeps none of its own. */
+/** A list of blobs that are in memory already. */
 public final class MemoryBlobList implements BlobList {
   private final Supplier<Collection<ListedBlob>> current;
   private volatile SortedBlobs<ListedBlob> blobs = new SortedBlobs<>(List.of(), ListedBlob::blobId);

@@ -1,4 +1,4 @@
-package coffer.node.index.log.file;
+package coffer.node.runtime;
 
 import coffer.kms.durable.DurableFile;
 import java.io.IOException;
@@ -8,7 +8,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Operations on the folders of logs and checkpoints. None of them syncs a folder. */
+/** Operations on folders. None of them syncs a folder. */
 public final class Folders {
   private Folders() {}
 
