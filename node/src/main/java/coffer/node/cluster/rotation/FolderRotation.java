@@ -91,7 +91,7 @@ public record FolderRotation(
   private StartException interrupted(IOException cause) {
     return new StartException(
         ("the rotation to root key %s has stopped: %s. Remove the cause, then start the node with"
-             + " that key to resume the rotation")
+                + " that key to resume the rotation")
             .formatted(rootKey.fingerprint(), Reason.of(cause)));
   }
 }
