@@ -134,7 +134,8 @@ record JsonService(String name, URI url, Optional<Path> authority) {
         : ": " + line.substring(0, Math.min(REASON_CHARS_MAX, line.length()));
   }
 
-  private RootKeyException failure(Throwable cause) {
+  /** The HTTP client wraps a failure of TLS if it already waits for the response. */
+  RootKeyException failure(Throwable cause) {
     for (Throwable each = cause; each != null; each = each.getCause()) {
       if (each instanceof CertificateException) {
         return new RootKeyException(
@@ -144,11 +145,13 @@ record JsonService(String name, URI url, Optional<Path> authority) {
                 + "); set ca-file to its certificate authority",
             cause);
       }
+      if (each instanceof SSLException && Reason.of(each).contains("nrecognized SSL message")) {
+        return new RootKeyException(
+            name + " does not use TLS: its URL must begin with http://", cause);
+      }
     }
     var reason = cause instanceof HttpTimeoutException ? "timed out" : Reason.of(cause);
-    return cause instanceof SSLException && reason.contains("nrecognized SSL message")
-        ? new RootKeyException(name + " does not use TLS: its URL must begin with http://", cause)
-        : new UnreachableKeyException(name + " does not answer: " + reason, cause);
+    return new UnreachableKeyException(name + " does not answer: " + reason, cause);
   }
 
   private static Optional<Path> ofSystem() {
