@@ -36,7 +36,7 @@ record AuditedOperations(Buckets buckets, AuditRecords audit) {
                         }))
         .exceptionallyCompose(
             failure -> {
-              var refused = S3Errors.forClient(S3Errors.cause(failure));
+              var refused = S3Errors.forClient(failure);
               var message = refused.getMessage() == null ? "" : refused.getMessage();
               var refusal = new AuditRecords.ErrorDetails(refused.error().code(), message);
               return findForAudit(call, found)

@@ -4,6 +4,7 @@ import coffer.node.cli.doctor.Doctor;
 import coffer.node.cli.doctor.Finding;
 import coffer.node.cli.doctor.Finding.Level;
 import coffer.node.config.StartException;
+import coffer.node.runtime.Count;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -24,7 +25,7 @@ final class DoctorCommand implements Runnable {
     findings.stream().map(Finding::toString).forEach(System.out::println);
     long problems = findings.stream().filter(one -> one.level() == Level.PROBLEM).count();
     if (problems > 0) {
-      throw new StartException(problems + (problems == 1 ? " problem" : " problems") + " found");
+      throw new StartException(Count.of(problems, "problem") + " found");
     }
   }
 }

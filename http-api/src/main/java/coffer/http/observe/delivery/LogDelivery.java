@@ -1,7 +1,6 @@
 package coffer.http.observe.delivery;
 
 import coffer.http.error.S3Error;
-import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.observe.accesslog.AccessLine;
 import coffer.http.observe.accesslog.AccessRecord;
@@ -17,6 +16,7 @@ import coffer.http.server.ExchangeListener;
 import coffer.http.wire.RequestFacts.DeletedKey;
 import coffer.http.wire.RequestFacts.LoggedBucket;
 import coffer.http.wire.S3Request;
+import coffer.kms.stage.Reason;
 import coffer.logfile.LogQueue;
 import coffer.store.acl.BucketAcl;
 import coffer.store.bucket.Bucket;
@@ -223,7 +223,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
             "the access logs of bucket {} cannot be delivered to bucket {} and wait in memory: {}",
             batch.source().bucket(),
             target,
-            S3Errors.cause(failed).getMessage());
+            Reason.of(failed));
       }
       return false;
     }

@@ -1,12 +1,12 @@
 package coffer.http.observe.inventory;
 
 import coffer.http.error.S3Error;
-import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.observe.delivery.DeliveredObjects;
 import coffer.http.s3.configuration.InventoryConfiguration;
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.ring.KeyRing;
+import coffer.kms.stage.Reason;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.Buckets;
@@ -170,7 +170,7 @@ public final class InventoryRun {
             "inventory {} of bucket {} cannot be delivered, trying again: {}",
             order.configuration().id(),
             order.source().name(),
-            S3Errors.cause(failed).getMessage());
+            Reason.of(failed));
       }
       return Optional.empty();
     }
