@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Set;
 
 /** The files of this repository, or of a small one that a test writes to see a check fail. */
-record Checkout(Path root) {
-  static final Checkout OWN = new Checkout(SourcesTest.CHECKOUT);
+public record Checkout(Path root) {
+  public static final Checkout OWN = new Checkout(SourcesTest.CHECKOUT);
 
   private static final Set<String> GENERATED = Set.of("target", "node_modules", "__pycache__");
 
   /** The pages at the top, in {@code docs} and in {@code deploy}. */
-  List<Page> pages() throws IOException {
+  public List<Page> pages() throws IOException {
     var found = new ArrayList<>(files("docs", "deploy"));
     try (var top = Files.list(root)) {
       top.forEach(found::add);

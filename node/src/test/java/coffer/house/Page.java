@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** A Markdown file, with links and anchors as GitHub understands them. */
-record Page(Path file) {
+public record Page(Path file) {
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^ *```.*?^ *```$");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -17,11 +17,11 @@ record Page(Path file) {
     return file.toString().endsWith(".md");
   }
 
-  static String withoutExamples(String text) {
+  public static String withoutExamples(String text) {
     return EXAMPLE.matcher(text).replaceAll("");
   }
 
-  String text() throws IOException {
+  public String text() throws IOException {
     return Files.readString(file);
   }
 

@@ -30,16 +30,9 @@ final class SourcesTest {
   }
 
   static List<Path> sources() throws IOException {
-    var found = new ArrayList<Path>();
-    for (var module : List.of("kms-actor", "http-api", "node", "deploy")) {
-      try (var files = Files.walk(CHECKOUT.resolve(module))) {
-        files
-            .filter(file -> file.toString().endsWith(".java"))
-            .filter(file -> !file.toString().contains("/target/"))
-            .forEach(found::add);
-      }
-    }
-    return found;
+    return Checkout.OWN.files("kms-actor", "http-api", "node", "deploy").stream()
+        .filter(file -> file.toString().endsWith(".java"))
+        .toList();
   }
 
   @Test

@@ -1,13 +1,13 @@
 package coffer.manual;
 
+import static coffer.house.Page.withoutExamples;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.house.Checkout;
 import coffer.node.cli.CofferCommand;
 import coffer.node.config.StartException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CommandExamplesTest {
   private static final Help HELP = Help.ofCoffer();
 
-  private static final Pattern PAGES = Pattern.compile("(docs/.*|deploy/[^/]+/)?[^/]+\\.md");
-  private static final Pattern FENCED = Pattern.compile("(?ms)^ *```.*?^ *```$");
   private static final Pattern SYNOPSIS = Pattern.compile("^(Usage:| {6}) coffer ");
 
   /**
@@ -40,9 +38,9 @@ final class CommandExamplesTest {
   void allExamplesAreValid() throws IOException {
     var problems = new ArrayList<String>();
     int examples = 0;
-    for (var page : pages()) {
-      var text = Files.readString(Page.CHECKOUT.resolve(page));
-      problems(text).forEach(problem -> problems.add(page + ": " + problem));
+    for (var page : Checkout.OWN.pages()) {
+      var text = page.text();
+      problems(text).forEach(problem -> problems.add(page.file() + ": " + problem));
       examples += (int) inBlocks(text).count();
     }
     assertEquals(List.of(), problems);
@@ -67,8 +65,7 @@ final class CommandExamplesTest {
 
   private static List<String> problems(String page) {
     var inProse =
-        Page.code(FENCED.matcher(page).replaceAll("")).stream()
-            .flatMap(CommandExamplesTest::invocations);
+        Page.code(withoutExamples(page)).stream().flatMap(CommandExamplesTest::invocations);
     return Stream.concat(
             inBlocks(page).map(words -> unknownName(words).or(() -> refusal(words))),
             // Prose may name an option without its value.
@@ -121,15 +118,6 @@ final class CommandExamplesTest {
       return Optional.empty();
     } catch (StartException refused) {
       return Optional.of("coffer " + String.join(" ", words) + ": " + refused.getMessage());
-    }
-  }
-
-  private static List<Path> pages() throws IOException {
-    try (var files = Files.walk(Page.CHECKOUT, 4)) {
-      return files
-          .map(Page.CHECKOUT::relativize)
-          .filter(file -> PAGES.matcher(file.toString()).matches())
-          .toList();
     }
   }
 }
