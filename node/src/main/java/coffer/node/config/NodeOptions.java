@@ -68,7 +68,7 @@ public final class NodeOptions {
       names = "--trusted-proxy",
       paramLabel = "CIDR",
       description =
-          "addresses of reverse proxies whose forwarding headers are trusted; may be" + " repeated")
+          "addresses of reverse proxies whose forwarding headers are trusted; may be repeated")
   private List<String> trustedProxies = new ArrayList<>();
 
   @Option(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import coffer.http.fakes.Signer;
+import coffer.http.wire.RawTarget;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -19,7 +20,7 @@ final class RequestSignerTest {
   @Test
   void signatureIsThatOfOtherClients() {
     var signer = new RequestSigner("AKID", "secret", Optional.empty(), "us-east-1", "s3");
-    var query = "partNumber=1&uploadId=a%20b";
+    var query = CanonicalRequest.query(RawTarget.parseQuery("uploadId=a%20b&partNumber=1"));
     assertEquals("partNumber=1&uploadId=a%20b", query);
     var body = "text".getBytes(StandardCharsets.UTF_8);
     var headers = Map.of("host", "127.0.0.1", "range", "bytes=0-9");
