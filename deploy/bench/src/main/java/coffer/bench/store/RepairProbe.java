@@ -4,7 +4,7 @@ import coffer.bench.turn.Spread;
 import coffer.node.config.DataFolder;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.peer.partition.HeldBlob;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Throttle;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.GroupBlobLists;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketKind;

@@ -1,6 +1,6 @@
 package coffer.node.cluster.census;
 
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -4,7 +4,7 @@ import coffer.node.index.GroupRows;
 import coffer.node.index.GroupRows.BlobRow;
 import coffer.node.index.GroupRows.Pages;
 import coffer.node.peer.partition.IncompleteListException;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package coffer.node.cluster.census;
 
 import coffer.node.peer.partition.Digest;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

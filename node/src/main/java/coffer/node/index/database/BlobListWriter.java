@@ -13,7 +13,7 @@ import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.StoredShare;
 import coffer.node.peer.partition.Digest;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

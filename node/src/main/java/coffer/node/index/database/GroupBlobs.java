@@ -10,7 +10,7 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.StoredShare;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.partition.IncompleteListException;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

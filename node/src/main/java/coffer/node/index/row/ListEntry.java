@@ -1,6 +1,6 @@
 package coffer.node.index.row;
 
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Optional;

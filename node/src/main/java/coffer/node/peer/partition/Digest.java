@@ -1,5 +1,8 @@
 package coffer.node.peer.partition;
 
+import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.Partitions;
+import coffer.node.peer.placement.PieceId;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -11,9 +14,29 @@ import java.util.Optional;
 public record Digest(long count, long high, long low) {
   public static final Digest EMPTY = new Digest(0, 0, 0);
 
-  /** The digest of one blob. */
-  public static Digest of(String blobId) {
-    return new Digest(1, Partitions.high(blobId), Partitions.low(blobId));
+  /** The digest of one blob, or of one piece. */
+  public static Digest of(String pieceId) {
+    var blob = new Digest(1, Partitions.high(pieceId), Partitions.low(pieceId));
+    return pieceId.length() == PieceId.BLOB_DIGITS ? blob : blob.as(PieceId.parse(pieceId));
+  }
+
+  /**
+   * From the digest of some blobs, that of one piece of each: the piece with the code and number of
+   * {@code like}. Each kind of piece rotates the bits in its own way, which commutes with XOR.
+   */
+  public Digest as(PieceId like) {
+    int kind =
+        switch (like) {
+          case PieceId.Copy copy -> copy.number();
+          case PieceId.Shard(var _, var code, int number) ->
+              (code.data() * Code.PARITY_MAX + code.parity()) * Code.WIDTH_MAX + number;
+        };
+    return kind == 0
+        ? this
+        : new Digest(
+            count,
+            high ^ Long.rotateLeft(low, kind / Long.SIZE),
+            Long.rotateLeft(low, kind % Long.SIZE));
   }
 
   public Digest plus(Digest other) {

@@ -1,5 +1,6 @@
 package coffer.node.peer.partition;
 
+import coffer.node.peer.placement.Partitions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

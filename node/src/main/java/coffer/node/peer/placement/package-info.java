@@ -1,6 +1,8 @@
 /**
- * The placement of blobs on nodes: a pure function of the blob's id and the members of the cluster.
- * Begin with {@link coffer.node.peer.placement.Placement}.
+ * The placement of blobs on nodes, as pure functions. Begin with {@link
+ * coffer.node.peer.placement.ClusterMap}, which answers from a {@link
+ * coffer.node.peer.placement.Layout} or else by the hash of {@link
+ * coffer.node.peer.placement.Placement}.
  */
 @NullMarked
 package coffer.node.peer.placement;

@@ -11,7 +11,7 @@ import static coffer.node.storage.catalogue.CatalogueLayout.value;
 
 import coffer.node.peer.partition.Catalogue.Totals;
 import coffer.node.peer.partition.Digest;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.file.FolderStamp;

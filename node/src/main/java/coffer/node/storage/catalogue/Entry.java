@@ -1,7 +1,7 @@
 package coffer.node.storage.catalogue;
 
 import coffer.node.peer.partition.HeldBlob;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.storage.BlobId;
 import java.nio.ByteBuffer;
 

@@ -2,7 +2,7 @@ package coffer.node.storage.catalogue;
 
 import coffer.node.peer.partition.Catalogue.Totals;
 import coffer.node.peer.partition.Digest;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package coffer.node.storage.quarantine;
 
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Differences;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.Count;
 import coffer.node.storage.disk.LocalBlobs;
 import java.time.Duration;

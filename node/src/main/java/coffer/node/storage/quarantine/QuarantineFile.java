@@ -2,7 +2,7 @@ package coffer.node.storage.quarantine;
 
 import coffer.kms.durable.DurableFile;
 import coffer.node.peer.partition.Digest;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.quarantine.QuarantineList.Entry;
 import coffer.node.storage.quarantine.QuarantineList.Group;

@@ -3,7 +3,7 @@ package coffer.node.storage.repair;
 import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Digest;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package coffer.node.storage.repair;
 
 import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.Count;
 import coffer.node.storage.repair.Comparison.Blob;
 import coffer.node.storage.repair.Holders.Located;

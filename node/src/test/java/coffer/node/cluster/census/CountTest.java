@@ -18,7 +18,7 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.partition.MemoryCatalogue;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import java.io.ByteArrayInputStream;

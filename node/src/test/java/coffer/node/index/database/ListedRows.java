@@ -12,7 +12,7 @@ import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.partition.Digest;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

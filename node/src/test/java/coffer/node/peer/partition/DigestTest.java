@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.placement.Partitions;
 import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

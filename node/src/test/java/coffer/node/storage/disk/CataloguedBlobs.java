@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.partition.MemoryCatalogue;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobId.Lane;
 import java.security.SecureRandom;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.ListedBlob;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.MemoryLocalBlobs;
 import coffer.node.storage.disk.LocalBlobs;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.Member;
-import coffer.node.peer.partition.Partitions;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.BlobStore;

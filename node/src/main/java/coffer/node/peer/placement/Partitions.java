@@ -1,4 +1,4 @@
-package coffer.node.peer.partition;
+package coffer.node.peer.placement;
 
 import java.util.HexFormat;
 
@@ -16,7 +16,7 @@ public final class Partitions {
 
   private Partitions() {}
 
-  /** The partition of an id of 32 hex digits. */
+  /** The partition of a blob, by its id or that of one of its pieces. */
   public static int of(String blobId) {
     return of(high(blobId), low(blobId));
   }
@@ -26,11 +26,13 @@ public final class Partitions {
     return (int) ((((high * GOLDEN) ^ low) * GOLDEN) >>> (Long.SIZE - BITS));
   }
 
-  static long high(String blobId) {
+  /** The first 8 bytes of an id. */
+  public static long high(String blobId) {
     return HexFormat.fromHexDigitsToLong(blobId, 0, 16);
   }
 
-  static long low(String blobId) {
+  /** The last 8 bytes of the id of a blob. */
+  public static long low(String blobId) {
     return HexFormat.fromHexDigitsToLong(blobId, 16, 32);
   }
 }
