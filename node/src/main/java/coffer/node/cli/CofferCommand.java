@@ -34,6 +34,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  COFFER_SEAL_PIN, COFFER_SEAL_TOKEN",
       "                       PIN or token for the setting root-key-seal, if it is not in a file",
       "  COFFER_REGION        the region (default: us-east-1)",
+      "  COFFER_DRIVES        folders of further drives, like --drive, separated by colons",
       "  COFFER_JOIN_TOKEN    same as --token, but not visible in the process list",
       "  COFFER_LOG_LEVEL     ERROR, WARN, INFO or DEBUG (default: INFO)",
       "  COFFER_LOG_FORMAT    text, or json: one object per line (default: text)",

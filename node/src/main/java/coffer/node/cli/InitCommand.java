@@ -3,6 +3,7 @@ package coffer.node.cli;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
+import coffer.node.config.StartException;
 import coffer.node.start.ClusterFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Mixin;
     description = {
       "Creates the data folder of a cluster's first node, and prints the cluster id and a join"
           + " token.",
-      "Requires --cluster-host."
+      "Requires --cluster-host. Further drives are given to coffer serve."
     },
     sortOptions = false,
     abbreviateSynopsis = true,
@@ -23,6 +24,10 @@ final class InitCommand implements Runnable {
 
   @Override
   public void run() {
+    if (!options.drives().isEmpty()) {
+      throw new StartException(
+          "coffer init creates only the data folder: give --drive to coffer serve");
+    }
     var settings = NodeSettings.of(options, System.getenv());
     var token = ClusterFolder.init(settings, OffsetClock.system());
     options.clusterIdFile().ifPresent(file -> file.remember(settings.data()));

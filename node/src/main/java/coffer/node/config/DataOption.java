@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * The rule that a command works on one data folder. Of other repeated options the last counts, but
- * whoever names two folders expects both to be used, as other object stores use several drives.
+ * whoever names two folders expects both to be used as drives.
  */
 public final class DataOption {
   private DataOption() {}
@@ -17,8 +17,8 @@ public final class DataOption {
     if (words.stream().filter(word -> word.equals("--data") || word.startsWith("--data=")).count()
         > 1) {
       throw new StartException(
-          "--data is given more than once, but a node has one data folder: for several disks, run"
-              + " a node on each, or combine them into one volume");
+          "--data is given more than once, but a node has one data folder: name further drives"
+              + " with --drive");
     }
   }
 }

@@ -24,6 +24,7 @@ record Environment(Map<String, String> variables) {
           "COFFER_SEAL_PIN",
           "COFFER_SEAL_TOKEN",
           "COFFER_REGION",
+          DriveFolders.VARIABLE,
           "COFFER_JOIN_TOKEN",
           "COFFER_LOG_LEVEL",
           "COFFER_LOG_FORMAT",

@@ -15,6 +15,12 @@ public final class NodeOptions {
   private @Nullable String data;
 
   @Option(
+      names = "--drive",
+      paramLabel = "DIR",
+      description = "folder on a further drive, beside the data folder; may be repeated")
+  private List<String> drives = new ArrayList<>();
+
+  @Option(
       names = "--port",
       paramLabel = "PORT",
       description = "port for S3, KMS and STS; 0 for any free port (default: 9000)")
@@ -143,6 +149,7 @@ public final class NodeOptions {
   private boolean set(String name, String value) {
     switch (name) {
       case "--data" -> data = value;
+      case "--drive" -> drives.add(value);
       case "--port" -> port = value;
       case "--host" -> host = value;
       case "--zone" -> zone = value;
@@ -176,6 +183,14 @@ public final class NodeOptions {
     return options;
   }
 
+  /** Like {@link #ofFolder(String, String)}, for a command that also takes {@code --drive}. */
+  public static NodeOptions ofFolder(
+      @Nullable String data, @Nullable String config, List<String> drives) {
+    var options = ofFolder(data, config);
+    options.drives.addAll(drives);
+    return options;
+  }
+
   /** Creates the options for the first node of a cluster. */
   public static NodeOptions ofFirstNode(Path data, String zone, String host, int port) {
     var options = ofFolder(data.toString(), null);
@@ -187,6 +202,11 @@ public final class NodeOptions {
 
   Optional<Path> data() {
     return Optional.ofNullable(data).map(UserPath::of);
+  }
+
+  /** The values of {@code --drive}, as they were written. */
+  public List<String> drives() {
+    return List.copyOf(drives);
   }
 
   OptionalInt port() {

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  *     cluster
  * @param store the id of the store that the data folder must belong to, standalone or a cluster:
  *     {@code --cluster-id}, with or without {@code --join}; empty for any, or a new one
+ * @param drives the folders of further drives, beside the data folder, as absolute paths
  */
 public record NodeSettings(
     Path data,
@@ -63,7 +64,8 @@ public record NodeSettings(
     Optional<ClusterSettings> cluster,
     Optional<String> store,
     ClientSettings clients,
-    UpkeepSettings upkeep) {
+    UpkeepSettings upkeep,
+    List<Path> drives) {
 
   /**
    * The intervals of lifecycle processing and garbage collection.
@@ -109,6 +111,7 @@ public record NodeSettings(
     domains = List.copyOf(domains);
     accounts = List.copyOf(accounts);
     fileSystems = Map.copyOf(fileSystems);
+    drives = List.copyOf(drives);
   }
 
   /** Settings without a certificate of the operator, and without proxies. */
@@ -161,7 +164,8 @@ public record NodeSettings(
         cluster,
         store,
         ClientSettings.DEFAULT,
-        UpkeepSettings.DEFAULT);
+        UpkeepSettings.DEFAULT,
+        List.of());
   }
 
   /** Settings that name no store but the one to join. */
@@ -256,13 +260,23 @@ public record NodeSettings(
             ClusterSettings.of(options, store, environment),
             store,
             clients,
-            UpkeepSettings.of(file));
+            UpkeepSettings.of(file),
+            DriveFolders.of(options, file, environment, data));
     settings.check(file);
     return settings;
   }
 
   /** Returns these settings with a fixed port, so that a restart with port 0 keeps its port. */
   public NodeSettings withPort(int port) {
+    return with(port, drives);
+  }
+
+  /** Returns these settings with other drives beside the data folder. */
+  public NodeSettings withDrives(List<Path> drives) {
+    return with(port, drives);
+  }
+
+  private NodeSettings with(int port, List<Path> drives) {
     return new NodeSettings(
         data,
         host,
@@ -288,7 +302,8 @@ public record NodeSettings(
         cluster,
         store,
         clients,
-        upkeep);
+        upkeep,
+        drives);
   }
 
   /** Combines the domains of the command line and the file, without duplicates. */

@@ -31,6 +31,7 @@ final class SettingsFile {
   static final Set<String> KNOWN =
       Set.of(
           "data",
+          DriveFolders.SETTING,
           "cluster-id",
           "host",
           "port",
