@@ -11,6 +11,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.group.IndexGroup;
+import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.ReplicatedLogs;
@@ -46,6 +47,7 @@ final class ClusterCalls {
 
   private final IndexNode.Cluster settings;
   private final ReplicatedMembers members;
+  private final ReplicatedView view;
   private final PeerCalls calls;
   private final Transfers transfers;
   private final List<RowScrubber> scrubbers = new CopyOnWriteArrayList<>();
@@ -67,6 +69,8 @@ final class ClusterCalls {
     calls = new DispatchedPeerCalls(settings.calls(), answers);
     var region = Objects.requireNonNull(rows.get(BucketGroups.REGION));
     members = new ReplicatedMembers(settings.self(), region);
+    view = new ReplicatedView(members);
+    members.onChange(_ -> view.refresh());
     transfers =
         new Transfers(
             rows, bound::keyring, raft, settings.keptLogBytes(), calls, this::snapshotSources);
@@ -88,6 +92,10 @@ final class ClusterCalls {
   /** The Raft peer id of this node's replicas. */
   String replica() {
     return settings.self().raftPeer();
+  }
+
+  ReplicatedView view() {
+    return view;
   }
 
   ReplicatedMembers members() {

@@ -2,6 +2,7 @@ package coffer.node.index;
 
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.decision.GarbageDecisions;
+import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
 import java.util.List;
@@ -15,8 +16,14 @@ public final class IndexEvents {
   private final Map<String, IndexRows> rows;
   private final Optional<ReplicatedMembers> members;
   private final BoundRows bound;
+  private final ReplicatedView view;
 
-  IndexEvents(Map<String, IndexRows> rows, Optional<ReplicatedMembers> members, BoundRows bound) {
+  IndexEvents(
+      Map<String, IndexRows> rows,
+      Optional<ReplicatedMembers> members,
+      BoundRows bound,
+      ReplicatedView view) {
+    this.view = view;
     this.rows = rows;
     this.members = members;
     this.bound = bound;
@@ -55,6 +62,11 @@ public final class IndexEvents {
   /** Registers a listener for the members after each change. */
   public void onMembers(Consumer<List<Member>> listener) {
     members.ifPresent(replicated -> replicated.onChange(listener));
+  }
+
+  /** Registers a listener for each new map of {@link IndexNode#view}. */
+  public void onMap(Runnable listener) {
+    view.onChange(listener);
   }
 
   /** Registers a listener for rows that fail authentication. */

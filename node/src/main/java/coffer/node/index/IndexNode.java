@@ -12,6 +12,7 @@ import coffer.node.index.database.RowCache;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.group.IndexGroup;
+import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.PeerTransport;
@@ -91,6 +92,7 @@ public final class IndexNode implements AutoCloseable {
   private final DiskFullHandler roomCare;
   private final BoundRows bound;
   private final CountedBuckets usages;
+  private final ReplicatedView view;
   private boolean closed;
 
   private IndexNode(
@@ -102,7 +104,9 @@ public final class IndexNode implements AutoCloseable {
       ReplicatedKeyRing keyRing,
       BucketGroups buckets,
       Room room,
-      BoundRows bound) {
+      BoundRows bound,
+      ReplicatedView view) {
+    this.view = view;
     this.bound = bound;
     this.logs = logs;
     this.cache = cache;
@@ -138,6 +142,7 @@ public final class IndexNode implements AutoCloseable {
     return start(
         system,
         dataDirectory,
+        "standalone",
         zone,
         RowCache.CAPACITY,
         Optional.empty(),
@@ -157,6 +162,7 @@ public final class IndexNode implements AutoCloseable {
   public static IndexNode start(
       ActorSystem<?> system,
       Path dataDirectory,
+      String nodeId,
       String zone,
       long cacheBytes,
       Optional<BindingKey> binding,
@@ -178,6 +184,7 @@ public final class IndexNode implements AutoCloseable {
           cluster.map(
               settings ->
                   new ClusterCalls(settings, opened, bound, raft, system.executionContext()));
+      var view = others.map(ClusterCalls::view).orElseGet(() -> ReplicatedView.alone(nodeId, zone));
       var logs =
           others.isPresent()
               ? others.get().openLogs(raft, opened.keySet())
@@ -197,7 +204,8 @@ public final class IndexNode implements AutoCloseable {
                       room.forChanges(),
                       cluster.isEmpty())));
       var buckets = new BucketGroups(zone, others.map(ClusterCalls::members));
-      return new IndexNode(logs, cache, opened, groups, others, keyRing, buckets, room, bound);
+      return new IndexNode(
+          logs, cache, opened, groups, others, keyRing, buckets, room, bound, view);
     } catch (RuntimeException e) {
       opened.values().forEach(IndexRows::close);
       cache.close();
@@ -245,7 +253,7 @@ public final class IndexNode implements AutoCloseable {
 
   /** The events of this node's rows. */
   public IndexEvents events() {
-    return new IndexEvents(rows, cluster.map(ClusterCalls::members), bound);
+    return new IndexEvents(rows, cluster.map(ClusterCalls::members), bound, view);
   }
 
   /** Whether both logs accept writes; see {@link ReplicatedLog#writable}. */
@@ -256,6 +264,11 @@ public final class IndexNode implements AutoCloseable {
   /** The members of the cluster; empty for a standalone node. */
   public Optional<Members> members() {
     return cluster.map(ClusterCalls::members);
+  }
+
+  /** The members and the places of blobs; a standalone node is its only member. */
+  public ReplicatedView view() {
+    return view;
   }
 
   /** Whether the member rows have been replicated to this node, including its own. */

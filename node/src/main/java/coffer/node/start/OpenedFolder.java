@@ -61,6 +61,7 @@ record OpenedFolder(
         IndexNode.start(
             system,
             folder.path(),
+            folder.nodeId(),
             settings.zone(),
             settings.indexCache(),
             Optional.of(new FolderBinding(rootKey, folder.path())),

@@ -31,6 +31,7 @@ final class OpenStore implements AutoCloseable {
         IndexNode.start(
             chunks.system(),
             data,
+            folder.nodeId(),
             ZONE,
             RowCache.CAPACITY,
             Optional.of(new FolderBinding(rootKey, data)),
