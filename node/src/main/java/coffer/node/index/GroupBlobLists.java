@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** The blobs of the groups that this node has a replica of, as one list. */
 public final class GroupBlobLists implements BlobList {
@@ -29,6 +30,18 @@ public final class GroupBlobLists implements BlobList {
   private record Group(Scope scope, GroupBlobs blobs) {
     ListedBlob listed(String blobId, ListEntry entry) {
       return new ListedBlob(scope, blobId, entry.storedBytes(), !entry.live());
+    }
+
+    List<Digest> digests(Share share) {
+      var layout = share.map().layout(scope).filter(any -> scope.contains(share.node()));
+      if (layout.isEmpty()) {
+        return blobs.digests(StoredShare.of(share, scope));
+      }
+      var split = blobs.split(StoredShare.CODABLE);
+      return IntStream.range(0, Partitions.COUNT)
+          .mapToObj(
+              at -> share.digest(layout.get(), at, split.get(at).all(), split.get(at).shared()))
+          .toList();
     }
   }
 
@@ -69,7 +82,7 @@ public final class GroupBlobLists implements BlobList {
 
   @Override
   public List<Digest> digests(Share share) {
-    return sum(group -> group.blobs.digests(StoredShare.of(share, group.scope)));
+    return sum(group -> group.digests(share));
   }
 
   private List<Digest> sum(Function<Group, List<Digest>> digests) {

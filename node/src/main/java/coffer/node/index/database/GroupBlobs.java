@@ -104,6 +104,14 @@ public final class GroupBlobs {
 
   /** The digest of a share of each partition; reads those for which it is not known. */
   public List<Digest> digests(StoredShare share) {
+    return split(share).stream().map(Sums::shared).toList();
+  }
+
+  /** The digests of a partition at one moment: of all its blobs, and of those in a share. */
+  public record Sums(Digest all, Digest shared) {}
+
+  /** As {@link #digests(StoredShare)}, together with the digests of all blobs. */
+  public List<Sums> split(StoredShare share) {
     var edition = whole();
     var followed = Optional.of(share).filter(part -> !part.isEverything() && !part.isNothing());
     if (!edition.follows(followed)) {
@@ -115,35 +123,40 @@ public final class GroupBlobs {
           });
     }
     if (followed.isEmpty()) {
-      return share.isEverything() ? digests() : each(edition, partition -> Digest.EMPTY);
+      return digests().stream()
+          .map(all -> new Sums(all, share.isEverything() ? all : Digest.EMPTY))
+          .toList();
     }
     boolean known =
         IntStream.range(0, Partitions.COUNT)
             .allMatch(partition -> edition.summary(partition).of(share).isPresent());
-    var digests =
+    var sums =
         each(
             edition,
-            partition ->
-                edition.summary(partition).of(share).orElseGet(() -> sum(partition, share)));
+            partition -> {
+              var summary = edition.summary(partition);
+              return summary
+                  .of(share)
+                  .map(shared -> new Sums(summary.all(), shared))
+                  .orElseGet(() -> sum(partition, share));
+            });
     if (!known) {
       flush.run();
     }
-    return digests;
+    return sums;
   }
 
-  private List<Digest> each(Edition edition, IntFunction<Digest> digest) {
+  private <T> List<T> each(Edition edition, IntFunction<T> digest) {
     return of(edition, IntStream.range(0, Partitions.COUNT).mapToObj(digest).toList());
   }
 
-  private record Sums(Digest all, Digest shared) {}
-
-  private Digest sum(int partition, StoredShare share) {
+  private Sums sum(int partition, StoredShare share) {
     for (int attempt = 1; ; attempt++) {
       var sums = read(partition, view -> sums(view, partition, share::has));
       if (writes.maintain(
               UNWRITTEN, rocks -> list.store(rocks, partition, sums.all, share, sums.shared))
           || attempt == ATTEMPTS) {
-        return sums.shared;
+        return sums;
       }
     }
   }

@@ -2,6 +2,7 @@ package coffer.node.index.row;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import java.nio.ByteBuffer;
@@ -22,6 +23,12 @@ import java.util.stream.Stream;
 public final class StoredShare {
   private static final int VERSION = 1;
   private static final Scope ALL = new Scope.Region();
+
+  /**
+   * The blobs that are {@linkplain PieceId#isCodable codable}. Under any layout, the digest of a
+   * node's share follows from theirs and that of all. Stored with an empty id and no zones.
+   */
+  public static final StoredShare CODABLE = new StoredShare("", Map.of());
 
   private final String nodeId;
   private final Map<String, String> zones;
@@ -44,11 +51,11 @@ public final class StoredShare {
     }
   }
 
-  /** The part of a share that lies in a scope. */
+  /** The part of a share that lies in a scope without a layout. */
   public static StoredShare of(Share share, Scope scope) {
     // Every plan ranks all nodes that take copies.
     var plan =
-        Placement.plan(scope, "", scope.contains(share.node()) ? share.members() : List.of());
+        Placement.plan(scope, "", scope.contains(share.node()) ? share.map().placing() : List.of());
     return new StoredShare(
         share.node().nodeId(),
         Stream.concat(plan.targets().stream(), plan.spares().stream())
@@ -65,14 +72,21 @@ public final class StoredShare {
   }
 
   public boolean isNothing() {
-    return !zones.containsKey(nodeId);
+    return !isCodable() && !zones.containsKey(nodeId);
   }
 
   public boolean isEverything() {
-    return !isNothing() && zones.size() <= Placement.COPIES;
+    return zones.containsKey(nodeId) && zones.size() <= Placement.COPIES;
+  }
+
+  private boolean isCodable() {
+    return nodeId.isEmpty();
   }
 
   public boolean has(String blobId) {
+    if (isCodable()) {
+      return PieceId.isCodable(blobId);
+    }
     return Placement.targets(ALL, blobId, placeable).stream()
         .anyMatch(target -> target.nodeId().equals(nodeId));
   }

@@ -22,8 +22,8 @@ public interface BlobList {
   List<Digest> digests();
 
   /**
-   * The digest of the blobs in this node's share, for each partition. Reads no blob's entry, unless
-   * the share has changed.
+   * The digest of the pieces in this node's share, for each partition. Reads no blob's entry,
+   * unless a scope has got its first layout, or has none and the share has changed.
    */
   List<Digest> digests(Share share);
 

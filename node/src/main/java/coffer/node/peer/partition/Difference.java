@@ -1,25 +1,32 @@
 package coffer.node.peer.partition;
 
+import coffer.node.peer.placement.PieceId;
 import java.util.Optional;
 
 /**
- * What the list and the catalogue say of one blob.
+ * What the list and the catalogue say of one piece of a blob.
  *
- * @param wanted whether it is listed, and in the node's share
+ * @param pieceId the text of a {@link PieceId}
+ * @param listed the blob's entry
+ * @param wanted whether the blob is listed, and the piece in the node's share
  */
 public record Difference(
-    String blobId, Optional<ListedBlob> listed, boolean wanted, Optional<HeldBlob> held) {
+    String pieceId, Optional<ListedBlob> listed, boolean wanted, Optional<HeldBlob> held) {
 
   /** What there is to do. */
   public enum Kind {
     /** It should be here, and is not, or only in part. */
     MISSING,
-    /** It is whole here, and belongs on other nodes. */
+    /** It is whole here, and belongs on another node or on none. */
     SURPLUS,
-    /** It is here, and not in the list. */
+    /** It is here, and its blob is not in the list. */
     UNNAMED,
     /** Nothing: it is as it should be, garbage, or a fragment of a blob that is elsewhere. */
     HARMLESS
+  }
+
+  public String blobId() {
+    return PieceId.blobOf(pieceId);
   }
 
   public Kind kind() {
@@ -35,7 +42,7 @@ public record Difference(
 
   /** What it adds to the share's digest minus the catalogue's; empty if the two agree. */
   public Digest digest() {
-    return (wanted ? Digest.of(blobId) : Digest.EMPTY)
+    return (wanted ? Digest.of(pieceId) : Digest.EMPTY)
         .minus(held.map(HeldBlob::digest).orElse(Digest.EMPTY));
   }
 }

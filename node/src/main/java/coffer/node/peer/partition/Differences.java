@@ -1,14 +1,16 @@
 package coffer.node.peer.partition;
 
 import coffer.node.peer.placement.Partitions;
+import coffer.node.peer.placement.PieceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The blobs on which a list and a catalogue disagree. The digests are those of one moment and say
+ * The pieces on which a list and a catalogue disagree. The digests are those of one moment and say
  * where to look; what is reported of a blob is read afterwards, and may be newer. Blocks, and
  * throws while either side is not complete.
  */
@@ -17,39 +19,34 @@ public final class Differences {
 
   private final BlobList list;
   private final Catalogue catalogue;
-  private final Predicate<ListedBlob> wanted;
+  private final Optional<Share> share;
   private final List<Digest> held;
   private final List<Digest> listed;
 
   private Differences(
       BlobList list,
       Catalogue catalogue,
-      Predicate<ListedBlob> wanted,
+      Optional<Share> share,
       List<Digest> held,
       List<Digest> listed) {
     this.list = list;
     this.catalogue = catalogue;
-    this.wanted = wanted;
+    this.share = share;
     this.held = held;
     this.listed = listed;
   }
 
-  /** For a node that should hold all blobs. */
+  /** For a node that should hold one copy of each blob. */
   public static Differences of(BlobList list, Catalogue catalogue) {
     list.catchUp();
-    return new Differences(list, catalogue, blob -> true, catalogue.digests(), list.digests());
+    return new Differences(list, catalogue, Optional.empty(), catalogue.digests(), list.digests());
   }
 
   public static Differences of(BlobList list, Catalogue catalogue, Share share) {
     list.catchUp();
     // After a change of the share this one takes long, and the other would be old by then.
     var listed = list.digests(share);
-    return new Differences(
-        list,
-        catalogue,
-        blob -> share.contains(blob.scope(), blob.blobId()),
-        catalogue.digests(),
-        listed);
+    return new Differences(list, catalogue, Optional.of(share), catalogue.digests(), listed);
   }
 
   /** The digest of what the node should hold, minus that of what it holds. */
@@ -57,23 +54,37 @@ public final class Differences {
     return listed.get(partition).minus(held.get(partition));
   }
 
-  /** Number of blobs of the partition that the node holds. */
+  /** Number of pieces in the partition that the node holds. */
   public long held(int partition) {
     return held.get(partition).count();
   }
 
-  /** The one blob that a digest stands for, if either side knows it. */
+  /**
+   * The one piece that a digest stands for, if either side knows it and it is a first copy or of a
+   * kind that the node should hold in this partition.
+   */
   public Optional<Difference> single(int partition, Digest digest) {
-    return digest
-        .single()
-        .filter(blobId -> Partitions.of(blobId) == partition)
-        .flatMap(this::lookUp)
-        .filter(found -> found.listed().isPresent() || found.held().isPresent());
+    if (digest.single().isEmpty()) {
+      return Optional.empty();
+    }
+    var pieces =
+        share.stream()
+            .flatMap(own -> own.kinds(partition))
+            .flatMap(
+                kind ->
+                    digest.as(kind).single().stream()
+                        .map(blobId -> blobId + kind.text().substring(PieceId.BLOB_DIGITS)));
+    return Stream.concat(digest.single().stream(), pieces)
+        .distinct()
+        .filter(pieceId -> Partitions.of(pieceId) == partition)
+        .flatMap(pieceId -> lookUp(pieceId).stream())
+        .filter(found -> found.listed().isPresent() || found.held().isPresent())
+        .findFirst();
   }
 
   /**
-   * The differences in a partition. Merges the pages of both sides only until one blob explains the
-   * rest of the digest.
+   * The differences in a partition, in the order of the pieces' texts. Merges the pages of both
+   * sides only until one piece explains the rest of the digest.
    */
   public List<Difference> in(int partition) {
     var found = new ArrayList<Difference>();
@@ -82,48 +93,71 @@ public final class Differences {
     for (var rest = digest(partition); !rest.equals(Digest.EMPTY); ) {
       var passed = found.isEmpty() ? "" : found.getLast().blobId();
       var last = single(partition, rest).filter(one -> one.blobId().compareTo(passed) > 0);
-      var next = last.or(() -> next(listing, holding));
-      next.ifPresent(found::add);
-      rest = last.isPresent() || next.isEmpty() ? Digest.EMPTY : rest.minus(next.get().digest());
+      var next = last.map(List::of).orElseGet(() -> next(listing, holding));
+      found.addAll(next);
+      rest =
+          last.isPresent() || next.isEmpty()
+              ? Digest.EMPTY
+              : next.stream().map(Difference::digest).reduce(rest, Digest::minus);
     }
     return found;
   }
 
-  /** The blobs of a partition that are here and not in the list. */
+  /** The ids of the blobs in a partition that have a piece here and are not in the list. */
   public List<String> unnamed(int partition) {
     if (held(partition) == 0) {
       return List.of();
     }
     return in(partition).stream()
         .filter(found -> found.kind() == Difference.Kind.UNNAMED)
-        .map(Difference::blobId)
         // Garbage that was collected between the two pages has no row either.
-        .filter(blobId -> catalogue.find(blobId).isPresent())
+        .filter(found -> catalogue.find(found.pieceId()).isPresent())
+        .map(Difference::blobId)
+        .distinct()
         .toList();
   }
 
-  private Optional<Difference> next(Cursor<ListedBlob> listing, Cursor<HeldBlob> holding) {
+  /** The differences of the next blob that has any; none at the end. */
+  private List<Difference> next(Cursor<ListedBlob> listing, Cursor<HeldBlob> holding) {
     while (true) {
       var one = listing.peek();
       var other = holding.peek();
-      var blobId = one.compareTo(other) < 0 ? one : other;
-      if (blobId.equals(Cursor.END)) {
-        return Optional.empty();
+      var first = one.compareTo(other) < 0 ? one : other;
+      if (first.equals(Cursor.END)) {
+        return List.of();
       }
-      var found = difference(blobId, listing.take(blobId), holding.take(blobId));
-      if (!found.digest().equals(Digest.EMPTY)) {
-        return Optional.of(found);
+      var blobId = PieceId.blobOf(first);
+      var row = listing.take(blobId);
+      var wanted = wanted(row);
+      var pieces = new TreeMap<String, Optional<HeldBlob>>();
+      wanted.forEach(pieceId -> pieces.put(pieceId, Optional.empty()));
+      while (holding.peek().startsWith(blobId)) {
+        pieces.put(holding.peek(), holding.take(holding.peek()));
+      }
+      var found = new ArrayList<Difference>();
+      pieces.forEach((id, here) -> found.add(new Difference(id, row, wanted.contains(id), here)));
+      found.removeIf(piece -> piece.wanted() && piece.held().filter(HeldBlob::whole).isPresent());
+      if (!found.isEmpty()) {
+        return found;
       }
     }
   }
 
-  private Difference difference(String blobId, Optional<ListedBlob> row, Optional<HeldBlob> copy) {
-    return new Difference(blobId, row, row.filter(wanted).isPresent(), copy);
+  private List<String> wanted(Optional<ListedBlob> row) {
+    return row.map(this::wanted).orElse(List.of());
   }
 
-  private Optional<Difference> lookUp(String blobId) {
+  private List<String> wanted(ListedBlob blob) {
+    return share
+        .map(own -> own.pieces(blob.scope(), blob.blobId()).stream().map(PieceId::text).toList())
+        .orElse(List.of(blob.blobId()));
+  }
+
+  private Optional<Difference> lookUp(String pieceId) {
     try {
-      return Optional.of(difference(blobId, list.find(blobId), catalogue.find(blobId)));
+      var row = list.find(PieceId.blobOf(pieceId));
+      return Optional.of(
+          new Difference(pieceId, row, wanted(row).contains(pieceId), catalogue.find(pieceId)));
     } catch (IllegalArgumentException noId) {
       // The XOR of several ids need not have the form of one.
       return Optional.empty();

@@ -1,6 +1,5 @@
 package coffer.node.peer.partition;
 
-import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.PieceId;
 import java.util.HexFormat;
@@ -22,21 +21,35 @@ public record Digest(long count, long high, long low) {
 
   /**
    * From the digest of some blobs, that of one piece of each: the piece with the code and number of
-   * {@code like}. Each kind of piece rotates the bits in its own way, which commutes with XOR.
+   * {@code like}. Applied to that, it gives the digest of the blobs back.
+   *
+   * <p>Each kind of piece adds a multiple of the low half to the high one, in GF(2^64), which
+   * commutes with XOR. The factors look random, so that no few kinds add up to others.
    */
   public Digest as(PieceId like) {
     int kind =
         switch (like) {
           case PieceId.Copy copy -> copy.number();
           case PieceId.Shard(var _, var code, int number) ->
-              (code.data() * Code.PARITY_MAX + code.parity()) * Code.WIDTH_MAX + number;
+              code.data() << 16 | code.parity() << 8 | number;
         };
-    return kind == 0
-        ? this
-        : new Digest(
-            count,
-            high ^ Long.rotateLeft(low, kind / Long.SIZE),
-            Long.rotateLeft(low, kind % Long.SIZE));
+    return kind == 0 ? this : new Digest(count, high ^ product(low, factor(kind)), low);
+  }
+
+  /** The finisher of SplitMix64. Sums of digests are stored, so it must never change. */
+  private static long factor(long kind) {
+    long mixed = (kind ^ (kind >>> 30)) * 0xbf58476d1ce4e5b9L;
+    mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+    return mixed ^ (mixed >>> 31);
+  }
+
+  /** Modulo x^64 + x^4 + x^3 + x + 1. */
+  private static long product(long one, long other) {
+    long product = 0;
+    for (int bit = Long.SIZE - 1; bit >= 0; bit--) {
+      product = (product << 1) ^ ((product >> 63) & 0x1b) ^ (-(other >>> bit & 1) & one);
+    }
+    return product;
   }
 
   public Digest plus(Digest other) {

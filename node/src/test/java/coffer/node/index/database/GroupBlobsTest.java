@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.index.GroupBlobLists;
+import coffer.node.index.GroupRows;
 import coffer.node.index.log.KilledFolder;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.record.Samples;
@@ -24,16 +26,23 @@ import coffer.node.index.row.StoredShare;
 import coffer.node.peer.Member;
 import coffer.node.peer.partition.IncompleteListException;
 import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Partitions;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.SlotTable;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -286,6 +295,40 @@ final class GroupBlobsTest {
       assertShared(group, share(5, Member.State.LEAVING));
       assertTrue(StoredShare.of(share(5, Member.State.ACTIVE), new Scope.Zone("z1")).isNothing());
     }
+  }
+
+  @Test
+  void aChangeOfTheLayoutReadsNoEntry() throws RocksDBException {
+    var blobs =
+        Stream.of("01", "02", "03", "04")
+            .flatMap(
+                lane -> Stream.generate(() -> lane + ListedRows.id(random).substring(2)).limit(50))
+            .toList();
+    try (var group = new ListedRows(folder)) {
+      group.add(blobs);
+      assertLaidOut(group, blobs, Optional.empty());
+    }
+    var entries = ListEntry.prefix();
+    edit(folder, rocks -> rocks.deleteRange(entries, RowKeys.prefixEnd(entries)));
+    try (var group = new ListedRows(folder)) {
+      assertLaidOut(group, blobs, Optional.of(new Code(4, 2)));
+      assertLaidOut(group, blobs, Optional.of(new Code(5, 4)));
+    }
+  }
+
+  private static void assertLaidOut(ListedRows group, List<String> blobs, Optional<Code> code) {
+    var members = share(4, Member.State.ACTIVE).members();
+    SlotTable.Entries turns = (partition, slot) -> "n" + (partition + slot / 2) % 4;
+    var shards = code.map(its -> new Layout.Shards(its, SlotTable.of(its.width(), turns)));
+    var layouts = Map.of(REGION, new Layout(1, SlotTable.of(3, turns), shards));
+    var share = new Share(members.getFirst(), new ClusterMap(members, Set.of(), layouts));
+    var list =
+        new GroupBlobLists(List.of(new GroupRows(REGION.id(), group.rows)), CompletableFuture::new);
+
+    assertEquals(
+        ListedRows.digests(
+            blobs.stream().flatMap(blob -> share.pieces(REGION, blob).stream()).map(PieceId::text)),
+        list.digests(share));
   }
 
   @Test

@@ -38,7 +38,9 @@ public final class MemoryBlobList implements BlobList {
   public List<Digest> digests(Share share) {
     return blobs.digests(
         blob ->
-            share.contains(blob.scope(), blob.blobId()) ? Digest.of(blob.blobId()) : Digest.EMPTY);
+            share.pieces(blob.scope(), blob.blobId()).stream()
+                .map(piece -> Digest.of(piece.text()))
+                .reduce(Digest.EMPTY, Digest::plus));
   }
 
   @Override
