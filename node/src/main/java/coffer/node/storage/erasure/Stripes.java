@@ -1,0 +1,131 @@
+package coffer.node.storage.erasure;
+
+import coffer.kms.envelope.Segments;
+import coffer.node.peer.placement.Code;
+import coffer.node.storage.BlobStore;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+
+/**
+ * The places of a blob's bytes in its data shards. A stripe is k cells, one of each shard. In a
+ * full stripe the cells are the blob's chunks. The rest of the blob is cut into k equal cells of
+ * whole segments, padded with zeros, so that a short last stripe wastes little. Must never change.
+ *
+ * @param blobBytes the stored length of the blob
+ */
+public record Stripes(Code code, long blobBytes) {
+  private static final int CHUNK = BlobStore.CHUNK_BYTES;
+
+  /**
+   * A run of a chunk's bytes within one cell.
+   *
+   * @param shard the number of a data shard
+   * @param stripe the number of the cell in that shard
+   */
+  public record Span(int shard, int stripe, int inCell, int inChunk, int length) {}
+
+  public Stripes {
+    if (blobBytes <= 0) {
+      throw new IllegalArgumentException("a blob has at least one byte");
+    }
+  }
+
+  /** Number of stripes, and of cells in each shard. */
+  public int count() {
+    return Math.toIntExact(Math.ceilDiv(blobBytes, (long) code.data() * CHUNK));
+  }
+
+  /** Number of the blob's chunks. */
+  public int chunks() {
+    return Math.toIntExact(Math.ceilDiv(blobBytes, CHUNK));
+  }
+
+  public int chunkBytes(int chunk) {
+    return (int) Math.min(CHUNK, blobBytes - (long) Objects.checkIndex(chunk, chunks()) * CHUNK);
+  }
+
+  public int stripeOf(int chunk) {
+    return chunk / code.data();
+  }
+
+  /** The length of each cell of a stripe. */
+  public int cellBytes(int stripe) {
+    long full = (long) code.data() * CHUNK;
+    long bytes = Math.min(full, blobBytes - Objects.checkIndex(stripe, count()) * full);
+    long segments = Math.ceilDiv(bytes, (long) code.data() * Segments.STORED_BYTES);
+    return (int) Math.min(bytes, segments * Segments.STORED_BYTES);
+  }
+
+  /** The length of each shard. */
+  public long shardBytes() {
+    return (count() - 1L) * CHUNK + cellBytes(count() - 1);
+  }
+
+  /** Where a chunk's bytes are, in their order; one span unless it is in a short stripe. */
+  public List<Span> spans(int chunk) {
+    int stripe = stripeOf(chunk);
+    int cell = cellBytes(stripe);
+    int start = chunk % code.data() * CHUNK;
+    int length = chunkBytes(chunk);
+    var spans = new ArrayList<Span>();
+    for (int done = 0; done < length; done += spans.getLast().length()) {
+      int inCell = (start + done) % cell;
+      spans.add(
+          new Span(
+              (start + done) / cell, stripe, inCell, done, Math.min(length - done, cell - inCell)));
+    }
+    return spans;
+  }
+
+  /**
+   * The k data cells of a stripe, each at least {@link #cellBytes} long. A chunk that is a whole
+   * cell is returned itself; other cells are new arrays.
+   *
+   * @param chunks those of the stripe; their arrays may be longer than they are
+   */
+  public byte[][] cells(int stripe, List<byte[]> chunks) {
+    int first = stripe * code.data();
+    if (chunks.size() != Math.min(code.data(), chunks() - first)) {
+      throw new IllegalArgumentException("not the chunks of stripe " + stripe);
+    }
+    int cell = cellBytes(stripe);
+    var cells = new byte[code.data()][];
+    Arrays.setAll(
+        cells,
+        at ->
+            cell == CHUNK && at < chunks.size() && chunkBytes(first + at) == CHUNK
+                ? chunks.get(at)
+                : new byte[cell]);
+    for (int at = 0; at < chunks.size(); at++) {
+      for (var span : spans(first + at)) {
+        if (cells[span.shard()] != chunks.get(at)) {
+          System.arraycopy(
+              chunks.get(at), span.inChunk(), cells[span.shard()], span.inCell(), span.length());
+        }
+      }
+    }
+    return cells;
+  }
+
+  /**
+   * Puts a chunk together, in a new array unless it is a whole cell.
+   *
+   * @param cells gives the cell of the chunk's stripe in a data shard, by the shard's number
+   */
+  public byte[] chunk(int chunk, IntFunction<byte[]> cells) {
+    var spans = spans(chunk);
+    var first = cells.apply(spans.getFirst().shard());
+    if (spans.size() == 1 && first.length == spans.getFirst().length()) {
+      return first;
+    }
+    var bytes = new byte[chunkBytes(chunk)];
+    for (var span : spans) {
+      System.arraycopy(
+          cells.apply(span.shard()), span.inCell(), bytes, span.inChunk(), span.length());
+    }
+    return bytes;
+  }
+}

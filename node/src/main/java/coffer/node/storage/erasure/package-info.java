@@ -1,0 +1,8 @@
+/**
+ * The arithmetic and geometry of erasure codes, as pure functions. Begin with {@link
+ * coffer.node.storage.erasure.Stripes} and {@link coffer.node.storage.erasure.ReedSolomon}.
+ */
+@NullMarked
+package coffer.node.storage.erasure;
+
+import org.jspecify.annotations.NullMarked;
