@@ -1,7 +1,9 @@
 package coffer.node.peer;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -12,6 +14,28 @@ public interface PeerCalls {
 
   /** Limit of the body of a call or an answer, in bytes; streams have no limit. */
   int BODY_BYTES_MAX = 8 << 20;
+
+  /** Those of a standalone node: they reach nobody. */
+  PeerCalls NONE =
+      new PeerCalls() {
+        private static final String ALONE = "this node has no peers";
+
+        @Override
+        public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
+          return CompletableFuture.failedFuture(
+              new PeerException(PeerException.Kind.UNREACHED, 0, ALONE));
+        }
+
+        @Override
+        public InputStream open(Member to, String path, Duration timeout) throws IOException {
+          throw new IOException(ALONE);
+        }
+
+        @Override
+        public boolean reachable(Member member) {
+          return false;
+        }
+      };
 
   /**
    * Calls a node.

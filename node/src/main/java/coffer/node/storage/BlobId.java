@@ -1,5 +1,6 @@
 package coffer.node.storage;
 
+import coffer.node.peer.placement.PieceId;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -11,12 +12,17 @@ import java.util.OptionalLong;
 /**
  * The id of a blob, 16 bytes: {@code lane (1) | milliseconds since 1970 (6) | random (9)}. The lane
  * byte selects the place of its chunks, so that a read needs one lookup; the time places new blobs
- * next to each other on disk, and has no other meaning.
+ * next to each other on disk, and has no other meaning. It also stands for one {@link PieceId
+ * piece} of a blob.
  */
 public final class BlobId {
   public static final int BYTES = 16;
 
-  /** The order of their bytes, and of their hex digits. */
+  /** The order of their texts, in which the pieces of a blob are adjacent. */
+  public static final Comparator<BlobId> BY_NAME =
+      Comparator.comparing(BlobId::name, Arrays::compareUnsigned);
+
+  /** The order of their keys. */
   public static final Comparator<BlobId> ORDER =
       Comparator.comparing(BlobId::bytes, Arrays::compareUnsigned);
 
@@ -51,11 +57,21 @@ public final class BlobId {
   /** As {@link #FILE_BYTES_MIN}, for tables. */
   static final long TABLE_BYTES_MIN = 8L << 20;
 
+  /** The first byte of a blob with a file that stays a copy; see {@link PieceId#isCodable}. */
+  private static final byte UNCODED = 4;
+
+  private static final int NAME_BYTES = BYTES + 3;
+
+  /** The number of a copy is in the high half of its key's first byte. */
+  private static final int COPY_SHIFT = 4;
+
   private final byte[] bytes;
+  private final byte[] name;
   private final Lane lane;
 
-  private BlobId(byte[] bytes, Lane lane) {
+  private BlobId(byte[] bytes, byte[] name, Lane lane) {
     this.bytes = bytes;
+    this.name = name;
     this.lane = lane;
   }
 
@@ -67,10 +83,10 @@ public final class BlobId {
             .putLong(((long) lane.tag << 56) | (clock.millis() & 0xff_ffff_ffff_ffL) << 8)
             .put(7, tail)
             .array();
-    return new BlobId(bytes, lane);
+    return new BlobId(bytes, bytes, lane);
   }
 
-  /** Parses 32 lower-case hex digits; throws IllegalArgumentException for anything else. */
+  /** Parses the text of a {@link PieceId}; throws IllegalArgumentException for anything else. */
   public static BlobId parse(String hex) {
     var id = of(HexFormat.of().parseHex(hex));
     if (!id.hex().equals(hex)) {
@@ -79,15 +95,52 @@ public final class BlobId {
     return id;
   }
 
-  public static BlobId of(byte[] bytes) {
-    if (bytes.length == BYTES) {
-      for (var lane : Lane.values()) {
-        if (lane.tag == bytes[0]) {
-          return new BlobId(bytes.clone(), lane);
-        }
+  /** The inverse of both {@link #bytes} and {@link #name}. */
+  public static BlobId of(byte[] stored) {
+    if (stored.length == NAME_BYTES) {
+      return of(PieceId.parse(HexFormat.of().formatHex(stored)));
+    }
+    if (stored.length != BYTES) {
+      throw new IllegalArgumentException("not a blob id");
+    }
+    var blob = stored.clone();
+    int copy = stored[0] >> COPY_SHIFT;
+    blob[0] &= (1 << COPY_SHIFT) - 1;
+    return copy == 0
+        ? new BlobId(blob, blob, laneOf(blob[0]))
+        : of(new PieceId.Copy(HexFormat.of().formatHex(blob), copy));
+  }
+
+  private static BlobId of(PieceId piece) {
+    var name = HexFormat.of().parseHex(piece.text());
+    var lane = laneOf(name[0]);
+    return switch (piece) {
+      case PieceId.Shard _ -> new BlobId(name, name, Lane.FILE);
+      case PieceId.Copy(var _, int number) -> {
+        var key = Arrays.copyOf(name, BYTES);
+        key[0] |= (byte) (number << COPY_SHIFT);
+        yield new BlobId(key, name, lane);
+      }
+    };
+  }
+
+  private static Lane laneOf(byte first) {
+    for (var lane : Lane.values()) {
+      if (lane.tag == (first == UNCODED ? Lane.FILE.tag : first)) {
+        return lane;
       }
     }
     throw new IllegalArgumentException("not a blob id");
+  }
+
+  /** For a new blob: an id like this one, of a blob that is never coded. */
+  public BlobId uncoded() {
+    if (lane == Lane.PACKED) {
+      return this;
+    }
+    var changed = Arrays.copyOf(name, BYTES);
+    changed[0] = UNCODED;
+    return of(changed);
   }
 
   /**
@@ -112,12 +165,42 @@ public final class BlobId {
     return lane;
   }
 
+  /** Its key in a chunk store: {@link #BYTES} long, except for a shard, which only files have. */
   public byte[] bytes() {
     return bytes;
   }
 
+  /** The bytes of its text: the blob's id, then what tells its pieces apart. */
+  public byte[] name() {
+    return name;
+  }
+
+  /** Whether it is the id of a blob, and so of its first copy. */
+  public boolean isPlain() {
+    return name.length == BYTES;
+  }
+
+  public boolean isShard() {
+    return bytes.length > BYTES;
+  }
+
+  /** The id of the blob that this is a piece of. */
+  public BlobId blob() {
+    return isPlain() ? this : of(Arrays.copyOf(name, BYTES));
+  }
+
+  /** Another copy of the blob, for another drive. */
+  public BlobId copy(int number) {
+    return of(new PieceId.Copy(blob().hex(), number));
+  }
+
+  public PieceId piece() {
+    return PieceId.parse(hex());
+  }
+
+  /** The text of its {@link PieceId}. */
   public String hex() {
-    return HexFormat.of().formatHex(bytes);
+    return HexFormat.of().formatHex(name);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package coffer.node.storage;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -29,6 +30,14 @@ public interface BlobWriter {
 
   /** Completes when every chunk is durable. */
   CompletionStage<Void> finish();
+
+  /**
+   * As {@link #finish()}, for a shard; fails unless its chunks have the sum that is given for it.
+   */
+  default CompletionStage<Void> finish(ShardSums sums) {
+    return CompletableFuture.failedFuture(
+        new IllegalArgumentException("not the writer of a shard"));
+  }
 
   /** Cancels the blob; what was written is deleted in the background. */
   void abandon();

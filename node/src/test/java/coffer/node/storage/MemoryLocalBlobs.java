@@ -3,13 +3,13 @@ package coffer.node.storage;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.partition.MemoryCatalogue;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.disk.LocalBlobs;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -22,10 +22,15 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class MemoryLocalBlobs implements LocalBlobs {
   public final Map<String, List<byte[]>> blobs = new ConcurrentHashMap<>();
   public final Set<String> damaged = ConcurrentHashMap.newKeySet();
-  public final Set<String> open = new HashSet<>();
+  public final Set<String> open = ConcurrentHashMap.newKeySet();
 
   /** The ids made since the process began; a test clears them for a restart. */
   public final Set<String> made = ConcurrentHashMap.newKeySet();
+
+  public final Map<String, ShardSums> sums = new ConcurrentHashMap<>();
+
+  /** One by default; siblings are not kept apart. */
+  public volatile int drives = 1;
 
   public volatile boolean full;
   public volatile boolean fullAtEnd;
@@ -51,6 +56,11 @@ public final class MemoryLocalBlobs implements LocalBlobs {
     @Override
     public CompletionStage<Void> finish() {
       return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletionStage<Void> finish(ShardSums sums) {
+      return finish();
     }
 
     @Override
@@ -86,6 +96,17 @@ public final class MemoryLocalBlobs implements LocalBlobs {
         blobs.put(blobId, chunks);
         damaged.remove(blobId);
         return CompletableFuture.completedFuture(null);
+      }
+
+      @Override
+      public CompletionStage<Void> finish(ShardSums all) {
+        var sum = new ShardSums.Sum();
+        chunks.forEach(cell -> sum.add(cell, cell.length));
+        if (sum.value() != all.sums()[PieceId.parse(blobId).number()]) {
+          return failed(Kind.DAMAGED);
+        }
+        sums.put(blobId, all);
+        return finish();
       }
 
       @Override
@@ -151,6 +172,42 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   }
 
   @Override
+  public CompletionStage<Void> deleteAll(List<String> blobIds) {
+    var deleted = Set.copyOf(blobIds);
+    blobs.keySet().removeIf(piece -> deleted.contains(PieceId.blobOf(piece)));
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public CompletionStage<List<HeldBlob>> pieces(List<String> blobIds) {
+    var asked = Set.copyOf(blobIds);
+    return CompletableFuture.completedFuture(
+        blobs.entrySet().stream()
+            .filter(
+                piece ->
+                    asked.contains(PieceId.blobOf(piece.getKey())) && !piece.getValue().isEmpty())
+            .map(
+                piece ->
+                    new HeldBlob(
+                        piece.getKey(),
+                        piece.getValue().size(),
+                        piece.getValue().stream().mapToLong(chunk -> chunk.length).sum()))
+            .toList());
+  }
+
+  @Override
+  public CompletionStage<ShardSums> sums(String shardId) {
+    return blobs.containsKey(shardId)
+        ? CompletableFuture.completedFuture(sums.get(shardId))
+        : failed(Kind.MISSING);
+  }
+
+  @Override
+  public int drives() {
+    return drives;
+  }
+
+  @Override
   public Catalogue catalogue() {
     return new MemoryCatalogue(
         blobs.entrySet().stream()
@@ -160,7 +217,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
   @Override
   public boolean isOpen(String blobId) {
-    return open.contains(blobId);
+    return open.stream().anyMatch(piece -> piece.startsWith(blobId));
   }
 
   @Override

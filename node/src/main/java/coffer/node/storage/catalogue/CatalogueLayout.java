@@ -18,6 +18,8 @@ import java.util.Arrays;
  * 5 | shelf (u16) | blob id (16)     chunks (u32) | bytes (u64); not for packed blobs
  * 6 | partition (u16) | blob id (16) chunks (u32) | bytes (u64)
  * </pre>
+ *
+ * In the keys of entries, a piece has its {@link BlobId#name} as its id.
  */
 final class CatalogueLayout {
   static final byte PROGRESS = 1;
@@ -53,9 +55,9 @@ final class CatalogueLayout {
   }
 
   private static byte[] key(byte kind, int number, BlobId blob) {
-    return ByteBuffer.allocate(PREFIX_BYTES + BlobId.BYTES)
+    return ByteBuffer.allocate(PREFIX_BYTES + blob.name().length)
         .put(key(kind, number))
-        .put(blob.bytes())
+        .put(blob.name())
         .array();
   }
 

@@ -111,6 +111,14 @@ public final class CatalogueRows {
     return scan(from, key(ENTRY, partition + 1), limit, CatalogueLayout::entry);
   }
 
+  /** The entries of all pieces of a blob. */
+  public List<Entry> pieces(BlobId blob) throws RocksDBException {
+    var from = CatalogueLayout.entryKey(Entry.partitionOf(blob), blob);
+    var end = CatalogueLayout.after(from);
+    end[from.length] = -1;
+    return scan(from, end, Integer.MAX_VALUE, CatalogueLayout::entry);
+  }
+
   /** The next entries of blobs that are not packed, by shelf and id. */
   public List<Entry> shelved(Optional<BlobId> after, int limit) throws RocksDBException {
     return scan(from(after, Shelf.TABLES), key(SHELVED + 1), limit, CatalogueLayout::entry);

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
  */
 public record Entry(BlobId blob, int chunks, long storedBytes) {
   public static int partitionOf(BlobId blob) {
-    var id = ByteBuffer.wrap(blob.bytes());
+    var id = ByteBuffer.wrap(blob.name());
     return Partitions.of(id.getLong(0), id.getLong(Long.BYTES));
   }
 

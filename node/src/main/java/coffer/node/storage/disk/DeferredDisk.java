@@ -1,8 +1,10 @@
 package coffer.node.storage.disk;
 
 import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.HeldBlob;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ReadTarget;
+import coffer.node.storage.ShardSums;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -82,6 +84,21 @@ public final class DeferredDisk implements LocalBlobs, AutoCloseable {
   @Override
   public CompletionStage<Void> delete(List<String> blobIds) {
     return disk().delete(blobIds);
+  }
+
+  @Override
+  public CompletionStage<Void> deleteAll(List<String> blobIds) {
+    return disk().deleteAll(blobIds);
+  }
+
+  @Override
+  public CompletionStage<List<HeldBlob>> pieces(List<String> blobIds) {
+    return disk().pieces(blobIds);
+  }
+
+  @Override
+  public CompletionStage<ShardSums> sums(String shardId) {
+    return disk().sums(shardId);
   }
 
   @Override

@@ -3,12 +3,14 @@ package coffer.node.storage.disk;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.HeldBlob;
 import coffer.node.runtime.rocksdb.DatabaseState;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ReadTarget;
+import coffer.node.storage.ShardSums;
 import coffer.node.storage.file.WriteMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,11 +18,11 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,7 +56,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
    */
   private final AtomicInteger reading = new AtomicInteger();
 
-  private final Set<BlobId> open = ConcurrentHashMap.newKeySet();
+  private final NavigableSet<BlobId> open = new ConcurrentSkipListSet<>(BlobId.BY_NAME);
 
   /** The times in the ids that were written since the store was opened. */
   private final LongAccumulator earliest = new LongAccumulator(Math::min, Long.MAX_VALUE);
@@ -223,6 +225,29 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   }
 
   @Override
+  public CompletionStage<Void> deleteAll(List<String> blobIds) {
+    var blobs = blobIds.stream().map(BlobId::parse).toList();
+    return actors.always(
+        actors.writer(),
+        () -> {
+          store.delete(store.catalogue().withPieces(blobs));
+          return null;
+        });
+  }
+
+  @Override
+  public CompletionStage<List<HeldBlob>> pieces(List<String> blobIds) {
+    var blobs = blobIds.stream().map(BlobId::parse).toList();
+    return actors.ask(actors.reader(), () -> store.catalogue().pieces(blobs));
+  }
+
+  @Override
+  public CompletionStage<ShardSums> sums(String shardId) {
+    var shard = BlobId.parse(shardId);
+    return actors.ask(actors.reader(), () -> store.use(db -> store.files().sums(shard)));
+  }
+
+  @Override
   public Catalogue catalogue() {
     return store.catalogue();
   }
@@ -235,7 +260,9 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   @Override
   public boolean isOpen(String blobId) {
-    return open.contains(BlobId.parse(blobId));
+    var id = BlobId.parse(blobId);
+    var first = open.ceiling(id);
+    return first != null && (first.equals(id) || first.blob().equals(id));
   }
 
   /** Whether new objects are refused for lack of room. */

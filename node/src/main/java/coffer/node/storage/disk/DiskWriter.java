@@ -4,8 +4,9 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.StorageActor.Command;
-import java.util.Set;
+import java.util.NavigableSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -24,7 +25,7 @@ final class DiskWriter implements BlobWriter {
   private final ActorRef<Command> actor;
 
   /** The blobs that are being written. */
-  private final Set<BlobId> open;
+  private final NavigableSet<BlobId> open;
 
   /**
    * Set after a failed chunk, so that the blob can no longer be finished. Accessed by one actor at
@@ -35,7 +36,7 @@ final class DiskWriter implements BlobWriter {
   /** Set once, since a later writer may be storing another replica. Accessed by the actor only. */
   private boolean abandoned;
 
-  DiskWriter(OpenBlob blob, StorageActors actors, Set<BlobId> open) {
+  DiskWriter(OpenBlob blob, StorageActors actors, NavigableSet<BlobId> open) {
     this.blob = blob;
     this.actors = actors;
     this.actor = actors.writer();
@@ -77,6 +78,21 @@ final class DiskWriter implements BlobWriter {
                     : actors
                         .ask(actors.finisher, this::finishNow)
                         .thenApplyAsync(Function.identity(), actors.answers));
+  }
+
+  @Override
+  public CompletionStage<Void> finish(ShardSums sums) {
+    // The actor takes the two in order.
+    var _ =
+        actors.always(
+            actor,
+            () ->
+                work(
+                    () -> {
+                      blob.describe(sums);
+                      return true;
+                    }));
+    return finish();
   }
 
   private boolean finishIfFree() {

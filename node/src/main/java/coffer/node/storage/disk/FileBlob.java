@@ -1,9 +1,11 @@
 package coffer.node.storage.disk;
 
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ShardSums;
 import coffer.node.storage.file.NewBlobFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A blob with a file of its own, which becomes visible and durable when it is finished. */
@@ -12,6 +14,7 @@ final class FileBlob implements OpenBlob {
   private final BlobId id;
   private final boolean replaces;
   private @Nullable NewBlobFile file;
+  private Optional<ShardSums> shards = Optional.empty();
 
   FileBlob(ChunkStore store, BlobId id, boolean replaces) {
     this.store = store;
@@ -38,6 +41,11 @@ final class FileBlob implements OpenBlob {
   }
 
   @Override
+  public void describe(ShardSums sums) {
+    shards = Optional.of(sums);
+  }
+
+  @Override
   public boolean finishIfFree() {
     finish();
     return true;
@@ -48,7 +56,7 @@ final class FileBlob implements OpenBlob {
     store.use(
         db -> {
           if (file != null) {
-            var whole = file.complete();
+            var whole = file.complete(shards);
             store.shelved().change(db, id, () -> store.files().name(whole, id));
           }
           return id;

@@ -1,6 +1,7 @@
 package coffer.node.storage.disk;
 
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ShardSums;
 
 /**
  * A blob that another node sends. If this node has meanwhile fetched a complete replica from
@@ -31,6 +32,11 @@ final class IncomingBlob implements OpenBlob {
     if (!here) {
       blob.append(bytes, length);
     }
+  }
+
+  @Override
+  public void describe(ShardSums sums) {
+    blob.describe(sums);
   }
 
   @Override

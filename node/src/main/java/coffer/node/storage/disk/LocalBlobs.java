@@ -1,17 +1,20 @@
 package coffer.node.storage.disk;
 
 import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.HeldBlob;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ReadTarget;
+import coffer.node.storage.ShardSums;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
 /**
  * The encrypted blobs on this node's own disk. No method blocks; stages fail with {@link
- * coffer.node.storage.ChunkStoreException}. Blob ids are 32 lower-case hex digits; anything else is
- * an IllegalArgumentException.
+ * coffer.node.storage.ChunkStoreException}. A blob id is the text of a {@link
+ * coffer.node.peer.placement.PieceId}, and stands for that piece alone unless a method says
+ * otherwise; anything else is an IllegalArgumentException.
  */
 public interface LocalBlobs {
 
@@ -63,13 +66,27 @@ public interface LocalBlobs {
   /** Number of chunks of each blob: 0 when it is missing or incomplete here. */
   CompletionStage<int[]> held(List<String> blobIds);
 
-  /** Deletes blobs; ignores unknown ones. */
+  /** The complete pieces of these blobs that are here, in any order. Fails rather than omit one. */
+  CompletionStage<List<HeldBlob>> pieces(List<String> blobIds);
+
+  /** The sums in the footer of a shard. */
+  CompletionStage<ShardSums> sums(String shardId);
+
+  /** Deletes exactly these pieces; ignores unknown ones. */
   CompletionStage<Void> delete(List<String> blobIds);
+
+  /** Deletes all pieces of these blobs; ignores unknown ones. */
+  CompletionStage<Void> deleteAll(List<String> blobIds);
+
+  /** Number of drives that take writes now, and so of the siblings that have room here. */
+  default int drives() {
+    return 1;
+  }
 
   /** The blobs here. */
   Catalogue catalogue();
 
-  /** Whether the blob is being written here. */
+  /** Whether the piece is being written here; for the id of a blob, any of its pieces. */
   boolean isOpen(String blobId);
 
   /** False only if no writer has begun the blob since this store was opened. */

@@ -1,6 +1,7 @@
 package coffer.node.storage.disk;
 
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ShardSums;
 
 /** A blob that is being written, by one thread at a time. Blocks. */
 sealed interface OpenBlob permits PackedBlob, IncomingBlob, LargeBlob, FileBlob {
@@ -14,6 +15,11 @@ sealed interface OpenBlob permits PackedBlob, IncomingBlob, LargeBlob, FileBlob 
    * @param length {@link ChunkLayout#CHUNK_BYTES}, or less for the last
    */
   void append(byte[] bytes, int length);
+
+  /** Gives a shard what its footer needs; before it is finished. */
+  default void describe(ShardSums sums) {
+    throw new IllegalArgumentException("not a shard");
+  }
 
   /** Makes all chunks durable before it returns. */
   void finish();

@@ -45,7 +45,7 @@ public final class StandaloneBlobStore implements BlobStore {
 
   @Override
   public CompletionStage<Void> delete(Scope scope, List<String> blobIds) {
-    return StorageFailures.translate(local.delete(blobIds));
+    return StorageFailures.translate(local.deleteAll(blobIds));
   }
 
   private record Writer(BlobWriter blob) implements BlobWriter {

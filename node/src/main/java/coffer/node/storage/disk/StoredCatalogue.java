@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobId.Lane;
 import coffer.node.storage.ChunkStoreException;
@@ -12,6 +13,10 @@ import coffer.node.storage.catalogue.CatalogueRows;
 import coffer.node.storage.catalogue.Entry;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -135,8 +141,10 @@ final class StoredCatalogue implements Catalogue {
     var from = after.map(BlobId::parse);
     return answer(
         db -> {
-          var journaled = journaled(from, blob -> Entry.partitionOf(blob) == partition);
-          return merge(db.catalogue().page(partition, from, limit), journaled, limit);
+          var journaled =
+              journaled(from, BlobId.BY_NAME, blob -> Entry.partitionOf(blob) == partition);
+          return merge(
+              db.catalogue().page(partition, from, limit), journaled, BlobId.BY_NAME, limit);
         });
   }
 
@@ -149,8 +157,8 @@ final class StoredCatalogue implements Catalogue {
         db -> {
           var found = new ArrayList<HeldBlob>();
           if (fromShelf.isEmpty()) {
-            var journaled = journaled(from, blob -> true);
-            found.addAll(merge(PackedRows.page(db, from, limit), journaled, limit));
+            var journaled = journaled(from, BlobId.ORDER, blob -> true);
+            found.addAll(merge(PackedRows.page(db, from, limit), journaled, BlobId.ORDER, limit));
           }
           for (var entry : db.catalogue().shelved(fromShelf, limit - found.size())) {
             found.add(entry.held());
@@ -170,6 +178,42 @@ final class StoredCatalogue implements Catalogue {
         });
   }
 
+  /**
+   * The complete pieces of the blobs. Each is looked at, since a file may have vanished behind its
+   * entry, and the caller may delete another piece on the strength of this one.
+   */
+  List<HeldBlob> pieces(List<BlobId> blobs) {
+    return answer(db -> entries(db, blobs)).stream()
+        .filter(entry -> entry.chunks() > 0 && store.held(entry.blob()) == entry.chunks())
+        .map(Entry::held)
+        .toList();
+  }
+
+  /** The blobs and those of their pieces that have entries so far; a sweep finds any others. */
+  List<BlobId> withPieces(List<BlobId> blobs) {
+    var all = new LinkedHashSet<>(blobs);
+    try {
+      store.use(db -> entries(db, blobs)).forEach(entry -> all.add(entry.blob()));
+    } catch (ChunkStoreException unread) {
+      LOG.debug("cannot list the pieces of blobs: {}", Reason.of(unread));
+    }
+    return List.copyOf(all);
+  }
+
+  private Collection<Entry> entries(ChunkDatabase db, List<BlobId> blobs) throws RocksDBException {
+    var found = new LinkedHashMap<BlobId, Entry>();
+    for (var blob : blobs) {
+      for (int copy = 0; blob.lane() == Lane.PACKED && copy < PieceId.Copy.MAX; copy++) {
+        var journaled = packed.journaled.entry(blob.copy(copy));
+        if (journaled != null) {
+          found.put(journaled.blob(), journaled);
+        }
+      }
+      db.catalogue().pieces(blob).forEach(entry -> found.putIfAbsent(entry.blob(), entry));
+    }
+    return found.values();
+  }
+
   /** Audits, and visits all blobs in the order of {@link #inDiskOrder}. */
   void visit(Consumer<HeldBlob> visitor) {
     audit();
@@ -180,18 +224,18 @@ final class StoredCatalogue implements Catalogue {
     }
   }
 
-  private List<Entry> journaled(Optional<BlobId> after, Predicate<BlobId> wanted) {
+  private List<Entry> journaled(
+      Optional<BlobId> after, Comparator<BlobId> order, Predicate<BlobId> wanted) {
     return packed.journaled.entries(
-        blob ->
-            wanted.test(blob) && (after.isEmpty() || BlobId.ORDER.compare(blob, after.get()) > 0));
+        blob -> wanted.test(blob) && (after.isEmpty() || order.compare(blob, after.get()) > 0));
   }
 
-  private static List<HeldBlob> merge(List<Entry> stored, List<Entry> journaled, int limit) {
-    var byId = new TreeMap<BlobId, Entry>(BlobId.ORDER);
+  private static List<HeldBlob> merge(
+      List<Entry> stored, List<Entry> journaled, Comparator<BlobId> order, int limit) {
+    var byId = new TreeMap<BlobId, Entry>(order);
     stored.forEach(entry -> byId.put(entry.blob(), entry));
     for (var entry : journaled) {
-      if (byId.size() < limit
-          || limit > 0 && BlobId.ORDER.compare(entry.blob(), byId.lastKey()) <= 0) {
+      if (byId.size() < limit || limit > 0 && order.compare(entry.blob(), byId.lastKey()) <= 0) {
         byId.put(entry.blob(), entry);
       }
       if (byId.size() > limit) {

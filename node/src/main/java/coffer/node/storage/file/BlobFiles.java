@@ -5,6 +5,8 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.ShardSums;
+import coffer.node.storage.file.BlobFooter.Form;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
@@ -72,9 +74,12 @@ public final class BlobFiles {
   /** The blob in a file, if all of it is there. */
   private static Optional<BlobId> whole(Path path) throws IOException {
     try (var file = FileChannel.open(path)) {
-      var footer = BlobFooter.of(file);
+      var footer = BlobFooter.of(file, Form.COPY);
+      if (footer.isEmpty()) {
+        footer = BlobFooter.of(file, Form.SHARD);
+      }
       for (int chunk = 0; footer.isPresent() && chunk < footer.get().sums().length; chunk++) {
-        var bytes = read(file, chunk, byte[]::new);
+        var bytes = read(file, footer.get().blob(), chunk, byte[]::new);
         if (bytes == null || !footer.get().matches(chunk, bytes)) {
           return Optional.empty();
         }
@@ -120,7 +125,7 @@ public final class BlobFiles {
   public byte @Nullable [] read(BlobId blob, int chunk, IntFunction<byte[]> array)
       throws IOException {
     try (var file = FileChannel.open(path(blob))) {
-      return read(file, chunk, array);
+      return read(file, blob, chunk, array);
     } catch (NoSuchFileException absent) {
       return null;
     }
@@ -160,7 +165,7 @@ public final class BlobFiles {
           footer.isEmpty()
               ? null
               : switch (mode) {
-                case CACHED -> read(file, chunk, byte[]::new);
+                case CACHED -> read(file, blob, chunk, byte[]::new);
                 case DIRECT -> readDirect(path, chunk, footer.get().storedBytes());
               };
       if (bytes == null || !footer.get().matches(chunk, bytes)) {
@@ -191,12 +196,12 @@ public final class BlobFiles {
     }
   }
 
-  private static byte @Nullable [] read(FileChannel file, int chunk, IntFunction<byte[]> array)
-      throws IOException {
+  private static byte @Nullable [] read(
+      FileChannel file, BlobId blob, int chunk, IntFunction<byte[]> array) throws IOException {
     long fileBytes = file.size();
-    int chunks = BlobFooter.chunksIn(fileBytes);
+    int chunks = Form.of(blob).chunksIn(fileBytes);
     long from = (long) chunk * BlobStore.CHUNK_BYTES;
-    long end = fileBytes - BlobFooter.bytesFor(chunks);
+    long end = fileBytes - Form.of(blob).bytesIn(fileBytes);
     if (chunk < 0 || chunk >= chunks || from >= end) {
       return null;
     }
@@ -205,7 +210,21 @@ public final class BlobFiles {
   }
 
   private static Optional<BlobFooter> footer(FileChannel file, BlobId blob) throws IOException {
-    return BlobFooter.of(file).filter(footer -> footer.blob().equals(blob));
+    return BlobFooter.of(file, Form.of(blob)).filter(footer -> footer.blob().equals(blob));
+  }
+
+  /** The sums in a shard's footer; fails with {@link Kind#MISSING} or {@link Kind#DAMAGED}. */
+  public ShardSums sums(BlobId shard) throws IOException {
+    try (var file = FileChannel.open(path(shard))) {
+      return footer(file, shard)
+          .flatMap(BlobFooter::shards)
+          .orElseThrow(
+              () ->
+                  new ChunkStoreException(
+                      Kind.DAMAGED, "the file of shard " + shard + " is damaged"));
+    } catch (NoSuchFileException absent) {
+      throw new ChunkStoreException(Kind.MISSING, "shard " + shard);
+    }
   }
 
   /** Number of the blob's chunks; 0 if it is missing or its footer is damaged. */
@@ -230,7 +249,7 @@ public final class BlobFiles {
   /** Whether the blob has a file of the right size for chunks of this length. Does not open it. */
   public boolean hasLength(BlobId blob, long storedBytes) {
     long fileBytes = path(blob).toFile().length();
-    return fileBytes - BlobFooter.bytesFor(BlobFooter.chunksIn(fileBytes)) == storedBytes;
+    return fileBytes - Form.of(blob).bytesIn(fileBytes) == storedBytes;
   }
 
   /** Deletes a blob, if there is one. Not flushed: a lost deletion is repeated as garbage. */

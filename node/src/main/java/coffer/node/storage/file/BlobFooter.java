@@ -1,10 +1,16 @@
 package coffer.node.storage.file;
 
+import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobStore;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.ShardSums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -12,54 +18,119 @@ import java.util.zip.CRC32C;
  * The end of a blob's file, after its chunks, big-endian:
  *
  * <pre>
- * CRC32C of each chunk (u32 each) | bytes of all chunks (u64) | blob id (16) |
+ * CRC32C of each chunk (u32 each) | bytes of all chunks (u64) | key of the blob (16) |
  * version (u32: 0x43424601) | CRC32C of the footer up to here (u32)
  * </pre>
  *
+ * A shard has version 0x43424602, its name (19) in place of the key, and after that {@link
+ * ShardSums}, padded with zeros to the length of the widest code.
+ *
  * @param sums of the chunks; not to be modified
+ * @param shards present for a shard, and only then
  */
-record BlobFooter(BlobId blob, long storedBytes, int[] sums) {
-  private static final int VERSION = 0x43424601;
-
+record BlobFooter(BlobId blob, long storedBytes, int[] sums, Optional<ShardSums> shards) {
   /** What is read passes through a buffer of this size, which then stays in a cache of the CPU. */
   private static final int READ_BYTES = 128 * 1024;
 
-  private static final int FIXED_BYTES = Long.BYTES + BlobId.BYTES + 2 * Integer.BYTES;
+  private static final int SHARD_SUMS_BYTES = Long.BYTES + Code.WIDTH_MAX * Integer.BYTES;
+
+  /** The two versions of a footer. */
+  enum Form {
+    COPY(0x43424601, BlobId.BYTES, 0),
+    SHARD(0x43424602, BlobId.BYTES + 3, SHARD_SUMS_BYTES);
+
+    private final int version;
+    private final int idBytes;
+    private final int fixedBytes;
+
+    Form(int version, int idBytes, int moreBytes) {
+      this.version = version;
+      this.idBytes = idBytes;
+      fixedBytes = Long.BYTES + idBytes + moreBytes + 2 * Integer.BYTES;
+    }
+
+    static Form of(BlobId blob) {
+      return blob.isShard() ? SHARD : COPY;
+    }
+
+    /** Number of chunks in a whole file of this length, or 0. */
+    int chunksIn(long fileBytes) {
+      long bytes = fileBytes - fixedBytes;
+      return bytes <= Integer.BYTES
+          ? 0
+          : Math.toIntExact(Math.ceilDiv(bytes, BlobStore.CHUNK_BYTES + Integer.BYTES));
+    }
+
+    /** The length of the footer of a whole file of this length. */
+    int bytesIn(long fileBytes) {
+      return chunksIn(fileBytes) * Integer.BYTES + fixedBytes;
+    }
+  }
+
+  /** Fails with {@link Kind#DAMAGED} for a shard that is not the one that its sums describe. */
+  BlobFooter {
+    if (blob.isShard() != shards.isPresent()) {
+      throw new IllegalArgumentException("shards, and only they, end with the sums of shards");
+    }
+    if (shards.isPresent() && !isDescribed((PieceId.Shard) blob.piece(), sums, shards.get())) {
+      throw new ChunkStoreException(Kind.DAMAGED, "shard " + blob + " does not have its checksum");
+    }
+  }
+
+  private static boolean isDescribed(PieceId.Shard shard, int[] cells, ShardSums all) {
+    var sum = new ShardSums.Sum();
+    Arrays.stream(cells).forEach(sum::add);
+    return all.sums().length == shard.code().width() && all.sums()[shard.number()] == sum.value();
+  }
 
   ByteBuffer bytes() {
-    var bytes = ByteBuffer.allocate(bytesFor(sums.length));
+    var form = Form.of(blob);
+    var bytes = ByteBuffer.allocate(sums.length * Integer.BYTES + form.fixedBytes);
     for (int sum : sums) {
       bytes.putInt(sum);
     }
-    bytes.putLong(storedBytes).put(blob.bytes()).putInt(VERSION);
+    bytes.putLong(storedBytes).put(blob.bytes());
+    shards.ifPresent(all -> bytes.put(Arrays.copyOf(all.bytes(), SHARD_SUMS_BYTES)));
+    bytes.putInt(form.version);
     return bytes.putInt(sum(bytes.array(), bytes.position())).flip();
   }
 
-  /** Reads a file's footer; empty if the file does not end with a whole one. */
-  static Optional<BlobFooter> of(FileChannel file) throws IOException {
+  /** Reads a file's footer; empty if the file does not end with a whole one of this form. */
+  static Optional<BlobFooter> of(FileChannel file, Form form) throws IOException {
     long fileBytes = file.size();
-    var bytes = new byte[bytesFor(chunksIn(fileBytes))];
+    var bytes = new byte[form.bytesIn(fileBytes)];
     return fileBytes >= bytes.length && fill(file, bytes, fileBytes - bytes.length)
-        ? of(bytes, fileBytes)
+        ? of(bytes, fileBytes, form)
         : Optional.empty();
   }
 
-  private static Optional<BlobFooter> of(byte[] bytes, long fileBytes) {
-    int chunks = chunksIn(fileBytes);
+  private static Optional<BlobFooter> of(byte[] bytes, long fileBytes, Form form) {
+    int chunks = form.chunksIn(fileBytes);
     var in = ByteBuffer.wrap(bytes);
     int last = bytes.length - Integer.BYTES;
-    if (chunks == 0 || in.getInt(last) != sum(bytes, last)) {
+    if (chunks == 0
+        || in.getInt(last) != sum(bytes, last)
+        || in.getInt(last - Integer.BYTES) != form.version) {
       return Optional.empty();
     }
     var sums = new int[chunks];
     in.asIntBuffer().get(sums);
     in.position(chunks * Integer.BYTES);
     long storedBytes = in.getLong();
-    var id = new byte[BlobId.BYTES];
-    in.get(id);
-    return storedBytes == fileBytes - bytes.length && in.getInt() == VERSION
-        ? Optional.of(new BlobFooter(BlobId.of(id), storedBytes, sums))
+    var blob = BlobId.of(take(in, form.idBytes));
+    var shards =
+        blob.isShard() && blob.piece() instanceof PieceId.Shard shard
+            ? Optional.of(ShardSums.of(take(in, Long.BYTES + shard.code().width() * Integer.BYTES)))
+            : Optional.<ShardSums>empty();
+    return storedBytes == fileBytes - bytes.length
+        ? Optional.of(new BlobFooter(blob, storedBytes, sums, shards))
         : Optional.empty();
+  }
+
+  private static byte[] take(ByteBuffer in, int length) {
+    var bytes = new byte[length];
+    in.get(bytes);
+    return bytes;
   }
 
   /** Whether the chunk has not changed since it was written. */
@@ -77,17 +148,6 @@ record BlobFooter(BlobId blob, long storedBytes, int[] sums) {
       }
     }
     return true;
-  }
-
-  static int bytesFor(int chunks) {
-    return chunks * Integer.BYTES + FIXED_BYTES;
-  }
-
-  /** Number of chunks in a whole file of this length, or 0. */
-  static int chunksIn(long fileBytes) {
-    long perChunk = BlobStore.CHUNK_BYTES + Integer.BYTES;
-    long bytes = fileBytes - FIXED_BYTES;
-    return bytes <= Integer.BYTES ? 0 : Math.toIntExact((bytes + perChunk - 1) / perChunk);
   }
 
   static int sum(byte[] bytes, int length) {

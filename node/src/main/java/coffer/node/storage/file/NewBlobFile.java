@@ -1,12 +1,14 @@
 package coffer.node.storage.file;
 
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ShardSums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
@@ -84,9 +86,14 @@ public final class NewBlobFile implements AutoCloseable {
     bytes.limit(end);
   }
 
-  /** Writes the footer, makes the content durable, and returns where the file is. */
-  public Path complete() throws IOException {
-    var footer = new BlobFooter(blob, written + restBytes, Arrays.copyOf(sums, chunks)).bytes();
+  /**
+   * Writes the footer, makes the content durable, and returns where the file is.
+   *
+   * @param shards for a shard, which is refused unless it has its sum
+   */
+  public Path complete(Optional<ShardSums> shards) throws IOException {
+    var footer =
+        new BlobFooter(blob, written + restBytes, Arrays.copyOf(sums, chunks), shards).bytes();
     var end = ByteBuffer.allocate(restBytes + footer.remaining());
     end.put(rest, 0, restBytes).put(footer).flip();
     if (mode == WriteMode.DIRECT) {

@@ -4,12 +4,16 @@ import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -19,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The client for chunk calls to other nodes, which also tracks their recent responsiveness. Stages
@@ -64,6 +69,11 @@ public final class ChunkCalls {
     return new ChunkCalls(calls, System::nanoTime, Runtime.getRuntime().maxMemory() / 8);
   }
 
+  /** The calls of a standalone node, which reach nobody. */
+  public static ChunkCalls none() {
+    return over(PeerCalls.NONE);
+  }
+
   /**
    * Whether the node should be preferred: it is reachable, has answered in time lately, and has few
    * bytes in flight.
@@ -94,13 +104,37 @@ public final class ChunkCalls {
       int length,
       OptionalLong storedBytes,
       boolean last) {
+    return write(
+        to, blobId, chunk, bytes, length, storedBytes, last ? List.of(ChunkPaths.LAST) : List.of());
+  }
+
+  /** Sends the last cell of a shard, and finishes it. */
+  CompletionStage<Void> writeLast(
+      Member to, String shardId, int chunk, byte[] bytes, int length, ShardSums sums) {
+    return write(
+        to,
+        shardId,
+        chunk,
+        bytes,
+        length,
+        OptionalLong.empty(),
+        List.of(ChunkPaths.LAST, option(sums)));
+  }
+
+  private CompletionStage<Void> write(
+      Member to,
+      String blobId,
+      int chunk,
+      byte[] bytes,
+      int length,
+      OptionalLong storedBytes,
+      List<String> ending) {
+    boolean last = !ending.isEmpty();
     var options = new ArrayList<String>();
     if (chunk == 0 && storedBytes.isPresent()) {
       options.add(ChunkPaths.BYTES + storedBytes.getAsLong());
     }
-    if (last) {
-      options.add(ChunkPaths.LAST);
-    }
+    options.addAll(ending);
     var path = path(ChunkPaths.WRITE, blobId, String.valueOf(chunk)) + query(options);
     var body = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     return done(call(to, path, body, last && chunk > 0 ? FINISH_TIMEOUT : WRITE_TIMEOUT));
@@ -110,6 +144,16 @@ public final class ChunkCalls {
   CompletionStage<Void> finish(Member to, String blobId, int chunks) {
     var path = path(ChunkPaths.FINISH, blobId, String.valueOf(chunks));
     return done(call(to, path, NO_BYTES, FINISH_TIMEOUT));
+  }
+
+  /** Makes a shard of {@code chunks} cells durable. */
+  CompletionStage<Void> finish(Member to, String shardId, int chunks, ShardSums sums) {
+    var path = path(ChunkPaths.FINISH, shardId, String.valueOf(chunks));
+    return done(call(to, path + query(List.of(option(sums))), NO_BYTES, FINISH_TIMEOUT));
+  }
+
+  private static String option(ShardSums sums) {
+    return ChunkPaths.WITH_SUMS + HexFormat.of().formatHex(sums.bytes());
   }
 
   CompletionStage<Void> abandon(Member to, String blobId) {
@@ -156,6 +200,36 @@ public final class ChunkCalls {
               ByteBuffer.wrap(answer).asIntBuffer().get(held);
               return held;
             });
+  }
+
+  /**
+   * As {@link LocalBlobs#pieces}. Releases without pieces refuse the call, and are asked by {@link
+   * #held}; they tell no lengths.
+   *
+   * @param blobIds at most 4096
+   */
+  CompletionStage<List<HeldBlob>> pieces(Member from, List<String> blobIds) {
+    return call(from, path(ChunkPaths.PIECES), ids(blobIds), LIST_TIMEOUT)
+        .thenApply(PieceList::decode)
+        .exceptionallyCompose(
+            failed ->
+                StageFailure.cause(failed) instanceof PeerException refused
+                        && refused.status() == ChunkPaths.MALFORMED
+                    ? held(from, blobIds).thenApply(held -> copies(blobIds, held))
+                    : CompletableFuture.failedFuture(failed));
+  }
+
+  private static List<HeldBlob> copies(List<String> blobIds, int[] held) {
+    return IntStream.range(0, held.length)
+        .filter(at -> held[at] > 0)
+        .mapToObj(at -> new HeldBlob(blobIds.get(at), held[at], 0))
+        .toList();
+  }
+
+  /** As {@link LocalBlobs#sums}. */
+  CompletionStage<ShardSums> sums(Member from, String shardId) {
+    return call(from, path(ChunkPaths.SUMS, shardId), NO_BYTES, LIST_TIMEOUT)
+        .thenApply(ShardSums::of);
   }
 
   /** Asks a node to replace its replica by that of another, which has proved to be good. */
@@ -207,7 +281,12 @@ public final class ChunkCalls {
 
   private static byte[] ids(List<String> blobIds) {
     var ids = ByteBuffer.allocate(blobIds.size() * BlobId.BYTES);
-    blobIds.forEach(id -> ids.put(BlobId.parse(id).bytes()));
+    for (var id : blobIds) {
+      if (id.length() != PieceId.BLOB_DIGITS) {
+        throw new IllegalArgumentException("lists have the ids of blobs, not of their pieces");
+      }
+      ids.put(BlobId.parse(id).bytes());
+    }
     return ids.array();
   }
 }

@@ -2,16 +2,20 @@ package coffer.node.storage.replica;
 
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.CiphertextBuffers;
+import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.replica.ChunkRequest.Abandon;
 import coffer.node.storage.replica.ChunkRequest.Delete;
 import coffer.node.storage.replica.ChunkRequest.Finish;
 import coffer.node.storage.replica.ChunkRequest.Held;
+import coffer.node.storage.replica.ChunkRequest.PiecesOf;
 import coffer.node.storage.replica.ChunkRequest.Read;
+import coffer.node.storage.replica.ChunkRequest.Sums;
 import coffer.node.storage.replica.ChunkRequest.Verify;
 import coffer.node.storage.replica.ChunkRequest.Write;
 import java.nio.ByteBuffer;
@@ -19,7 +23,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -109,13 +116,18 @@ public final class ChunkHandler implements PeerHandler {
   private CompletionStage<Answer> answer(ChunkRequest request) {
     return switch (request) {
       case Write write -> write(write).thenApply(nothing -> DONE);
-      case Finish(var blobId, var chunks) -> finish(blobId, chunks).thenApply(nothing -> DONE);
+      case Finish(var blobId, var chunks, var sums) ->
+          finish(blobId, chunks, sums).thenApply(nothing -> DONE);
       case Abandon(var blobId) -> abandon(blobId).thenApply(nothing -> DONE);
       case Read(var blobId, var chunk, var checked) ->
           (checked ? local.readVerified(blobId, chunk) : local.read(blobId, chunk))
               .thenApply(Answer.Whole::new);
       case Delete(var blobIds) -> delete(blobIds).thenApply(nothing -> DONE);
       case Held(var blobIds) -> local.held(blobIds).thenApply(ChunkHandler::numbers);
+      case PiecesOf(var blobIds) ->
+          local.pieces(blobIds).thenApply(PieceList::encode).thenApply(Answer.Whole::new);
+      case Sums(var shardId) ->
+          local.sums(shardId).thenApply(sums -> new Answer.Whole(sums.bytes()));
       case Verify(var blobId, var goodNodeId) -> {
         suspects.suspect(blobId, goodNodeId);
         yield CompletableFuture.completedFuture(DONE);
@@ -149,7 +161,9 @@ public final class ChunkHandler implements PeerHandler {
       var appended = blob.blob.append(bytes, bytes.length, buffers::give);
       // Queue both now, so that nothing comes between them.
       var done =
-          write.last() ? appended.thenCombine(end(write.blobId(), blob), (a, b) -> b) : appended;
+          write.last()
+              ? appended.thenCombine(end(write.blobId(), blob, write.sums()), (a, b) -> b)
+              : appended;
       return guarded(write.blobId(), blob, done);
     }
   }
@@ -176,18 +190,18 @@ public final class ChunkHandler implements PeerHandler {
     return found;
   }
 
-  private CompletionStage<Void> finish(String blobId, int chunks) {
+  private CompletionStage<Void> finish(String blobId, int chunks, Optional<ShardSums> sums) {
     synchronized (open) {
       var blob = next(blobId, chunks);
       return blob == null
           ? refused(ChunkPaths.OUT_OF_ORDER)
-          : guarded(blobId, blob, end(blobId, blob));
+          : guarded(blobId, blob, end(blobId, blob, sums));
     }
   }
 
-  private CompletionStage<Void> end(String blobId, Open blob) {
+  private CompletionStage<Void> end(String blobId, Open blob, Optional<ShardSums> sums) {
     open.remove(blobId);
-    var end = blob.blob.finish();
+    var end = sums.map(blob.blob::finish).orElseGet(blob.blob::finish);
     finished.putLast(blobId, end);
     if (finished.size() > FINISHED_MAX) {
       finished.pollFirstEntry();
@@ -233,14 +247,14 @@ public final class ChunkHandler implements PeerHandler {
 
   private CompletionStage<Void> delete(List<String> blobIds) {
     synchronized (open) {
-      for (var blobId : blobIds) {
-        var blob = open.remove(blobId);
-        if (blob != null) {
-          blob.blob.abandon();
+      var deleted = Set.copyOf(blobIds);
+      for (var pieceId : List.copyOf(open.keySet())) {
+        if (deleted.contains(PieceId.blobOf(pieceId))) {
+          Objects.requireNonNull(open.remove(pieceId)).blob.abandon();
         }
       }
     }
-    return local.delete(blobIds);
+    return local.deleteAll(blobIds);
   }
 
   /** Abandons blobs without recent calls. */

@@ -13,6 +13,8 @@ final class ChunkPaths {
   static final String DELETE = "delete";
   static final String HELD = "held";
   static final String VERIFY = "verify";
+  static final String PIECES = "pieces";
+  static final String SUMS = "sums";
 
   /** Options after the {@code ?}, joined by {@code &}. */
   static final String BYTES = "bytes=";
@@ -20,8 +22,9 @@ final class ChunkPaths {
   static final String LAST = "last";
   static final String CHECKED = "checked";
   static final String FROM = "from=";
+  static final String WITH_SUMS = "sums=";
 
-  /** Limit of blobs in a call of {@link #DELETE} or {@link #HELD}. */
+  /** Limit of blobs in a call of {@link #DELETE}, {@link #HELD} or {@link #PIECES}. */
   static final int BLOBS_MAX = 4096;
 
   static final int FULL_OR_CLOSED = 503;

@@ -1,10 +1,12 @@
 package coffer.node.storage.replica;
 
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.ChunkLayout;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -14,10 +16,16 @@ sealed interface ChunkRequest {
   /** Limit of chunks in a blob: its length fits 48 bits, and exceeds any disk. */
   int CHUNKS_MAX = 1 << 28;
 
-  record Write(String blobId, int chunk, byte[] bytes, OptionalLong storedBytes, boolean last)
+  record Write(
+      String blobId,
+      int chunk,
+      byte[] bytes,
+      OptionalLong storedBytes,
+      boolean last,
+      Optional<ShardSums> sums)
       implements ChunkRequest {}
 
-  record Finish(String blobId, int chunks) implements ChunkRequest {}
+  record Finish(String blobId, int chunks, Optional<ShardSums> sums) implements ChunkRequest {}
 
   record Abandon(String blobId) implements ChunkRequest {}
 
@@ -26,6 +34,10 @@ sealed interface ChunkRequest {
   record Delete(List<String> blobIds) implements ChunkRequest {}
 
   record Held(List<String> blobIds) implements ChunkRequest {}
+
+  record PiecesOf(List<String> blobIds) implements ChunkRequest {}
+
+  record Sums(String shardId) implements ChunkRequest {}
 
   record Verify(String blobId, String goodNodeId) implements ChunkRequest {}
 
@@ -39,7 +51,10 @@ sealed interface ChunkRequest {
     var parts = (mark < 0 ? path : path.substring(0, mark)).split("/", -1);
     var query = mark < 0 ? "" : path.substring(mark + 1);
     var request = parse(parts, query, body);
-    if (request instanceof Write || request instanceof Delete || request instanceof Held) {
+    if (request instanceof Write
+        || request instanceof Delete
+        || request instanceof Held
+        || request instanceof PiecesOf) {
       return request;
     }
     require(body.length == 0);
@@ -53,8 +68,9 @@ sealed interface ChunkRequest {
         yield write(blobId(parts[1]), number(parts[2], CHUNKS_MAX), query, body);
       }
       case ChunkPaths.FINISH -> {
-        require(parts.length == 3 && query.isEmpty());
-        yield new Finish(blobId(parts[1]), number(parts[2], CHUNKS_MAX));
+        require(parts.length == 3 && query.isEmpty() != BlobId.parse(parts[1]).isShard());
+        var sums = query.isEmpty() ? Optional.<ShardSums>empty() : Optional.of(sums(query));
+        yield new Finish(blobId(parts[1]), number(parts[2], CHUNKS_MAX), sums);
       }
       case ChunkPaths.ABANDON -> {
         require(parts.length == 2 && query.isEmpty());
@@ -72,6 +88,14 @@ sealed interface ChunkRequest {
         require(parts.length == 1 && query.isEmpty());
         yield new Held(blobIds(body));
       }
+      case ChunkPaths.PIECES -> {
+        require(parts.length == 1 && query.isEmpty());
+        yield new PiecesOf(blobIds(body));
+      }
+      case ChunkPaths.SUMS -> {
+        require(parts.length == 2 && query.isEmpty() && BlobId.parse(parts[1]).isShard());
+        yield new Sums(parts[1]);
+      }
       case ChunkPaths.VERIFY -> {
         require(parts.length == 2 && query.startsWith(ChunkPaths.FROM));
         var node = query.substring(ChunkPaths.FROM.length());
@@ -86,9 +110,12 @@ sealed interface ChunkRequest {
     require(body.length > 0 && body.length <= ChunkLayout.CHUNK_BYTES);
     var storedBytes = OptionalLong.empty();
     boolean last = false;
+    var sums = Optional.<ShardSums>empty();
     for (var option : query.isEmpty() ? new String[0] : query.split("&", -1)) {
       if (option.equals(ChunkPaths.LAST) && !last) {
         last = true;
+      } else if (last && sums.isEmpty() && option.startsWith(ChunkPaths.WITH_SUMS)) {
+        sums = Optional.of(sums(option));
       } else {
         require(option.startsWith(ChunkPaths.BYTES) && chunk == 0 && storedBytes.isEmpty());
         var digits = option.substring(ChunkPaths.BYTES.length());
@@ -99,7 +126,14 @@ sealed interface ChunkRequest {
     boolean known = storedBytes.isPresent() || chunk > 0;
     require(known || BlobId.parse(blobId).lane() != BlobId.Lane.PACKED);
     require(storedBytes.isEmpty() || storedBytes.getAsLong() > 0);
-    return new Write(blobId, chunk, body, storedBytes, last);
+    require(sums.isPresent() == (last && BlobId.parse(blobId).isShard()));
+    return new Write(blobId, chunk, body, storedBytes, last, sums);
+  }
+
+  private static ShardSums sums(String option) {
+    require(option.startsWith(ChunkPaths.WITH_SUMS));
+    return ShardSums.of(
+        HexFormat.of().parseHex(option, ChunkPaths.WITH_SUMS.length(), option.length()));
   }
 
   private static String blobId(String id) {
@@ -113,7 +147,7 @@ sealed interface ChunkRequest {
             && body.length / BlobId.BYTES <= ChunkPaths.BLOBS_MAX);
     var blobs = new ArrayList<String>(body.length / BlobId.BYTES);
     for (int from = 0; from < body.length; from += BlobId.BYTES) {
-      blobs.add(BlobId.of(Arrays.copyOfRange(body, from, from + BlobId.BYTES)).hex());
+      blobs.add(blobId(HexFormat.of().formatHex(body, from, from + BlobId.BYTES)));
     }
     return blobs;
   }

@@ -163,7 +163,7 @@ public final class ReplicatedBlobStore implements BlobStore {
   @Override
   public CompletionStage<Void> delete(Scope scope, List<String> blobIds) {
     var self = members.self();
-    CompletionStage<Void> all = StorageFailures.translate(local.delete(blobIds));
+    CompletionStage<Void> all = StorageFailures.translate(local.deleteAll(blobIds));
     for (var member : scope.among(members.all())) {
       if (!Placement.same(member, self) && calls.usable(member)) {
         var there =

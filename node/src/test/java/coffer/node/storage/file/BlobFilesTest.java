@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -230,7 +231,7 @@ final class BlobFilesTest {
     }
     var found = new HashMap<BlobId, Integer>();
     for (var blob : blobs) {
-      found.put(blob, BlobFooter.chunksIn(Files.size(file(blob))));
+      found.put(blob, BlobFooter.Form.COPY.chunksIn(Files.size(file(blob))));
     }
     return found;
   }
@@ -257,7 +258,7 @@ final class BlobFilesTest {
         var part = part(bytes, chunk);
         file.append(Arrays.copyOf(part, CHUNK), part.length);
       }
-      files.name(file.complete(), blob);
+      files.name(file.complete(Optional.empty()), blob);
     }
     return blob;
   }
