@@ -1,0 +1,73 @@
+package coffer.node.peer.planner;
+
+import coffer.node.peer.placement.Layout;
+import coffer.node.peer.placement.Partitions;
+import coffer.node.peer.placement.SlotTable;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a layout offers once its data has moved. Sizes assume that large blobs make up the bytes.
+ *
+ * @param usableBytes the bytes of objects that fit until the first node is full
+ * @param strandedBytes the capacity that the other nodes have left by then
+ * @param rawPerByte bytes on drives for each byte of an object
+ * @param copies what blobs survive that are kept as copies
+ * @param shards what coded blobs survive; empty without a code
+ */
+public record Outlook(
+    long usableBytes,
+    long strandedBytes,
+    double rawPerByte,
+    Survival copies,
+    Optional<Survival> shards) {
+
+  public static Outlook of(Layout layout, Topology topology) {
+    var loads = loads(layout);
+    double usable = Double.POSITIVE_INFINITY;
+    double load = 0;
+    for (var node : topology.nodes()) {
+      var ofNode = loads.get(node.id());
+      if (ofNode != null && node.usableDrives() > 0) {
+        usable = Math.min(usable, node.capacityBytes() / ofNode);
+        load += ofNode;
+      }
+    }
+    usable = load > 0 ? usable : 0;
+    return new Outlook(
+        Math.round(usable),
+        Math.max(0, topology.capacityBytes() - Math.round(usable * load)),
+        (double) bulk(layout).width() / needed(layout),
+        Survival.of(layout.copies(), 1, topology),
+        layout.shards().map(shards -> Survival.of(shards.table(), needed(layout), topology)));
+  }
+
+  /** What all blobs survive. */
+  public Survival survives() {
+    return shards.map(copies::and).orElse(copies);
+  }
+
+  /** The table of large blobs. */
+  static SlotTable bulk(Layout layout) {
+    return layout.shards().map(Layout.Shards::table).orElse(layout.copies());
+  }
+
+  /** Number of pieces that give a large blob back. */
+  static int needed(Layout layout) {
+    return layout.shards().map(shards -> shards.code().data()).orElse(1);
+  }
+
+  /** The bytes on each node for each byte of large blobs. */
+  static Map<String, Double> loads(Layout layout) {
+    var table = bulk(layout);
+    var slots = new HashMap<String, Double>();
+    for (int partition = 0; partition < Partitions.COUNT; partition++) {
+      for (int slot = 0; slot < table.width(); slot++) {
+        slots.merge(table.node(partition, slot), 1.0, Double::sum);
+      }
+    }
+    slots.replaceAll((_, count) -> count / Partitions.COUNT / needed(layout));
+    return slots;
+  }
+}

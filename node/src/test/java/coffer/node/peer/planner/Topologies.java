@@ -1,0 +1,65 @@
+package coffer.node.peer.planner;
+
+import coffer.node.peer.planner.Topology.Node;
+import coffer.node.peer.planner.Topology.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Topologies for tests. Zones are a, b, c and so on, and their nodes a0, a1 and so on. */
+final class Topologies {
+  static final long DRIVE_BYTES = 1_000_000_000_000L;
+
+  private Topologies() {}
+
+  /** Empty nodes with equal drives. */
+  static Topology of(int zones, int nodesInZone, int drives) {
+    var nodes = new ArrayList<Node>();
+    for (int zone = 0; zone < zones; zone++) {
+      for (int number = 0; number < nodesInZone; number++) {
+        nodes.add(node(Character.toString('a' + zone) + number, drives));
+      }
+    }
+    return new Topology(nodes);
+  }
+
+  static Node node(String id, int drives) {
+    return new Node(id, id.substring(0, 1), drives * DRIVE_BYTES, 0, drives, drives, State.SERVING);
+  }
+
+  static Topology plus(Topology topology, Node... more) {
+    var nodes = new ArrayList<>(topology.nodes());
+    nodes.addAll(List.of(more));
+    return new Topology(nodes);
+  }
+
+  static Topology minus(Topology topology, String id) {
+    return new Topology(topology.nodes().stream().filter(node -> !node.id().equals(id)).toList());
+  }
+
+  static Topology changing(Topology topology, String id, UnaryOperator<Node> change) {
+    return plus(minus(topology, id), change.apply(topology.node(id).orElseThrow()));
+  }
+
+  static Node sized(Node node, double capacityBytes, double usedBytes) {
+    return new Node(
+        node.id(),
+        node.zone(),
+        (long) capacityBytes,
+        (long) usedBytes,
+        node.drives(),
+        node.workingDrives(),
+        node.state());
+  }
+
+  static Node working(Node node, int drives) {
+    return new Node(
+        node.id(),
+        node.zone(),
+        drives * DRIVE_BYTES,
+        node.usedBytes(),
+        node.drives(),
+        drives,
+        node.state());
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.peer.planner;
+
+import org.jspecify.annotations.NullMarked;
