@@ -62,6 +62,7 @@ class DecommissioningTest {
         false,
         false,
         new DiskRoom(1, 1),
+        List.of(),
         List.of());
   }
 

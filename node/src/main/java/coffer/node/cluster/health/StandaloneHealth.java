@@ -158,7 +158,8 @@ public final class StandaloneHealth implements NodeHealth {
         DiskRoom.of(settings.data()),
         findings,
         background(),
-        LevelStatus.of(index.level().levels()));
+        LevelStatus.of(index.level().levels()),
+        null);
   }
 
   private static Group group(IndexNode.Replica replica) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Background work and its rates as text for a terminal. */
+/** Background work and its rates and sizes as text for a terminal. */
 public final class ActivityText {
   private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
 
@@ -33,12 +33,17 @@ public final class ActivityText {
 
   /** For example {@code 1.5 MiB/s}. */
   public static String rate(long bytesPerSecond) {
-    double value = (double) bytesPerSecond;
+    return size(bytesPerSecond) + "/s";
+  }
+
+  /** For example {@code 1.5 MiB}. */
+  public static String size(long bytes) {
+    double value = (double) bytes;
     int unit = 0;
     while (value >= 1024 && unit < UNITS.length - 1) {
       value /= 1024;
       unit++;
     }
-    return String.format(Locale.ROOT, "%.1f", value).replace(".0", "") + " " + UNITS[unit] + "/s";
+    return String.format(Locale.ROOT, "%.1f", value).replace(".0", "") + " " + UNITS[unit];
   }
 }

@@ -41,6 +41,7 @@ public record ClusterStatus(
    * @param sealLost see {@link NodeStatus}
    * @param disk zeros if it is unknown
    * @param activities absent from earlier versions
+   * @param drives the data folder first; empty if they are unknown
    */
   public record Node(
       String id,
@@ -56,9 +57,11 @@ public record ClusterStatus(
       boolean expiryPaused,
       boolean sealLost,
       DiskRoom disk,
-      List<Activity> activities) {
+      List<Activity> activities,
+      List<DriveReport> drives) {
     public Node {
       activities = activities == null ? List.of() : List.copyOf(activities);
+      drives = drives == null ? List.of() : List.copyOf(drives);
     }
   }
 
@@ -81,7 +84,11 @@ public record ClusterStatus(
   public static ClusterStatus of(String cluster, Reports reports) {
     var blobs = new BlobHealth(reports);
     var conditions =
-        Stream.of(blobs.conditions(), GroupConditions.of(reports), NodeConditions.of(reports))
+        Stream.of(
+                blobs.conditions(),
+                GroupConditions.of(reports),
+                NodeConditions.of(reports),
+                DriveConditions.of(reports))
             .flatMap(part -> part)
             .sorted(
                 Comparator.comparing(Condition::severity)
@@ -119,6 +126,7 @@ public record ClusterStatus(
         clock.paused(),
         status.map(NodeStatus::sealLost).orElse(false),
         status.map(NodeStatus::disk).orElse(DiskRoom.NONE),
-        status.map(NodeStatus::background).orElse(Background.NONE).activities());
+        status.map(NodeStatus::background).orElse(Background.NONE).activities(),
+        status.map(NodeStatus::drives).orElse(List.of()));
   }
 }

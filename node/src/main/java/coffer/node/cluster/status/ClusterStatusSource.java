@@ -96,7 +96,8 @@ public final class ClusterStatusSource implements PeerHandler {
         disk.get(),
         findings.get().orElse(null),
         background.get(),
-        level.get().orElse(null));
+        level.get().orElse(null),
+        null);
   }
 
   private Group group(Replica replica) {

@@ -24,7 +24,7 @@ public enum ConditionKind {
           + " store from a backup."),
   LOG_STOPPED(
       Severity.ERROR, "Look for a full or failing disk in the node's log, then restart the node."),
-  DISK_FULL(Severity.ERROR, "Delete objects, enlarge the disk, or add nodes."),
+  DISK_FULL(Severity.ERROR, "Delete objects, enlarge the disk, or add drives or nodes."),
   CERTIFICATE_EXPIRED(
       Severity.ERROR,
       "Renew it. The node reloads the files automatically; do not stop it before then."),
@@ -36,6 +36,14 @@ public enum ConditionKind {
   NO_LEADER(
       Severity.WARNING,
       "An election takes seconds. If this lasts, check the network between the voters."),
+  DRIVES_OUT_OF_SERVICE(
+      Severity.WARNING,
+      "\"coffer drive list --data DIR\" on that node shows the cause. Mount the drive again, or"
+          + " give it up with \"coffer drive replace\" or \"coffer drive remove\"."),
+  DRAIN_STUCK(
+      Severity.WARNING,
+      "\"coffer drive list --data DIR\" on that node shows the cause. Add a drive, or cancel the"
+          + " drain by adding this one again."),
   BLOBS_DEGRADED(
       Severity.WARNING,
       "Running nodes with free space repair their copies automatically. Do not stop another node"
@@ -69,7 +77,11 @@ public enum ConditionKind {
       "Find out why it was not renewed. The node reloads the files automatically."),
   BLOBS_UNKNOWN(
       Severity.UNKNOWN, "Fix the other conditions, if there are any, and wait for the count."),
-  DISK_LOW(Severity.INFO, "Delete objects, enlarge the disk, or add nodes before it is full."),
+  DISK_LOW(
+      Severity.INFO, "Delete objects, enlarge the disk, or add drives or nodes before it is full."),
+  DRIVES_FULL(
+      Severity.INFO, "New data goes to the other drives. Add a drive before they are full."),
+  DRIVES_DRAINING(Severity.INFO, "Wait: \"coffer drive list --data DIR\" shows what is left."),
   SCRUB_BEHIND(
       Severity.INFO,
       "Raise scrub.cap or scrub.period; \"coffer pace --data DIR\" shows and changes them. If the"

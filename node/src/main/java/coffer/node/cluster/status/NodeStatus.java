@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param findings absent from earlier versions
  * @param background absent from earlier versions
  * @param level absent from earlier versions
+ * @param drives the data folder first; absent from earlier versions
  */
 public record NodeStatus(
     String id,
@@ -36,7 +37,8 @@ public record NodeStatus(
     DiskRoom disk,
     @Nullable Findings findings,
     Background background,
-    @Nullable LevelStatus level) {
+    @Nullable LevelStatus level,
+    @Nullable List<DriveReport> drives) {
 
   /**
    * A Raft group that it has a replica of.

@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.runtime.clock.DurationText;
+import coffer.node.storage.drive.DriveStatus.State;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
@@ -21,6 +22,9 @@ final class StatusText {
       text.append("  node %-22s %-9s %-7s %s".formatted(place, state(node), node.url(), node.id()));
       text.append(blobs(node));
       text.append(scrub(node)).append(clock(node)).append(seal(node)).append('\n');
+      if (node.drives().size() > 1) {
+        node.drives().forEach(drive -> text.append(drive(drive)));
+      }
       node.activities()
           .forEach(work -> text.append("    ").append(ActivityText.of(work)).append('\n'));
     }
@@ -48,6 +52,20 @@ final class StatusText {
 
   static String place(String zone, String nodeId) {
     return zone + "/" + nodeId.substring(0, Math.min(8, nodeId.length()));
+  }
+
+  private static String drive(DriveReport drive) {
+    var line = "    drive %s %-9s %s".formatted(drive.id(), drive.state(), drive.name());
+    if (drive.is(State.DRAINING)) {
+      line += ", " + ActivityText.size(drive.storedBytes()) + " to move";
+    } else if (!drive.outOfService() && !drive.leaving()) {
+      line +=
+          ", "
+              + ActivityText.size(drive.freeBytes())
+              + " free of "
+              + ActivityText.size(drive.bytes());
+    }
+    return line + (drive.errors() == 0 ? "" : ", " + count(drive.errors(), "I/O error")) + "\n";
   }
 
   private static String level(@Nullable LevelStatus level, Map<String, String> places) {

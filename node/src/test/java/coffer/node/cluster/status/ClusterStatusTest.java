@@ -50,6 +50,7 @@ final class ClusterStatusTest {
               DiskRoom.NONE,
               null,
               Background.NONE,
+              null,
               null));
     }
     return ClusterStatus.of("c1", members, reports);

@@ -38,6 +38,7 @@ final class ReportingNodes {
     boolean sweepPaused;
     CertificateState certificate = CertificateState.SOUND;
     Background background = Background.NONE;
+    List<DriveReport> drives = List.of();
     long missing;
     long damaged;
     long quarantined;
@@ -101,7 +102,8 @@ final class ReportingNodes {
         DiskRoom.NONE,
         node.earlierRelease ? null : findings,
         node.background,
-        node.earlierRelease ? null : LevelStatus.of(levels));
+        node.earlierRelease ? null : LevelStatus.of(levels),
+        node.earlierRelease ? null : node.drives);
   }
 
   /** Lets {@code a} report a count of the region, of the nodes that answer now. */

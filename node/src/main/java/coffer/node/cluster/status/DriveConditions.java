@@ -1,0 +1,70 @@
+package coffer.node.cluster.status;
+
+import coffer.node.peer.Member;
+import coffer.node.storage.drive.DriveStatus.State;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The conditions of the drives of those nodes that answer. Pure. */
+final class DriveConditions {
+  private static final int NAMES_MAX = 5;
+
+  private DriveConditions() {}
+
+  private record Placed(Member node, DriveReport drive) {
+    String name() {
+      var name = drive.name().equals(DriveReport.DATA_FOLDER) ? "the data folder" : drive.name();
+      return name + " on " + StatusPage.place(node);
+    }
+
+    String withState() {
+      return name() + " (" + drive.state() + ")";
+    }
+  }
+
+  static Stream<Condition> of(Reports reports) {
+    var all = reports.members().stream().flatMap(node -> drives(node, reports)).toList();
+    // DISK_FULL says more about these nodes.
+    var refusing = reports.finding(Findings::diskFull);
+    var full = all.stream().filter(one -> !refusing.contains(one.node())).toList();
+    return Stream.of(
+            about(
+                ConditionKind.DRIVES_OUT_OF_SERVICE,
+                which(all, DriveReport::outOfService).map(Placed::withState),
+                "Out of service: %s."),
+            about(
+                ConditionKind.DRAIN_STUCK,
+                which(all, DriveReport::stuck).map(Placed::name),
+                "The rest of the data cannot be moved off %s."),
+            about(
+                ConditionKind.DRIVES_FULL,
+                which(full, drive -> drive.is(State.FULL)).map(Placed::name),
+                "No new data fits on %s."),
+            about(
+                ConditionKind.DRIVES_DRAINING,
+                which(all, drive -> drive.is(State.DRAINING) && !drive.stuck()).map(Placed::name),
+                "Data is being moved off %s."))
+        .flatMap(part -> part);
+  }
+
+  private static Stream<Placed> drives(Member node, Reports reports) {
+    return reports.of(node).map(NodeStatus::drives).orElse(List.of()).stream()
+        .map(drive -> new Placed(node, drive));
+  }
+
+  private static Stream<Placed> which(List<Placed> drives, Predicate<DriveReport> matches) {
+    return drives.stream().filter(one -> matches.test(one.drive()));
+  }
+
+  private static Stream<Condition> about(
+      ConditionKind kind, Stream<String> drives, String summary) {
+    var names = drives.toList();
+    int more = names.size() - NAMES_MAX;
+    var shown =
+        more > 0
+            ? String.join(", ", names.subList(0, NAMES_MAX)) + " and " + more + " more"
+            : String.join(", ", names);
+    return kind.of(names.size(), summary.replace("%s", shown));
+  }
+}

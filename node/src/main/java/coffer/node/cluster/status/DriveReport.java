@@ -1,0 +1,51 @@
+package coffer.node.cluster.status;
+
+import coffer.node.storage.drive.DriveStatus;
+import coffer.node.storage.drive.DriveStatus.State;
+
+/**
+ * A drive as the status shows it. That is public, so it leaves out the path of the data folder and
+ * the text of errors, which {@code coffer drive list} has.
+ *
+ * @param name its folder, or {@link #DATA_FOLDER}
+ * @param state the label of a {@link State}, or of one that a later release has added
+ * @param outOfService whether it may hold pieces that cannot be read now
+ * @param leaving whether an operator has drained it
+ * @param stuck whether its drain cannot go on
+ * @param bytes the size of its file system, also while it is out of service; 0 if never seen
+ * @param errors I/O errors since the node started
+ */
+public record DriveReport(
+    String id,
+    String name,
+    String state,
+    boolean outOfService,
+    boolean leaving,
+    boolean stuck,
+    long bytes,
+    long freeBytes,
+    long pieces,
+    long storedBytes,
+    long errors) {
+  /** The name of the data folder's drive. All other names are absolute paths. */
+  public static final String DATA_FOLDER = "data";
+
+  public static DriveReport of(DriveStatus drive) {
+    return new DriveReport(
+        drive.id(),
+        drive.dataFolder() ? DATA_FOLDER : drive.path().toString(),
+        drive.state().label(),
+        drive.state().isFault(),
+        drive.leaving(),
+        drive.state() == State.DRAINING && !drive.reason().isEmpty(),
+        drive.totalBytes(),
+        drive.freeBytes(),
+        drive.pieces(),
+        drive.storedBytes(),
+        drive.errors());
+  }
+
+  public boolean is(State asked) {
+    return state.equals(asked.label());
+  }
+}

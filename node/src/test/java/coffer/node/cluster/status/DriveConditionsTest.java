@@ -1,0 +1,112 @@
+package coffer.node.cluster.status;
+
+import static coffer.node.cluster.status.TestDrives.GIB;
+import static coffer.node.cluster.status.TestDrives.drive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.storage.drive.DriveStatus;
+import coffer.node.storage.drive.DriveStatus.State;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class DriveConditionsTest {
+  private final ReportingNodes cluster = new ReportingNodes();
+
+  private void give(DriveStatus... drives) {
+    cluster.node("b").drives = Stream.of(drives).map(DriveReport::of).toList();
+  }
+
+  @ParameterizedTest
+  @EnumSource(State.class)
+  void onlyADriveOutOfServiceMakesTheStoreUnhealthy(State state) {
+    give(drive(0, State.SERVING), drive(1, state));
+    var expected =
+        switch (state) {
+          case SERVING, DRAINED -> List.of();
+          case FULL -> List.of("DRIVES_FULL 1");
+          case DRAINING -> List.of("DRIVES_DRAINING 1");
+          case MISSING, EMPTY, FOREIGN, READ_ONLY, HUNG, FAILING ->
+              List.of("DRIVES_OUT_OF_SERVICE 1");
+        };
+    assertEquals(expected, cluster.conditions());
+    assertEquals(!state.isFault(), cluster.status().healthy());
+  }
+
+  @Test
+  void theSummaryNamesTheFirstDrives() {
+    give(drive(0, State.EMPTY), drive(1, State.READ_ONLY));
+    assertEquals(
+        "Out of service: the data folder on zb/b (empty), /mnt/1 on zb/b (read-only).",
+        cluster.status().conditions().getFirst().summary());
+    give(IntStream.range(0, 8).mapToObj(n -> drive(n, State.HUNG)).toArray(DriveStatus[]::new));
+    assertTrue(cluster.status().conditions().getFirst().summary().endsWith("(hung) and 3 more."));
+  }
+
+  @Test
+  void aStuckDrainIsAWarning() {
+    give(drive(0, State.SERVING), drive(1, State.DRAINING, "no room", 5, ""));
+    assertEquals(List.of("DRAIN_STUCK 1"), cluster.conditions());
+    assertFalse(cluster.status().healthy());
+  }
+
+  @Test
+  void aFullNodeIsReportedOnce() {
+    give(drive(0, State.FULL));
+    cluster.node("b").full = true;
+    assertEquals(List.of("DISK_FULL 1"), cluster.conditions());
+  }
+
+  @Test
+  void textShowsDrivesOnlyOfNodesWithSeveral() {
+    give(drive(0, State.SERVING));
+    assertFalse(StatusPage.text(cluster.status()).contains("drive"));
+    give(drive(0, State.SERVING), drive(1, State.MISSING), drive(2, State.DRAINING));
+    var text = StatusPage.text(cluster.status());
+    assertTrue(
+        text.contains(
+            """
+                drive d0000000 serving   data, 60 GiB free of 100 GiB
+                drive d0000001 missing   /mnt/1
+                drive d0000002 draining  /mnt/2, 1.2 GiB to move
+            """),
+        text);
+  }
+
+  @Test
+  void jsonHidesThePathOfTheDataFolderAndTheTextOfErrors() {
+    give(drive(0, State.FAILING, "/mnt/0/chunks: I/O error", 1, ""), drive(1, State.SERVING));
+    var json = StatusPage.json(cluster.status());
+    assertFalse(json.contains("/mnt/0"), json);
+    assertEquals(
+        cluster.status(),
+        StatusPage.parse(json.getBytes(StandardCharsets.UTF_8), ClusterStatus.class));
+  }
+
+  @Test
+  void earlierReleasesReportNoDrives() {
+    var json = "{\"id\":\"a\",\"groups\":[]}".getBytes(StandardCharsets.UTF_8);
+    assertNull(StatusPage.parse(json, NodeStatus.class).drives());
+  }
+
+  @Test
+  void roomCountsEachFileSystemOnceAndOnlyWhereDataCanGo() {
+    var drives =
+        List.of(
+            drive(0, State.SERVING),
+            drive(1, State.SERVING, "", 0, "fs0"),
+            drive(2, State.FULL),
+            drive(3, State.MISSING),
+            drive(4, State.DRAINING),
+            drive(5, State.SERVING, "", 0, ""),
+            drive(6, State.SERVING, "", 0, ""));
+    assertEquals(new DiskRoom(240 * GIB, 400 * GIB), DiskRoom.of(drives));
+  }
+}
