@@ -1,61 +1,25 @@
 package coffer.node.config;
 
-import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.node.runtime.mark.CheckedProperties;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
-import java.util.zip.CRC32C;
 
-/**
- * A properties file with a checksum. Its last line is {@code # check=}, followed by the CRC32C of
- * the preceding lines in hex.
- */
+/** {@link CheckedProperties} whose damage prevents the start. */
 final class CheckedFile {
-  /** A comment for shells and for {@link Properties}. */
-  private static final String CHECK = "# check=";
-
   private CheckedFile() {}
 
   static Properties load(Path file) throws IOException {
-    var text = Files.readString(file);
-    var check = text.lastIndexOf(CHECK);
-    if (check < 0
-        || !text.substring(check).strip().equals(CHECK + checksum(text.substring(0, check)))) {
-      throw new StartException(file + " is damaged: its checksum does not match");
-    }
-    var properties = new Properties();
     try {
-      properties.load(new StringReader(text));
-    } catch (IllegalArgumentException malformed) {
-      throw new StartException(file + " is damaged: " + Reason.of(malformed));
+      return CheckedProperties.load(file);
+    } catch (CheckedProperties.DamagedException damaged) {
+      throw new StartException(Reason.of(damaged));
     }
-    return properties;
-  }
-
-  private static String checksum(String lines) {
-    var crc = new CRC32C();
-    crc.update(lines.getBytes(StandardCharsets.UTF_8));
-    return Long.toHexString(crc.getValue());
   }
 
   /** Replaces the file atomically and durably. */
   static void write(Path file, Properties properties) throws IOException {
-    DurableFile.replace(file, encoded(properties));
-  }
-
-  private static byte[] encoded(Properties properties) {
-    var text = new StringBuilder();
-    properties.stringPropertyNames().stream()
-        .sorted()
-        .forEach(
-            name ->
-                text.append(name).append('=').append(properties.getProperty(name)).append('\n'));
-    var checksum = checksum(text.toString());
-    text.append(CHECK).append(checksum).append('\n');
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    CheckedProperties.write(file, properties);
   }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -19,12 +20,14 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.Env;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.Priority;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -49,6 +52,12 @@ final class ChunkDatabase implements AutoCloseable {
 
   /** What a start replays at most: some 100,000 rows. */
   private static final long LOG_BYTES_MAX = 4 * MIB;
+
+  private static final long SHARED_CACHE_BYTES_MIN = 2 * MIB;
+  private static final int SHARED_TABLES_MIN = 32;
+
+  /** The open databases that are one of several. */
+  private static final AtomicInteger SHARING = new AtomicInteger();
 
   private static final String CATALOGUE = "blobs";
 
@@ -76,8 +85,10 @@ final class ChunkDatabase implements AutoCloseable {
   final EnvOptions sharedTables = TableFiles.cached();
   final Options tableOptions;
 
-  private final LRUCache cache =
-      new LRUCache(Math.clamp(Machine.here().memoryBytes() / 128, 16 * MIB, 1024 * MIB));
+  /** The number of drives that share the memory and the open files of one store. */
+  final int drives;
+
+  private final LRUCache cache;
 
   /**
    * A cache without capacity. RocksDB returns a block owned by a cache without copying it, but
@@ -92,7 +103,11 @@ final class ChunkDatabase implements AutoCloseable {
   private final DBOptions options;
   private final List<ColumnFamilyOptions> familyOptions = new ArrayList<>();
 
-  private ChunkDatabase(Path store, Purpose purpose) throws RocksDBException {
+  private ChunkDatabase(Path store, int drives, Purpose purpose) throws RocksDBException {
+    this.drives = drives;
+    var machine = Machine.here();
+    long cacheBytes = Math.clamp(machine.memoryBytes() / 128, 16 * MIB, 1024 * MIB);
+    cache = new LRUCache(Math.max(SHARED_CACHE_BYTES_MIN, cacheBytes / drives));
     largeTables = TableFiles.large(store.resolve("pending"));
     options =
         new DBOptions()
@@ -104,10 +119,10 @@ final class ChunkDatabase implements AutoCloseable {
             .setRecycleLogFileNum(4)
             .setBytesPerSync(MIB)
             .setWalBytesPerSync(MIB)
-            .setMaxTotalWalSize(LOG_BYTES_MAX)
+            .setMaxTotalWalSize(Math.max(MIB, LOG_BYTES_MAX / drives))
             .setSkipStatsUpdateOnDbOpen(true)
-            .setMaxBackgroundJobs(Machine.here().backgroundJobs())
-            .setMaxOpenFiles(Machine.here().openChunkTables())
+            .setMaxBackgroundJobs(drives == 1 ? machine.backgroundJobs() : 2)
+            .setMaxOpenFiles(Math.max(SHARED_TABLES_MIN, machine.openChunkTables() / drives))
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setKeepLogFileNum(4)
             .setMaxLogFileSize(4 * MIB);
@@ -126,6 +141,9 @@ final class ChunkDatabase implements AutoCloseable {
       closeSettings();
       throw failed;
     }
+    if (drives > 1) {
+      addBackgroundThreads(machine.backgroundJobs() + SHARING.incrementAndGet());
+    }
     rows = handles.get(0);
     catalogueFamily = handles.get(1);
     tables = handles.get(2);
@@ -142,30 +160,41 @@ final class ChunkDatabase implements AutoCloseable {
   }
 
   /**
+   * All databases of a process share RocksDB's threads. A drive runs one flush and one compaction
+   * at a time, so with two threads for each, drives that hang take none from the index.
+   */
+  private static void addBackgroundThreads(int count) {
+    for (var pool : List.of(Priority.HIGH, Priority.LOW)) {
+      Env.getDefault().incBackgroundThreadsIfNeeded(count, pool);
+    }
+  }
+
+  /**
    * @param store the folder that contains {@code db} and {@code pending}
    */
-  static ChunkDatabase open(Path store) throws IOException, RocksDBException {
+  static ChunkDatabase open(Path store, int drives) throws IOException, RocksDBException {
     RocksDB.loadLibrary();
     syncLogs(store.resolve("db"));
     try {
-      return new ChunkDatabase(store, Purpose.USE);
+      return new ChunkDatabase(store, drives, Purpose.USE);
     } catch (RocksDBException failed) {
       if (!ChunkStoreException.isDamage(failed) || !opensWithoutCatalogue(store)) {
         throw failed;
       }
-      return openWithNewCatalogue(store);
+      return openWithNewCatalogue(store, drives);
     }
   }
 
   /** As {@link #open}, for a store whose catalogue is known to be damaged. */
-  static ChunkDatabase openWithNewCatalogue(Path store) throws IOException, RocksDBException {
+  static ChunkDatabase openWithNewCatalogue(Path store, int drives)
+      throws IOException, RocksDBException {
     LOG.error("the catalogue in {} is damaged; building it again", store);
     syncLogs(store.resolve("db"));
-    try (var damaged = new ChunkDatabase(store, Purpose.DISCARD_CATALOGUE)) {
+    try (var damaged = new ChunkDatabase(store, drives, Purpose.DISCARD_CATALOGUE)) {
       damaged.discardCatalogue();
     }
     syncLogs(store.resolve("db"));
-    return new ChunkDatabase(store, Purpose.USE);
+    return new ChunkDatabase(store, drives, Purpose.USE);
   }
 
   /** Writes nothing. */
@@ -316,5 +345,8 @@ final class ChunkDatabase implements AutoCloseable {
     rows.close();
     rocks.close();
     closeSettings();
+    if (drives > 1) {
+      SHARING.decrementAndGet();
+    }
   }
 }

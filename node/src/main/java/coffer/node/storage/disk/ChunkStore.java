@@ -2,6 +2,7 @@ package coffer.node.storage.disk;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.node.runtime.Folders;
 import coffer.node.runtime.mark.Watermark;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
@@ -87,22 +88,29 @@ final class ChunkStore implements AutoCloseable {
    * @throws ChunkStoreException with {@link Kind#DAMAGED} when acknowledged writes are missing
    */
   static ChunkStore open(Path folder, Clock clock) {
-    return open(folder, clock, true);
+    return openAmong(1, folder, clock);
+  }
+
+  /** As {@link #open}, with the share of memory that one of so many drives has. */
+  static ChunkStore openAmong(int drives, Path folder, Clock clock) {
+    return open(drives, folder, clock, true);
   }
 
   /** As {@link #open}, but the release that wrote the store can still open it afterwards. */
   static ChunkStore openToRead(Path folder, Clock clock) {
-    return open(folder, clock, false);
+    return open(1, folder, clock, false);
   }
 
-  private static ChunkStore open(Path folder, Clock clock, boolean raisesFormat) {
+  private static ChunkStore open(int drives, Path folder, Clock clock, boolean raisesFormat) {
     try {
       StoreFormat.requireKnown(folder);
       DurableFile.createFolders(folder.resolve("db"));
       DurableFile.createFolders(folder.resolve("pending"));
-      empty(folder.resolve("pending"));
+      for (var left : Folders.list(folder.resolve("pending"))) {
+        Files.delete(left);
+      }
       var watermark = Watermark.open(folder.resolve("watermark"));
-      var database = ChunkDatabase.open(folder);
+      var database = ChunkDatabase.open(folder, drives);
       var recovered = database.rocks.getLatestSequenceNumber();
       if (recovered < watermark.sequence()) {
         var lost = watermark.sequence() - recovered;
@@ -298,8 +306,8 @@ final class ChunkStore implements AutoCloseable {
         closed = true;
         database =
             discardsCatalogue
-                ? ChunkDatabase.openWithNewCatalogue(folder)
-                : ChunkDatabase.open(folder);
+                ? ChunkDatabase.openWithNewCatalogue(folder, database.drives)
+                : ChunkDatabase.open(folder, database.drives);
         catalogue.reopened(database.catalogue());
         closed = false;
       }
@@ -384,14 +392,6 @@ final class ChunkStore implements AutoCloseable {
       throw new ChunkStoreException(Kind.FAILED, folder + ": " + Reason.of(failed));
     } finally {
       lease.writeLock().unlock();
-    }
-  }
-
-  private static void empty(Path folder) throws IOException {
-    try (var files = Files.newDirectoryStream(folder)) {
-      for (var file : files) {
-        Files.delete(file);
-      }
     }
   }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
@@ -42,6 +43,9 @@ import org.slf4j.LoggerFactory;
 public final class Disk implements LocalBlobs, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Disk.class);
 
+  /** The order of {@link Catalogue#inDiskOrder}, which is the same on every disk. */
+  public static final Comparator<BlobId> ORDER = StoredCatalogue::compareOnDisk;
+
   /** A read of this size takes less time than two thread switches. */
   private static final int SHORT_BYTES = 128 << 10;
 
@@ -64,9 +68,11 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   private final LongAccumulator latest = new LongAccumulator(Math::max, Long.MIN_VALUE);
   private final Cancellable maintenance;
 
-  private Disk(ChunkStore store, ActorSystem<?> system) {
+  private volatile boolean readsOnCaller = true;
+
+  private Disk(ChunkStore store, StorageActors actors, ActorSystem<?> system) {
     this.store = store;
-    actors = new StorageActors(system);
+    this.actors = actors;
     maintenance = scheduleMaintenance(system);
   }
 
@@ -100,7 +106,21 @@ public final class Disk implements LocalBlobs, AutoCloseable {
    * @throws ChunkStoreException when the store cannot be opened or has lost writes
    */
   public static Disk open(Path folder, Clock clock, ActorSystem<?> system) {
-    return new Disk(ChunkStore.open(folder, clock), system);
+    return new Disk(ChunkStore.open(folder, clock), StorageActors.onDispatcher(system), system);
+  }
+
+  /**
+   * As {@link #open}, for one of several drives: it has threads of its own, and its part of the
+   * memory that a single disk takes.
+   */
+  public static Disk openAmong(int drives, Path folder, Clock clock, ActorSystem<?> system) {
+    var store = ChunkStore.openAmong(drives, folder, clock);
+    return new Disk(store, StorageActors.onOwnThreads(system, drives), system);
+  }
+
+  /** Ends short reads on the caller's thread, for a node that can go on if this disk hangs. */
+  public void keepCallersFree() {
+    readsOnCaller = false;
   }
 
   /** Unpacks and loads the native library ahead of {@link #open}. */
@@ -117,19 +137,24 @@ public final class Disk implements LocalBlobs, AutoCloseable {
     try {
       return open(folder, clock, system);
     } catch (ChunkStoreException failed) {
-      if (failed.kind() != Kind.DAMAGED) {
-        throw failed;
-      }
-      var aside = folder.resolveSibling(folder.getFileName() + ".damaged-" + clock.millis());
-      LOG.error("{}; moved the folder to {}", Reason.of(failed), aside);
-      try {
-        Files.move(folder, aside);
-        DurableFile.forceFolder(aside.toAbsolutePath().resolveSibling(""));
-      } catch (IOException unmoved) {
-        failed.addSuppressed(unmoved);
-        throw failed;
-      }
+      setAside(folder, clock, failed);
       return open(folder, clock, system);
+    }
+  }
+
+  /** Renames a store as {@link #openOrReplace} does; throws the failure unless it is damage. */
+  public static void setAside(Path folder, Clock clock, ChunkStoreException failed) {
+    if (failed.kind() != Kind.DAMAGED) {
+      throw failed;
+    }
+    var aside = folder.resolveSibling(folder.getFileName() + ".damaged-" + clock.millis());
+    LOG.error("{}; moved the folder to {}", Reason.of(failed), aside);
+    try {
+      Files.move(folder, aside);
+      DurableFile.forceFolder(aside.toAbsolutePath().resolveSibling(""));
+    } catch (IOException unmoved) {
+      failed.addSuppressed(unmoved);
+      throw failed;
     }
   }
 
@@ -181,7 +206,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
     var how = ChunkReading.into(into.array());
     boolean alone = reading.getAndIncrement() == 0;
     CompletionStage<byte[]> found =
-        alone && into.length() <= SHORT_BYTES
+        alone && readsOnCaller && into.length() <= SHORT_BYTES
             ? here(() -> store.read(blob, chunk, how))
             : actors.ask(actors.reader(), () -> store.read(blob, chunk, how));
     return found.whenComplete((bytes, failure) -> reading.decrementAndGet());
@@ -238,7 +263,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   @Override
   public CompletionStage<List<HeldBlob>> pieces(List<String> blobIds) {
     var blobs = blobIds.stream().map(BlobId::parse).toList();
-    return actors.ask(actors.reader(), () -> store.catalogue().pieces(blobs));
+    return actors.find(() -> store.catalogue().pieces(blobs));
   }
 
   @Override
@@ -263,6 +288,11 @@ public final class Disk implements LocalBlobs, AutoCloseable {
     var id = BlobId.parse(blobId);
     var first = open.ceiling(id);
     return first != null && (first.equals(id) || first.blob().equals(id));
+  }
+
+  /** Whether any piece is being written. */
+  public boolean isWriting() {
+    return !open.isEmpty();
   }
 
   /** Whether new objects are refused for lack of room. */

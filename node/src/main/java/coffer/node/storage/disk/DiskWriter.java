@@ -5,13 +5,11 @@ import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ShardSums;
-import coffer.node.storage.disk.StorageActor.Command;
 import java.util.NavigableSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class DiskWriter implements BlobWriter {
   private final OpenBlob blob;
   private final StorageActors actors;
-  private final ActorRef<Command> actor;
+  private final StorageActors.Worker actor;
 
   /** The blobs that are being written. */
   private final NavigableSet<BlobId> open;

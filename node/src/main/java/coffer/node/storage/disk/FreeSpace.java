@@ -79,6 +79,14 @@ public final class FreeSpace {
     return now;
   }
 
+  /**
+   * Whether there is room for the rows of new objects whose pieces go to other drives. Pieces never
+   * use the reserve, so it is the index that has taken the first half.
+   */
+  public boolean forObjectsElsewhere() {
+    return usable() >= reserveBytes / 2;
+  }
+
   /** Whether there is room for small metadata changes. */
   public boolean forChanges() {
     return usable() >= reserveBytes / LAST_PART;

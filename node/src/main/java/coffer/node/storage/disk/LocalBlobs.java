@@ -8,7 +8,9 @@ import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * The encrypted blobs on this node's own disk. No method blocks; stages fail with {@link
@@ -38,6 +40,15 @@ public interface LocalBlobs {
    * it. A large blob becomes visible only when {@link BlobWriter#finish} completes.
    */
   BlobWriter replace(String blobId, OptionalLong storedBytes);
+
+  /**
+   * As {@link #replace(String, OptionalLong)}.
+   *
+   * @param surplus siblings that are about to be deleted; their drives serve if no other is free
+   */
+  default BlobWriter replace(String pieceId, OptionalLong storedBytes, Set<String> surplus) {
+    return replace(pieceId, storedBytes);
+  }
 
   /**
    * Creates an id.
@@ -82,6 +93,30 @@ public interface LocalBlobs {
   default int drives() {
     return 1;
   }
+
+  /**
+   * Number of drives that take writes now, and have no sibling of the piece but those in {@code
+   * surplus}. Blocks.
+   */
+  default int vacancies(String pieceId, Set<String> surplus) {
+    return drives();
+  }
+
+  /**
+   * Number of drives that may hold pieces and cannot be read now. No answer includes their pieces.
+   */
+  default int drivesAbsent() {
+    return 0;
+  }
+
+  /**
+   * Adds a listener for drives that enter or leave service. It is called on any thread, and must
+   * not block.
+   */
+  default void onServiceChange(Runnable listener) {}
+
+  /** Adds a listener for pieces that a move between drives found damaged. It must not block. */
+  default void onDamage(Consumer<String> listener) {}
 
   /** The blobs here. */
   Catalogue catalogue();

@@ -23,7 +23,7 @@ final class StorageActor {
    */
   record Work<T>(Callable<T> work, CompletableFuture<T> done, Runnable claim) implements Command {
 
-    private void run() {
+    void run() {
       claim.run();
       try {
         done.complete(work.call());

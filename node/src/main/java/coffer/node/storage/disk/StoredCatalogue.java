@@ -11,6 +11,7 @@ import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.catalogue.CatalogueRows;
 import coffer.node.storage.catalogue.Entry;
+import coffer.node.storage.catalogue.Shelf;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -165,6 +166,16 @@ final class StoredCatalogue implements Catalogue {
           }
           return found;
         });
+  }
+
+  static int compareOnDisk(BlobId one, BlobId other) {
+    int byPlace = Integer.compare(place(one), place(other));
+    var order = one.lane() == Lane.PACKED ? BlobId.ORDER : BlobId.BY_NAME;
+    return byPlace != 0 ? byPlace : order.compare(one, other);
+  }
+
+  private static int place(BlobId blob) {
+    return blob.lane() == Lane.PACKED ? -1 : Shelf.of(blob).number();
   }
 
   @Override

@@ -45,9 +45,11 @@ public final class BlobFiles {
    */
   private static final int FOLDER_MILLIS_BITS = 20;
 
+  /** Shared by all drives, so that their number does not multiply the memory. */
+  private static final BlockBuffers BUFFERS = new BlockBuffers();
+
   private final Path folder;
   private final PreparedFiles prepared;
-  private final BlockBuffers buffers = new BlockBuffers();
 
   private BlobFiles(Path folder) {
     this.folder = folder;
@@ -90,7 +92,7 @@ public final class BlobFiles {
 
   /** Starts the file of a blob, which is not visible before {@link #name}. */
   public NewBlobFile create(BlobId blob, WriteMode mode) throws IOException {
-    return new NewBlobFile(blob, prepared.take(), mode, buffers);
+    return new NewBlobFile(blob, prepared.take(), mode, BUFFERS);
   }
 
   /** Makes a file that is {@link NewBlobFile#complete} visible; it replaces an older replica. */
@@ -99,7 +101,7 @@ public final class BlobFiles {
     try {
       Files.move(file, path, StandardCopyOption.ATOMIC_MOVE);
     } catch (NoSuchFileException first) {
-      Files.createDirectories(path.resolveSibling(""), PreparedFiles.FOLDER_OF_OWNER);
+      PreparedFiles.createFolder(path.resolveSibling(""));
       Files.move(file, path, StandardCopyOption.ATOMIC_MOVE);
     }
   }
@@ -136,7 +138,7 @@ public final class BlobFiles {
    * blocks; the caller must authenticate the bytes.
    */
   public boolean readCached(BlobId blob, long from, byte[] into, int length) {
-    var passage = buffers.take().limit(length);
+    var passage = BUFFERS.take().limit(length);
     try {
       boolean found = PageCache.read(path(blob), from, passage);
       if (found) {
@@ -144,7 +146,7 @@ public final class BlobFiles {
       }
       return found;
     } finally {
-      buffers.give(passage);
+      BUFFERS.give(passage);
     }
   }
 
@@ -183,7 +185,7 @@ public final class BlobFiles {
     var bytes = new byte[(int) Math.min(BlobStore.CHUNK_BYTES, storedBytes - from)];
     int before = (int) (from % BlockBuffers.BLOCK_BYTES);
     int end = before + bytes.length;
-    var blocks = buffers.take();
+    var blocks = BUFFERS.take();
     try (var file = WriteMode.DIRECT.open(path, StandardOpenOption.READ)) {
       blocks.limit(Math.ceilDiv(end, BlockBuffers.BLOCK_BYTES) * BlockBuffers.BLOCK_BYTES);
       if (file.read(blocks, from - before) < end) {
@@ -192,7 +194,7 @@ public final class BlobFiles {
       blocks.get(before, bytes);
       return bytes;
     } finally {
-      buffers.give(blocks);
+      BUFFERS.give(blocks);
     }
   }
 

@@ -2,6 +2,7 @@ package coffer.node.storage.file;
 
 import coffer.kms.durable.DurableFile;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
@@ -17,7 +18,7 @@ import java.util.List;
  */
 final class PreparedFiles {
   private static final int PREPARED = 32;
-  static final FileAttribute<?> FOLDER_OF_OWNER =
+  private static final FileAttribute<?> FOLDER_OF_OWNER =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
   private static final FileAttribute<?> FILE_OF_OWNER =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -48,10 +49,26 @@ final class PreparedFiles {
     return left;
   }
 
+  /** Creates no parent: the store of a drive that is gone must not reappear in its mount point. */
+  static void createFolder(Path folder) throws IOException {
+    try {
+      Files.createDirectory(folder, FOLDER_OF_OWNER);
+    } catch (FileAlreadyExistsException present) {
+      if (!Files.isDirectory(folder)) {
+        throw present;
+      }
+    }
+  }
+
   /** An empty file whose name is durable. */
   synchronized Path take() throws IOException {
     if (free.isEmpty()) {
-      DurableFile.createFolders(folder);
+      if (!Files.isDirectory(folder)) {
+        for (var level : List.of(folder.resolveSibling(""), folder)) {
+          createFolder(level);
+          DurableFile.forceFolder(level.toAbsolutePath().resolveSibling(""));
+        }
+      }
       var created = new ArrayList<Path>();
       for (int count = 0; count < PREPARED; count++) {
         var name = "%013d-%d".formatted(started, ++number);

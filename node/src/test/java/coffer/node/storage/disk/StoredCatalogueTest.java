@@ -94,7 +94,7 @@ final class StoredCatalogueTest {
   @Test
   void compactionKeepsBlobsAfterCrashBeforeItsTableWasWritten() throws Exception {
     var packed = fill();
-    try (var db = ChunkDatabase.open(folder)) {
+    try (var db = ChunkDatabase.open(folder, 1)) {
       for (var blob : packed.subList(1, packed.size())) {
         PackedRows.delete(db, blob);
       }
@@ -142,7 +142,7 @@ final class StoredCatalogueTest {
   @Test
   void buildGoesOnAtItsSavedPosition() throws Exception {
     var packed = fill().stream().sorted(BlobId.ORDER).toList();
-    try (var db = ChunkDatabase.open(folder)) {
+    try (var db = ChunkDatabase.open(folder, 1)) {
       db.discardCatalogue();
       // The first blob is left out, to show that no row before the position is read again.
       PackedRows.enter(db, packed.subList(1, 300));
