@@ -38,7 +38,8 @@ final class Topologies {
   }
 
   static Topology changing(Topology topology, String id, UnaryOperator<Node> change) {
-    return plus(minus(topology, id), change.apply(topology.node(id).orElseThrow()));
+    return new Topology(
+        topology.nodes().stream().map(node -> node.id().equals(id) ? change.apply(node) : node).toList());
   }
 
   static Node sized(Node node, double capacityBytes, double usedBytes) {
