@@ -10,8 +10,9 @@ import java.util.Optional;
 /**
  * What a layout offers once its data has moved. Sizes assume that large blobs make up the bytes.
  *
- * @param usableBytes the bytes of objects that fit until the first node is full
- * @param strandedBytes the capacity that the other nodes have left by then
+ * @param usableBytes the bytes of objects that fit until a node is full, or a drive that a node
+ *     cannot do without
+ * @param strandedBytes the capacity that is left by then
  * @param rawPerByte bytes on drives for each byte of an object
  * @param copies what blobs survive that are kept as copies
  * @param shards what coded blobs survive; empty without a code
@@ -25,22 +26,24 @@ public record Outlook(
 
   public static Outlook of(Layout layout, Topology topology) {
     var loads = loads(layout);
+    int needed = needed(layout);
     double usable = Double.POSITIVE_INFINITY;
     double load = 0;
     for (var node : topology.nodes()) {
       var ofNode = loads.get(node.id());
       if (ofNode != null && node.usableDrives() > 0) {
-        usable = Math.min(usable, node.capacityBytes() / ofNode);
-        load += ofNode;
+        double slots = Math.min(ofNode * needed, node.workingDrives());
+        usable = Math.min(usable, node.slotBytesFor(slots) * needed);
+        load += slots / needed;
       }
     }
     usable = load > 0 ? usable : 0;
     return new Outlook(
         Math.round(usable),
         Math.max(0, topology.capacityBytes() - Math.round(usable * load)),
-        (double) bulk(layout).width() / needed(layout),
+        (double) bulk(layout).width() / needed,
         Survival.of(layout.copies(), 1, topology),
-        layout.shards().map(shards -> Survival.of(shards.table(), needed(layout), topology)));
+        layout.shards().map(shards -> Survival.of(shards.table(), needed, topology)));
   }
 
   /** What all blobs survive. */

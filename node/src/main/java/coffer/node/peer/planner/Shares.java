@@ -1,6 +1,7 @@
 package coffer.node.peer.planner;
 
 import coffer.node.peer.placement.Partitions;
+import coffer.node.peer.planner.Topology.Node;
 import coffer.node.peer.planner.Topology.State;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -15,6 +16,8 @@ final class Shares {
 
   private static final double TOLERANCE_WHEN_FULL = 0.01;
   private static final double ROUNDING = 1e-6;
+  private static final double SLOT_BYTES_MAX = 1e24;
+  private static final int BISECTIONS = 56;
 
   private final Domains domains;
   private final int slots;
@@ -63,25 +66,31 @@ final class Shares {
    * @param most the limit of each node, which is replaced by its part
    */
   private static void pour(Domains domains, int[] nodes, int slots, double[] most) {
-    var order =
-        IntStream.of(nodes)
-            .boxed()
-            .sorted(Comparator.comparingDouble(node -> most[node] / capacity(domains, node)))
-            .toList();
-    var capacityFrom = new double[nodes.length + 1];
-    for (int at = nodes.length - 1; at >= 0; at--) {
-      capacityFrom[at] = capacityFrom[at + 1] + capacity(domains, order.get(at));
+    if (IntStream.of(nodes).mapToDouble(node -> most[node]).sum() <= slots) {
+      return;
     }
-    double left = slots;
-    for (int at = 0; at < nodes.length; at++) {
-      int node = order.get(at);
-      most[node] = Math.min(most[node], left * (capacity(domains, node) / capacityFrom[at]));
-      left -= most[node];
+    // Looks for the most data at which the nodes still have room for all slots.
+    double fits = 1;
+    double exceeds = SLOT_BYTES_MAX;
+    for (int step = 0; step < BISECTIONS; step++) {
+      double slotBytes = Math.sqrt(fits * exceeds);
+      double room = 0;
+      for (int node : nodes) {
+        room += room(domains.node(node), slotBytes, most[node]);
+      }
+      if (room >= slots) {
+        fits = slotBytes;
+      } else {
+        exceeds = slotBytes;
+      }
+    }
+    for (int node : nodes) {
+      most[node] = room(domains.node(node), fits, most[node]);
     }
   }
 
-  private static double capacity(Domains domains, int node) {
-    return Math.max(1, domains.node(node).capacityBytes());
+  private static double room(Node node, double slotBytes, double most) {
+    return Math.min(most, node.slotsFor(slotBytes) * Partitions.COUNT);
   }
 
   double of(int node) {
@@ -90,8 +99,10 @@ final class Shares {
 
   /** The part of its capacity that the fullest node uses when this much is stored in all. */
   double fill(double rawBytes) {
+    double slotBytes = rawBytes * Partitions.COUNT / Math.max(1, slots);
     return IntStream.range(0, shares.length)
-        .mapToDouble(node -> rawBytes * shares[node] / Math.max(1, slots) / capacity(domains, node))
+        .mapToDouble(
+            node -> slotBytes / domains.node(node).slotBytesFor(shares[node] / Partitions.COUNT))
         .max()
         .orElseThrow();
   }

@@ -1,5 +1,6 @@
 package coffer.node.peer.planner;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,39 +25,85 @@ public record Topology(List<Node> nodes) {
   }
 
   /**
-   * @param capacityBytes what it holds and what it can still take. Unlike the size of its file
-   *     systems this leaves out other people's files, and unlike its free space it stays the same
-   *     while data moves.
+   * @param driveBytes for each drive that works, even if it is full: what it holds and what it can
+   *     still take. Unlike the size of its file system this leaves out other people's files, and
+   *     unlike its free space it stays the same while data moves. Sorted, the largest first.
    * @param drives as configured, with the data folder; they decide the code
-   * @param workingDrives those that take writes
    */
   public record Node(
-      String id,
-      String zone,
-      long capacityBytes,
-      long usedBytes,
-      int drives,
-      int workingDrives,
-      State state) {
+      String id, String zone, List<Long> driveBytes, long usedBytes, int drives, State state) {
     public Node {
-      if (capacityBytes < 0 || usedBytes < 0) {
+      driveBytes = driveBytes.stream().sorted(Comparator.reverseOrder()).toList();
+      if (usedBytes < 0 || driveBytes.stream().anyMatch(bytes -> bytes < 0)) {
         throw new IllegalArgumentException("node " + id + " has a negative number of bytes");
       }
-      if (drives < 1 || workingDrives < 0 || workingDrives > drives) {
+      if (drives < 1 || driveBytes.size() > drives) {
         throw new IllegalArgumentException(
-            "node %s cannot have %d of %d drives working".formatted(id, workingDrives, drives));
+            "node %s cannot have %d of %d drives working".formatted(id, driveBytes.size(), drives));
       }
+    }
+
+    /** A node whose working drives are of one size. */
+    public Node(
+        String id,
+        String zone,
+        long capacityBytes,
+        long usedBytes,
+        int drives,
+        int workingDrives,
+        State state) {
+      this(
+          id,
+          zone,
+          Collections.nCopies(workingDrives, capacityBytes / Math.max(1, workingDrives)),
+          usedBytes,
+          drives,
+          state);
+    }
+
+    public long capacityBytes() {
+      return driveBytes.stream().mapToLong(bytes -> bytes).sum();
+    }
+
+    public int workingDrives() {
+      return driveBytes.size();
     }
 
     /** A copy in another state. */
     public Node in(State other) {
-      return new Node(id, zone, capacityBytes, usedBytes, drives, workingDrives, other);
+      return new Node(id, zone, driveBytes, usedBytes, drives, other);
+    }
+
+    /**
+     * The slots of the average partition that it has room for. A drive takes at most one of them,
+     * however large it is.
+     *
+     * @param slotBytes the bytes of one slot of every partition
+     */
+    double slotsFor(double slotBytes) {
+      double slots = 0;
+      for (long bytes : driveBytes) {
+        slots += Math.min(1, (double) Math.max(1, bytes) / slotBytes);
+      }
+      return slots;
+    }
+
+    /** The inverse of {@link #slotsFor}; slots without a working drive take no room. */
+    double slotBytesFor(double slots) {
+      double slotBytes = Double.POSITIVE_INFINITY;
+      double smaller = 0;
+      for (int larger = driveBytes.size() - 1; larger >= 0; larger--) {
+        smaller += (double) Math.max(1, driveBytes.get(larger));
+        double left = Math.min(slots, driveBytes.size()) - larger;
+        slotBytes = left > 1e-9 ? Math.min(slotBytes, smaller / left) : slotBytes;
+      }
+      return slotBytes;
     }
 
     /** The drives that can be given slots. */
     int usableDrives() {
       return switch (state) {
-        case SERVING, FULL -> workingDrives;
+        case SERVING, FULL -> workingDrives();
         case OUT, LEAVING -> 0;
       };
     }

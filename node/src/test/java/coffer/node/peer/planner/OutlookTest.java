@@ -27,11 +27,26 @@ final class OutlookTest {
   }
 
   @Test
+  void smallDriveLimitsTheCapacityOnlyIfEveryBlobNeedsIt() {
+    assertEquals(4 * 100, usable(900L, 900L, 900L, 900L, 900L, 100L));
+    assertEquals(4 * 200, usable(900L, 900L, 900L, 900L, 900L, 100L, 100L));
+    assertEquals(4 * 950, usable(950L, 950L, 950L, 950L, 950L, 850L, 100L));
+  }
+
+  private static long usable(Long... driveBytes) {
+    var node =
+        new Topology.Node("a0", "a", List.of(driveBytes), 0, driveBytes.length, State.SERVING);
+    var topology = new Topology(List.of(node));
+    return Outlook.of(plan(topology, Coding.AUTOMATIC), topology).usableBytes();
+  }
+
+  @Test
   void slotsWithoutDriveCountAsLost() {
     var layout = plan(three, Coding.AUTOMATIC);
     var shortOfOne = Topologies.changing(three, "a0", node -> Topologies.working(node, 2));
     assertEquals(Optional.of(new Survival(3, 1, true)), Outlook.of(layout, shortOfOne).shards());
-    for (var without : List.of(three.with(Set.of("a0"), State.OUT), Topologies.minus(three, "a0"))) {
+    for (var without :
+        List.of(three.with(Set.of("a0"), State.OUT), Topologies.minus(three, "a0"))) {
       assertEquals(new Survival(1, 0, false), Outlook.of(layout, without).survives());
     }
   }

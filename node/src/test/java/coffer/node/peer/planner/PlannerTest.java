@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
@@ -132,6 +131,14 @@ final class PlannerTest {
   }
 
   @Test
+  void largeDriveCountsForOneSlotOfEachPartition() {
+    var sizes = List.of(20 * DRIVE_BYTES, DRIVE_BYTES, DRIVE_BYTES);
+    var lopsided = new Node("a9", "a", sizes, 0, 3, State.SERVING);
+    var topology = plus(Topologies.of(1, 3, 4), lopsided);
+    assertEquals(1 + 2 * 8.0 / 14, slots(first(topology), "a9"), 0.001);
+  }
+
+  @Test
   void fullNodeTakesNothingFromOneThatLeaves() {
     var before = Topologies.of(1, 9, 4);
     var layout = first(before);
@@ -160,13 +167,13 @@ final class PlannerTest {
     assertEquals(Layout.alone(1, "a0", 3, Optional.of(new Code(4, 2))), layout);
     assertSame(layout, next(layout, changing(one, "a0", node -> working(node, 0))));
     assertSame(
-        layout, Planner.plan(Optional.of(layout), one.with(Set.of("a0"), State.LEAVING), Coding.AUTOMATIC));
+        layout,
+        Planner.plan(Optional.of(layout), one.with(Set.of("a0"), State.LEAVING), Coding.AUTOMATIC));
   }
 
   @Test
   void anyChangesKeepThePromisesAndComeToRest() {
-    var codings =
-        List.of(Coding.AUTOMATIC, Coding.OFF, Coding.parse("4+2"), Coding.parse("6+3"));
+    var codings = List.of(Coding.AUTOMATIC, Coding.OFF, Coding.parse("4+2"), Coding.parse("6+3"));
     for (int seed = 0; seed < SEEDS; seed++) {
       var random = new Random(seed * 7919L);
       var coding = codings.get(random.nextBoolean() ? 0 : random.nextInt(codings.size()));
@@ -174,10 +181,13 @@ final class PlannerTest {
       var topology = Topologies.of(zones, 1 + random.nextInt(4), 1 + random.nextInt(4));
       var layout = Planner.plan(Optional.empty(), topology, coding);
       for (int step = 0; step < 10; step++) {
-        topology = changed(topology, Character.toString('a' + random.nextInt(zones)) + (10 + step), random);
+        topology =
+            changed(
+                topology, Character.toString('a' + random.nextInt(zones)) + (10 + step), random);
         layout = Planner.plan(Optional.of(layout), topology, coding);
         Promises.check(layout, topology);
-        assertSame(layout, Planner.plan(Optional.of(layout), topology, coding), seed + " " + topology);
+        assertSame(
+            layout, Planner.plan(Optional.of(layout), topology, coding), seed + " " + topology);
       }
     }
   }
@@ -201,20 +211,19 @@ final class PlannerTest {
         switch (random.nextInt(6)) {
           case 0 -> plus(topology, node(newId, 1 + random.nextInt(6)));
           case 1 -> topology.nodes().size() > 1 ? minus(topology, id) : topology;
-          case 2 -> changing(topology, id, node -> working(node, random.nextInt(node.drives() + 1)));
+          case 2 ->
+              changing(topology, id, node -> working(node, random.nextInt(node.drives() + 1)));
           case 3 ->
               changing(
                   topology,
                   id,
-                  node ->
-                      sized(
-                          node,
-                          random.nextInt(8) * DRIVE_BYTES,
-                          random.nextInt(8) * DRIVE_BYTES));
+                  node -> sized(node, random.nextInt(8) * 1e12, random.nextInt(8) * 1e12));
           default -> topology.with(Set.of(id), State.values()[random.nextInt(4)]);
         };
     return changed.nodes().stream().allMatch(node -> node.state() == State.LEAVING)
-        ? changed.with(Set.of(id), State.SERVING).with(Set.of(changed.nodes().getFirst().id()), State.SERVING)
+        ? changed
+            .with(Set.of(id), State.SERVING)
+            .with(Set.of(changed.nodes().getFirst().id()), State.SERVING)
         : changed;
   }
 
@@ -242,7 +251,9 @@ final class PlannerTest {
     double perSlot = (double) rawBytes / Outlook.bulk(layout).width();
     return new Topology(
         topology.nodes().stream()
-            .map((Node node) -> sized(node, node.capacityBytes(), perSlot * slots(layout, node.id())))
+            .map(
+                (Node node) ->
+                    sized(node, (double) node.capacityBytes(), perSlot * slots(layout, node.id())))
             .toList());
   }
 }

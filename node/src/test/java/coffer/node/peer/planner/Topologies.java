@@ -39,7 +39,9 @@ final class Topologies {
 
   static Topology changing(Topology topology, String id, UnaryOperator<Node> change) {
     return new Topology(
-        topology.nodes().stream().map(node -> node.id().equals(id) ? change.apply(node) : node).toList());
+        topology.nodes().stream()
+            .map(node -> node.id().equals(id) ? change.apply(node) : node)
+            .toList());
   }
 
   static Node sized(Node node, double capacityBytes, double usedBytes) {
