@@ -64,7 +64,7 @@ final class BackupIT {
     Files.delete(BlobDamage.files(server.data()).getFirst());
     server.startAgain();
     var pages = new HealthPages(server.endpoint());
-    var status = pages.await(counted -> counted.blobs().equals(new BlobCounts(0L, 0L, 1L)));
+    var status = pages.await(counted -> counted.blobs().equals(new BlobCounts(0L, 0L, 1L, 0L, 0L)));
     assertEquals(Map.of("BLOBS_LOST", 1L), HealthPages.conditions(status));
   }
 

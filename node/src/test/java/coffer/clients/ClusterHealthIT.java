@@ -43,7 +43,7 @@ final class ClusterHealthIT {
       assertEquals(
           Map.of("ZONE_DOWN", 1L, "NODES_DOWN", 1L, "BLOBS_DEGRADED", 5L, "BLOBS_UNKNOWN", 1L),
           HealthPages.conditions(degraded));
-      assertEquals(new BlobCounts(5L, null, null), degraded.blobs());
+      assertEquals(new BlobCounts(5L, null, null, 0L, 0L), degraded.blobs());
       assertEquals(5, degraded.underReplicated());
       assertEquals(5, degraded.nodes().getLast().missingRuns());
       HealthPages.await(pages::ready, status -> status == 200);

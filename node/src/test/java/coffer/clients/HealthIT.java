@@ -51,7 +51,7 @@ final class HealthIT {
           "kept\tgone\\u{a}\\u{1b}[2J\t%s\tlost\nkept\trotten\t%s\tlost\n".formatted(gone, rotten)
               + "coffer: 4 objects checked, 6 MiB read, 2 unreadable\nexit 1",
           deep);
-      pages.await(status -> status.blobs().equals(new BlobCounts(0L, 0L, 2L)));
+      pages.await(status -> status.blobs().equals(new BlobCounts(0L, 0L, 2L, 0L, 0L)));
 
       assertPaceChanges(data);
       server.restart();

@@ -9,6 +9,7 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.StoredShare;
 import coffer.node.peer.partition.Digest;
 import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;
@@ -153,6 +154,16 @@ public final class GroupRows {
   /** The digest of each partition of the list; fails while that is incomplete. */
   public List<Digest> digests() {
     return listed().digests();
+  }
+
+  /** The digests of a partition at one moment: of all its blobs, and of the codable ones. */
+  public record Split(Digest all, Digest codable) {}
+
+  /** As {@link #digests}, for a group with a layout; in any other it reads the whole list. */
+  public List<Split> splitDigests() {
+    return listed().split(StoredShare.CODABLE).stream()
+        .map(sums -> new Split(sums.all(), sums.shared()))
+        .toList();
   }
 
   /** Whether an extent or a garbage row names a blob. Reads them up to the first. Blocks. */

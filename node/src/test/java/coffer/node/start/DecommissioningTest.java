@@ -42,7 +42,7 @@ class DecommissioningTest {
 
   private static long left(boolean alive, long missing, long lost, List<Condition> conditions) {
     var nodes = List.of(node("leaving", alive, 0), node("staying", true, missing));
-    var blobs = new BlobCounts(0L, 0L, lost);
+    var blobs = new BlobCounts(0L, 0L, lost, 0L, 0L);
     return Decommissioning.left(
         new ClusterStatus("", false, 0, nodes, List.of(), conditions, blobs, null), "leaving");
   }

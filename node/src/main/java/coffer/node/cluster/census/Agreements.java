@@ -5,9 +5,13 @@ import coffer.node.peer.Member;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Slot;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
@@ -25,36 +29,45 @@ final class Agreements {
 
   private final Scope scope;
   private final CensusTaker.Duty duty;
-  private final List<Member> targets;
-  private final boolean enoughTargets;
+  private final Verdict verdict;
+  private final List<Member> answering;
+  private final List<Member> hashTargets;
+  private final boolean enoughSlots;
   private final Map<Member, Agreement> byNode = new HashMap<>();
 
   Agreements(Scope scope, CensusTaker.Duty duty) {
     this.scope = scope;
     this.duty = duty;
+    verdict = new Verdict(duty.map(), scope);
+    answering =
+        scope.among(duty.map().members()).stream()
+            .filter(node -> !duty.basis().silent().contains(node.nodeId()))
+            .toList();
     // Every plan ranks all nodes that take copies.
-    var plan = Placement.plan(scope, "", duty.members());
-    targets = Stream.concat(plan.targets().stream(), plan.spares().stream()).toList();
-    enoughTargets = Placement.enoughTargets(scope, duty.members());
+    var plan = Placement.plan(scope, "", duty.map().placing());
+    hashTargets =
+        Stream.concat(plan.targets().stream(), plan.spares().stream())
+            .flatMap(node -> duty.map().member(node.nodeId()).stream())
+            .toList();
+    enoughSlots = Verdict.hasEnoughSlots(duty.map(), scope);
   }
 
   /**
    * Asks the nodes that answer.
    *
    * @param digests of the group's blobs, as they are now
-   * @return the partitions whose blobs must be looked at one by one
+   * @return the partitions that have blobs
    */
   List<Integer> gather(NodeCopies nodes, Supplier<List<Digest>> digests)
       throws InterruptedException {
     var first = digests.get();
     var filled = IntStream.range(0, first.size()).filter(at -> first.get(at).count() > 0).boxed();
     var partitions = filled.toList();
-    var asked =
-        scope.among(duty.members()).stream()
-            .filter(node -> !duty.basis().silent().contains(node.nodeId()))
-            .toList();
+    var asked = answering;
     for (int round = 0; round < ROUNDS && !partitions.isEmpty() && !asked.isEmpty(); round++) {
-      var question = new ShareQuestion(scope, duty.basis().members(), digests.get(), round == 0);
+      var basis = duty.basis();
+      var question =
+          new ShareQuestion(scope, basis.placement(), basis.members(), digests.get(), round == 0);
       var before = new HashMap<Member, Long>();
       asked.forEach(node -> before.put(node, open(node, partitions)));
       ask(nodes, asked, question);
@@ -67,7 +80,7 @@ final class Agreements {
                   })
               .toList();
     }
-    return partitions.stream().filter(partition -> !isSettled(partition)).toList();
+    return partitions;
   }
 
   private long open(Member node, List<Integer> partitions) {
@@ -88,17 +101,65 @@ final class Agreements {
     }
   }
 
-  Agreement of(Member node) {
+  private Agreement of(Member node) {
     return byNode.getOrDefault(node, Agreement.NONE);
   }
 
-  /** Whether all blobs of the partition have their copies, apart from the {@link #exceptions}. */
-  private boolean isSettled(int partition) {
-    return enoughTargets && targets.stream().allMatch(node -> of(node).covers(partition));
+  /**
+   * The node's pieces of a blob; empty if it has to be asked.
+   *
+   * @param slots those that the blob should fill
+   */
+  Optional<List<Slot>> told(Member node, String blobId, List<Slot> slots) {
+    var all =
+        switch (of(node).of(blobId)) {
+          case UNKNOWN -> Optional.<List<Slot>>empty();
+          case SLOTS -> Optional.of(slots);
+          case COPIES -> Optional.of(duty.map().copies(scope, blobId));
+        };
+    return all.map(
+        told -> told.stream().filter(slot -> slot.nodeId().equals(node.nodeId())).toList());
+  }
+
+  /** Without a layout: whether all blobs of the partition but the exceptions have their copies. */
+  boolean isSettledByHash(int partition) {
+    return enoughSlots && hashTargets.stream().allMatch(node -> of(node).covers(partition));
+  }
+
+  /**
+   * Under a layout: what holds for all blobs that are like a specimen, but for the exceptions.
+   * Empty if a node that has not told may have more.
+   */
+  Optional<Holding> ofAllLike(String specimen) {
+    var slots = duty.map().slots(scope, specimen);
+    var sound = new ArrayList<Slot>();
+    boolean allTold = true;
+    for (var node : answering) {
+      var told = told(node, specimen, slots);
+      told.ifPresent(sound::addAll);
+      allTold &= told.isPresent();
+    }
+    var state = verdict.of(specimen, slots, sound, duty.basis().hasGaps());
+    return allTold || state == Holding.State.WHOLE
+        ? Optional.of(new Holding(slots, sound, List.of(), state))
+        : Optional.empty();
+  }
+
+  /** Stays the same while no node's difference from its share does; empty if one has not told. */
+  OptionalLong mark(int partition) {
+    long all = 0;
+    for (var node : scope.among(duty.map().members())) {
+      long mark = of(node).in(partition).mark();
+      if (mark == 0 && (answering.contains(node) || Verdict.needs(duty.map(), scope, node))) {
+        return OptionalLong.empty();
+      }
+      all = all * 31 + mark;
+    }
+    return OptionalLong.of(all);
   }
 
   /** The blobs that any node has named, of this group or not. */
   Stream<String> exceptions() {
-    return targets.stream().flatMap(node -> of(node).exceptions().stream()).distinct();
+    return answering.stream().flatMap(node -> of(node).exceptions().stream()).distinct();
   }
 }

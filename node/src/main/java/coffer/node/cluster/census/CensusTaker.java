@@ -2,7 +2,7 @@ package coffer.node.cluster.census;
 
 import coffer.kms.stage.Reason;
 import coffer.node.index.GroupRows;
-import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -33,20 +33,13 @@ public final class CensusTaker implements AutoCloseable {
   private final Duration pauseIfWhole;
   private final Semaphore wake = new Semaphore(0);
   private final AtomicLong doubts = new AtomicLong();
+  private final KnownMoves known = new KnownMoves();
   private final Thread thread;
   private volatile Optional<Duty> duty = Optional.empty();
   private volatile Optional<Counted> last = Optional.empty();
 
-  /**
-   * The order to count.
-   *
-   * @param members all nodes of the cluster
-   */
-  public record Duty(List<Member> members, Census.Basis basis) {
-    public Duty {
-      members = List.copyOf(members);
-    }
-  }
+  /** The order to count. */
+  public record Duty(ClusterMap map, Census.Basis basis) {}
 
   /**
    * @param doubts their number when the count began
@@ -54,7 +47,7 @@ public final class CensusTaker implements AutoCloseable {
   private record Counted(Census census, long doubts) {}
 
   /**
-   * @param unreadable receives the blobs without a sound copy
+   * @param unreadable receives the blobs that cannot be read
    * @param pauseIfWhole the least pause after a count that found nothing
    */
   public CensusTaker(
@@ -75,8 +68,8 @@ public final class CensusTaker implements AutoCloseable {
     thread.start();
   }
 
-  /** Sets the duty; a count on another basis is dropped. For one thread. */
-  public void assign(Optional<Duty> next) {
+  /** Sets the duty; a count on another basis is dropped. */
+  public synchronized void assign(Optional<Duty> next) {
     var before = duty;
     duty = next;
     if (!next.map(Duty::basis).equals(before.map(Duty::basis))) {
@@ -85,7 +78,7 @@ public final class CensusTaker implements AutoCloseable {
     }
   }
 
-  /** Says that a blob is damaged or missing, which ends a count that found nothing. */
+  /** Says that a blob is damaged or missing, which ends a count that found no trouble. */
   public void doubt() {
     doubts.incrementAndGet();
     if (latest().isEmpty()) {
@@ -95,8 +88,12 @@ public final class CensusTaker implements AutoCloseable {
 
   /** The last count; empty while nothing is known. */
   public Optional<Census> latest() {
-    return last.filter(counted -> counted.census.incomplete() > 0 || counted.doubts == doubts.get())
+    return last.filter(counted -> hasTrouble(counted.census) || counted.doubts == doubts.get())
         .map(Counted::census);
+  }
+
+  private static boolean hasTrouble(Census census) {
+    return census.estimated() || census.incomplete() > census.in(Holding.State.MOVING);
   }
 
   private void run() {
@@ -138,9 +135,33 @@ public final class CensusTaker implements AutoCloseable {
   private Optional<Census> count(Duty order) throws InterruptedException {
     // Damaged rows of a small store are known along with its blobs; the scrub finds the others.
     audit.glance();
-    var basis = Optional.of(order.basis());
-    return new Count(rows, nodes, order, () -> duty.map(Duty::basis).equals(basis), unreadable)
-        .take();
+    return new Count(rows, nodes, order, known, new Order(order.basis())).take();
+  }
+
+  private final class Order implements Count.Listener {
+    private final Census.Basis basis;
+
+    Order(Census.Basis basis) {
+      this.basis = basis;
+    }
+
+    @Override
+    public boolean isWanted() {
+      return duty.filter(now -> now.basis().equals(basis)).isPresent();
+    }
+
+    @Override
+    public void unreadable(String blobId) {
+      unreadable.accept(blobId);
+    }
+
+    /** A finished count says more, even an older one. */
+    @Override
+    public void estimated(Census census) {
+      if (latest().filter(counted -> !counted.estimated()).isEmpty()) {
+        last = Optional.of(new Counted(census, doubts.get()));
+      }
+    }
   }
 
   /** Stops counting; waits briefly for the current page. */

@@ -6,13 +6,12 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
-import coffer.node.storage.BlobId;
 import coffer.node.storage.replica.ChunkCalls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,11 +21,11 @@ import java.util.stream.IntStream;
 
 /**
  * The questions about copies between the nodes of a cluster, and this node's answers. Below {@link
- * #PATH}, with blob ids as lines of the body:
+ * #PATH}, with ids as lines of the body:
  *
  * <pre>
- * known           one byte for each blob: 0 absent, 1 sound, 2 damaged
- * verify/CHUNK    one byte: 1 if that chunk of the blob is sound
+ * known           the pieces of the blobs, as {@link NodeCopies.Held}
+ * verify/CHUNK    one byte: 1 if that chunk of the piece is sound
  * doubt/GROUP     nothing
  * </pre>
  *
@@ -61,28 +60,22 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
   }
 
   @Override
-  public CompletionStage<List<Copy>> copies(Member node, List<String> blobIds) {
+  public CompletionStage<Held> pieces(Member node, List<String> blobIds) {
     if (isSelf(node)) {
-      return own.copies(node, blobIds);
+      return own.pieces(node, blobIds);
     }
     return orEarlier(
-        call(node, KNOWN, blobIds).thenApply(answer -> decode(answer, blobIds.size())),
+        call(node, KNOWN, blobIds).thenApply(Held::decode),
         () ->
             chunks
                 .held(node, blobIds)
                 .thenApply(
                     held ->
-                        Arrays.stream(held)
-                            .mapToObj(count -> count > 0 ? Copy.SOUND : Copy.ABSENT)
-                            .toList()));
-  }
-
-  private static List<Copy> decode(byte[] answer, int count) {
-    if (answer.length != count) {
-      throw new PeerException(PeerException.Kind.UNKNOWN, 0, "an answer of the wrong length");
-    }
-    var values = Copy.values();
-    return IntStream.range(0, count).mapToObj(at -> values[answer[at]]).toList();
+                        IntStream.range(0, held.length)
+                            .filter(at -> held[at] > 0)
+                            .mapToObj(blobIds::get)
+                            .toList())
+                .thenApply(copies -> new Held(copies, Set.of(), false)));
   }
 
   @Override
@@ -93,15 +86,15 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
   }
 
   @Override
-  public CompletionStage<Boolean> verify(Member node, String blobId, int chunk) {
+  public CompletionStage<Boolean> verify(Member node, String pieceId, int chunk) {
     if (isSelf(node)) {
-      return own.verify(node, blobId, chunk);
+      return own.verify(node, pieceId, chunk);
     }
     return orEarlier(
-        call(node, VERIFY + chunk, List.of(blobId)).thenApply(answer -> answer[0] == 1),
+        call(node, VERIFY + chunk, List.of(pieceId)).thenApply(answer -> answer[0] == 1),
         () ->
             chunks
-                .readChecked(node, blobId, chunk)
+                .readChecked(node, pieceId, chunk)
                 .thenApply(bytes -> true)
                 .exceptionallyCompose(
                     failed ->
@@ -111,10 +104,10 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
   }
 
   @Override
-  public CompletionStage<Boolean> doubt(Member node, Scope scope, String blobId) {
+  public CompletionStage<Boolean> doubt(Member node, Scope scope, String pieceId) {
     return isSelf(node)
-        ? own.doubt(node, scope, blobId)
-        : call(node, DOUBT + scope.id(), List.of(blobId))
+        ? own.doubt(node, scope, pieceId)
+        : call(node, DOUBT + scope.id(), List.of(pieceId))
             .handle((answer, failed) -> failed == null);
   }
 
@@ -162,30 +155,17 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
     }
     var self = members.self();
     if (question.equals(KNOWN)) {
-      return own.copies(self, blobIds).thenApply(ClusterCopies::encode);
+      return own.pieces(self, blobIds).thenApply(Held::encode);
     }
-    var blobId = BlobId.parse(blobIds.getFirst()).hex();
+    var pieceId = PieceId.parse(blobIds.getFirst()).text();
     if (question.startsWith(VERIFY)) {
-      return own.verify(self, blobId, Integer.parseInt(question.substring(VERIFY.length())))
+      return own.verify(self, pieceId, Integer.parseInt(question.substring(VERIFY.length())))
           .thenApply(sound -> new byte[] {(byte) (sound ? 1 : 0)});
     }
     if (question.startsWith(DOUBT)) {
-      return own.doubt(self, Scope.parse(question.substring(DOUBT.length())), blobId)
+      return own.doubt(self, Scope.parse(question.substring(DOUBT.length())), pieceId)
           .thenApply(told -> new byte[0]);
     }
     throw new IllegalArgumentException("no such question");
-  }
-
-  private static byte[] encode(List<Copy> copies) {
-    var bytes = new byte[copies.size()];
-    for (int at = 0; at < bytes.length; at++) {
-      bytes[at] =
-          switch (copies.get(at)) {
-            case ABSENT -> 0;
-            case SOUND -> 1;
-            case DAMAGED -> 2;
-          };
-    }
-    return bytes;
   }
 }

@@ -3,86 +3,201 @@ package coffer.node.cluster.census;
 import coffer.node.index.GroupRows;
 import coffer.node.index.GroupRows.BlobRow;
 import coffer.node.index.GroupRows.Pages;
+import coffer.node.peer.partition.Digest;
 import coffer.node.peer.partition.IncompleteListException;
 import coffer.node.peer.placement.Partitions;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * One count of a group's blobs. It compares digests with the nodes, and looks at single blobs only
  * where these differ or a node has not told. It works half of the time at most. Blocks.
- *
- * @param wanted whether the duty still holds
- * @param unreadable receives the blobs without a sound copy
  */
-record Count(
-    GroupRows rows,
-    NodeCopies nodes,
-    CensusTaker.Duty duty,
-    BooleanSupplier wanted,
-    Consumer<String> unreadable) {
+final class Count {
+  /** Digests include garbage, so smaller partitions are counted exactly, from the list. */
+  static final int BULK_MIN = 64;
+
+  /** An estimate follows each time that so many more blobs have been looked at. */
+  static final int SAMPLE_BLOBS = 8192;
+
+  private final GroupRows rows;
+  private final NodeCopies nodes;
+  private final CensusTaker.Duty duty;
+  private final KnownMoves known;
+  private final Listener listener;
+  private final Scope scope;
+  private final Agreements agreements;
+
+  /** The partitions that need no walk, apart from the blobs that the nodes have named. */
+  private final Map<Integer, Tally> told = new HashMap<>();
+
+  private final Map<Integer, Tally> walked = new HashMap<>();
+  private long blobs;
+
+  /** The one who has ordered the count. */
+  interface Listener {
+    /** Whether the duty still holds. */
+    boolean isWanted();
+
+    /** Receives each blob that cannot be read, of those that were looked at. */
+    void unreadable(String blobId);
+
+    /** Receives estimates during a long count. */
+    void estimated(Census census);
+  }
+
+  Count(
+      GroupRows rows,
+      NodeCopies nodes,
+      CensusTaker.Duty duty,
+      KnownMoves known,
+      Listener listener) {
+    this.rows = rows;
+    this.nodes = nodes;
+    this.duty = duty;
+    this.known = known;
+    this.listener = listener;
+    scope = Scope.parse(rows.group());
+    agreements = new Agreements(scope, duty);
+  }
 
   /** Empty if the basis has changed meanwhile. */
   Optional<Census> take() throws InterruptedException {
-    var scope = Scope.parse(rows.group());
-    var silent = duty.basis().silent();
+    boolean ended;
     try {
-      var agreements = new Agreements(scope, duty);
-      var partitions = agreements.gather(nodes, rows::digests);
-      var walked = Set.copyOf(partitions);
-      var others = agreements.exceptions().filter(id -> !walked.contains(Partitions.of(id)));
-      return take(
-          List.of(rows.blobsAmong(others.toList()), rows.blobsIn(partitions)),
-          new Holders(nodes, scope, duty.members(), silent, agreements::of));
+      ended = byDigests();
     } catch (IncompleteListException building) {
-      return take(List.of(rows.blobs()), new Holders(nodes, scope, duty.members(), silent));
+      told.clear();
+      walked.clear();
+      ended = walk(rows.blobs(), new Holders(nodes, scope, duty.map(), silent()), walked, 0);
     }
+    return ended && listener.isWanted() ? Optional.of(census(1, false)) : Optional.empty();
   }
 
-  private Optional<Census> take(List<Pages<BlobRow>> walks, Holders holders)
-      throws InterruptedException {
-    var tally = new Tally();
-    for (var pages : walks) {
-      long start = System.nanoTime();
-      for (var page = pages.next(); page.isPresent(); page = pages.next()) {
-        add(page.get(), holders, tally);
-        if (!holders.basis().equals(duty.basis()) || !wanted.getAsBoolean()) {
-          return Optional.empty();
-        }
-        TimeUnit.NANOSECONDS.sleep(System.nanoTime() - start);
-        start = System.nanoTime();
+  private List<String> silent() {
+    return duty.basis().silent();
+  }
+
+  private boolean byDigests() throws InterruptedException {
+    known.begin(duty.basis());
+    var filled = agreements.gather(nodes, rows::digests);
+    var split = duty.map().layout(scope).map(_ -> rows.splitDigests());
+    var all = rows.digests();
+    blobs = all.stream().mapToLong(Digest::count).sum();
+    var exceptions = agreements.exceptions().collect(Collectors.groupingBy(Partitions::of));
+    var named = new ArrayList<String>();
+    var open = new ArrayList<Integer>();
+    for (int partition : filled) {
+      var its = exceptions.getOrDefault(partition, List.of());
+      var bulk =
+          split.isPresent()
+              ? inBulk(partition, split.get().get(partition), its)
+              : Optional.of(new Tally()).filter(_ -> agreements.isSettledByHash(partition));
+      if (bulk.isPresent()) {
+        named.addAll(its);
       }
+      bulk.or(() -> known.of(partition, agreements.mark(partition)))
+          .ifPresentOrElse(tally -> told.put(partition, tally), () -> open.add(partition));
     }
-    return Optional.of(tally.census(rows.group(), duty.basis()))
-        .filter(census -> wanted.getAsBoolean());
+    var holders = new Holders(nodes, scope, duty.map(), silent(), agreements::told);
+    long toWalk = open.stream().mapToLong(partition -> all.get(partition).count()).sum();
+    if (!walk(rows.blobsAmong(named), holders, told, 0)
+        || !walk(rows.blobsIn(open), holders, walked, toWalk)) {
+      return false;
+    }
+    for (var tallies : List.of(told, walked)) {
+      tallies.forEach((at, tally) -> known.note(at, agreements.mark(at), tally));
+    }
+    return true;
   }
 
-  private void add(List<BlobRow> blobs, Holders holders, Tally tally) throws InterruptedException {
-    var holdings = holders.of(blobs.stream().map(BlobRow::blobId).toList());
-    for (int at = 0; at < blobs.size(); at++) {
+  /** The blobs of a partition without the exceptions, if the agreements tell the state of all. */
+  private Optional<Tally> inBulk(int partition, GroupRows.Split split, List<String> named) {
+    long all = split.all().count();
+    var tally = new Tally();
+    for (var specimen : List.of(Specimens.codable(partition), Specimens.uncoded(partition))) {
+      boolean coded = PieceId.isCodable(specimen);
+      long count = coded ? split.codable().count() : all - split.codable().count();
+      if (count == 0) {
+        continue;
+      }
+      var holding = agreements.ofAllLike(specimen);
+      boolean whole = holding.filter(like -> like.state() == Holding.State.WHOLE).isPresent();
+      if (holding.isEmpty() || (!whole && all < BULK_MIN)) {
+        return Optional.empty();
+      }
+      tally.add(
+          holding.get(),
+          count - named.stream().filter(id -> PieceId.isCodable(id) == coded).count());
+    }
+    return Optional.of(tally);
+  }
+
+  /**
+   * @param expected the number of blobs, for estimates; 0 for none
+   * @return false if the basis has changed
+   */
+  private boolean walk(
+      Pages<BlobRow> pages, Holders holders, Map<Integer, Tally> into, long expected)
+      throws InterruptedException {
+    long seen = 0;
+    long start = System.nanoTime();
+    for (var page = pages.next(); page.isPresent(); page = pages.next()) {
+      add(page.get(), holders, into);
+      if (!holders.silent().equals(Set.copyOf(silent())) || !listener.isWanted()) {
+        return false;
+      }
+      seen += page.get().size();
+      if (seen < expected && seen % SAMPLE_BLOBS < page.get().size() && seen >= SAMPLE_BLOBS) {
+        listener.estimated(census((double) expected / (double) seen, true));
+      }
+      TimeUnit.NANOSECONDS.sleep(System.nanoTime() - start);
+      start = System.nanoTime();
+    }
+    return true;
+  }
+
+  private void add(List<BlobRow> page, Holders holders, Map<Integer, Tally> into)
+      throws InterruptedException {
+    var holdings = holders.of(page.stream().map(BlobRow::blobId).toList());
+    for (int at = 0; at < page.size(); at++) {
+      var blob = page.get(at);
       var holding = holdings.get(at);
-      if (holding.state() != Holding.State.WHOLE && isNeeded(blobs.get(at), holding)) {
-        tally.add(holding);
-        if (holding.sound().isEmpty()) {
-          unreadable.accept(blobs.get(at).blobId());
+      if (holding.state() != Holding.State.WHOLE && isNeeded(blob, holding)) {
+        into.computeIfAbsent(Partitions.of(blob.blobId()), _ -> new Tally()).add(holding, 1);
+        if (!holding.state().isReadable()) {
+          listener.unreadable(blob.blobId());
         }
       }
     }
   }
 
   /**
-   * Its object may have been deleted since the page was read. That does not explain a blob which
-   * only the silent nodes lack, and there are too many of these to read their rows.
+   * Its object may have been deleted since the page was read. That does not explain a blob which is
+   * moving, or which only absent nodes and drives lack, and there are too many of these to read
+   * their rows.
    */
   private boolean isNeeded(BlobRow blob, Holding holding) {
-    var silent = duty.basis().silent();
-    return (!holding.sound().isEmpty()
-            && holding.lacking().stream().allMatch(node -> silent.contains(node.nodeId())))
+    return holding.state() == Holding.State.MOVING
+        || (holding.state().isReadable()
+            && holding.lacking().stream().allMatch(slot -> duty.basis().hasGap(slot.nodeId())))
         || rows.soundlyRefersTo(blob);
+  }
+
+  private Census census(double walkedFactor, boolean estimated) {
+    var sum = new Tally();
+    walked.values().forEach(tally -> sum.add(tally, 1));
+    var all = new Tally();
+    all.add(sum, walkedFactor);
+    told.values().forEach(tally -> all.add(tally, 1));
+    return all.census(rows.group(), duty.basis(), blobs, estimated);
   }
 }

@@ -1,25 +1,28 @@
 package coffer.node.cluster.census;
 
-import coffer.node.cluster.census.NodeCopies.Copy;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Slot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Function;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
- * One search for the copies of a group's blobs. It asks the nodes that should have a blob, and the
- * others only if one of these has none. A node that fails to answer is not asked again. Blocks; for
+ * One search for the pieces of a group's blobs. It asks the nodes that should have a piece, and the
+ * others only if the blob lacks one. A node that fails to answer is not asked again. Blocks; for
  * one thread.
  */
 public final class Holders {
@@ -31,40 +34,42 @@ public final class Holders {
 
   private final NodeCopies nodes;
   private final Scope scope;
+  private final ClusterMap map;
+  private final Verdict verdict;
   private final List<Member> members;
   private final Set<String> silent;
-  private final Function<Member, Agreement> agreements;
+  private final Set<String> withAbsentDrives = new HashSet<>();
+  private final Told told;
+
+  /** What the nodes need not be asked; see {@link Agreements#told}. */
+  @FunctionalInterface
+  interface Told {
+    Optional<List<Slot>> of(Member node, String blobId, List<Slot> slots);
+  }
 
   /**
-   * @param members all nodes of the cluster
    * @param silent ids of the nodes that are known not to answer
    */
-  public Holders(NodeCopies nodes, Scope scope, List<Member> members, Collection<String> silent) {
-    this(nodes, scope, members, silent, node -> Agreement.NONE);
+  public Holders(NodeCopies nodes, Scope scope, ClusterMap map, Collection<String> silent) {
+    this(nodes, scope, map, silent, (_, _, _) -> Optional.empty());
   }
 
-  /**
-   * @param agreements a node is not asked for the blobs that its agreement covers
-   */
-  Holders(
-      NodeCopies nodes,
-      Scope scope,
-      List<Member> members,
-      Collection<String> silent,
-      Function<Member, Agreement> agreements) {
-    this.agreements = agreements;
+  Holders(NodeCopies nodes, Scope scope, ClusterMap map, Collection<String> silent, Told told) {
+    this.told = told;
     this.nodes = nodes;
     this.scope = scope;
-    this.members = scope.among(members);
+    this.map = map;
     this.silent = new HashSet<>(silent);
+    members = scope.among(map.members());
+    verdict = new Verdict(map, scope);
   }
 
-  /** The nodes, and which of them have not answered so far. */
-  public Census.Basis basis() {
-    return Census.Basis.of(members, id -> !silent.contains(id));
+  /** Ids of the nodes that have not answered so far. */
+  Set<String> silent() {
+    return Set.copyOf(silent);
   }
 
-  /** The copies of each blob, in the same order. */
+  /** The pieces of each blob, in the same order. */
   public List<Holding> of(List<String> blobIds) throws InterruptedException {
     var found = new ArrayList<Holding>();
     for (int from = 0; from < blobIds.size(); from += BLOBS_MAX) {
@@ -74,90 +79,114 @@ public final class Holders {
   }
 
   /** What has been found of one blob. */
-  private record Search(
-      String blobId, List<Member> targets, List<Member> sound, List<Member> damaged) {}
+  private final class Search {
+    final String blobId;
+    final List<Slot> slots;
+    final Set<String> seen = new HashSet<>();
+    final Set<Slot> sound = new LinkedHashSet<>();
+    final Set<Slot> damaged = new LinkedHashSet<>();
 
-  private List<Holding> batch(List<String> blobIds) throws InterruptedException {
-    var all =
-        blobIds.stream()
-            .map(
-                blobId ->
-                    new Search(
-                        blobId,
-                        Placement.targets(scope, blobId, members),
-                        new ArrayList<>(),
-                        new ArrayList<>()))
-            .toList();
-    for (var node : members) {
-      learn(node, all.stream().filter(blob -> blob.targets.contains(node)).toList());
+    Search(String blobId) {
+      this.blobId = blobId;
+      slots = map.slots(scope, blobId);
     }
-    int wanted = Placement.copiesWanted(scope, members);
-    var lacking = all.stream().filter(blob -> blob.sound.size() < wanted).toList();
-    for (var node : members) {
-      learn(node, lacking.stream().filter(blob -> !blob.targets.contains(node)).toList());
+
+    Holding holding(boolean unasked) {
+      var good = sound.stream().filter(slot -> !damaged.contains(slot)).toList();
+      return new Holding(
+          slots, good, List.copyOf(damaged), verdict.of(blobId, slots, good, unasked));
     }
-    // A copy that moved between the two rounds, from another node to a target, was seen in neither.
-    // And an agreement does not know of a blob that was written after it.
-    var none = lacking.stream().filter(blob -> blob.sound.isEmpty()).toList();
-    for (var node : members) {
-      ask(
-          node,
-          none.stream()
-              .filter(
-                  blob -> blob.targets.contains(node) || agreements.apply(node).covers(blob.blobId))
-              .filter(blob -> !blob.damaged.contains(node))
-              .toList());
+
+    boolean lacksRedundancy() {
+      return !holding(false).state().hasFullRedundancy();
     }
-    boolean unasked = anyUnasked();
-    return all.stream()
-        .map(blob -> new Holding(blob.targets, wanted, blob.sound, blob.damaged, unasked))
-        .toList();
+
+    /**
+     * A piece that moved between two questions may have been seen in neither, and so may a blob
+     * that was converted. And an agreement does not know of a blob that was written after it.
+     */
+    boolean needsSecondLook() {
+      return !holding(false).state().isReadable() || Form.of(List.copyOf(sound)).size() > 1;
+    }
   }
 
-  private void learn(Member node, List<Search> blobs) throws InterruptedException {
-    var agreement = agreements.apply(node);
-    var open = new ArrayList<Search>();
-    for (var blob : blobs) {
-      if (!agreement.covers(blob.blobId)) {
-        open.add(blob);
-      } else if (blob.targets.contains(node)) {
-        blob.sound.add(node);
-      }
+  private List<Holding> batch(List<String> blobIds) throws InterruptedException {
+    var all = blobIds.stream().map(Search::new).toList();
+    var open = learn(all, (blob, node) -> has(blob.slots, node));
+    if (map.code(scope).isPresent()) {
+      open = learn(open, (blob, node) -> has(map.copies(scope, blob.blobId), node));
     }
-    ask(node, open);
+    var doubtful = learn(open, (_, _) -> true).stream().filter(Search::needsSecondLook).toList();
+    for (var node : members) {
+      ask(node, doubtful);
+    }
+    boolean unasked = anyUnasked();
+    return all.stream().map(blob -> blob.holding(unasked)).toList();
+  }
+
+  private static boolean has(List<Slot> slots, Member node) {
+    return slots.stream().anyMatch(slot -> slot.nodeId().equals(node.nodeId()));
+  }
+
+  /** Looks at further nodes; returns the blobs that still lack something. */
+  private List<Search> learn(List<Search> blobs, BiPredicate<Search, Member> where)
+      throws InterruptedException {
+    for (var node : members) {
+      var untold = new ArrayList<Search>();
+      for (var blob : blobs) {
+        if (where.test(blob, node) && blob.seen.add(node.nodeId())) {
+          told.of(node, blob.blobId, blob.slots)
+              .ifPresentOrElse(blob.sound::addAll, () -> untold.add(blob));
+        }
+      }
+      ask(node, untold);
+    }
+    return blobs.stream().filter(Search::lacksRedundancy).toList();
   }
 
   private void ask(Member node, List<Search> blobs) throws InterruptedException {
     if (blobs.isEmpty()) {
       return;
     }
-    var blobIds = blobs.stream().map(Search::blobId).toList();
-    var copies = answer(node, () -> nodes.copies(node, blobIds)).orElse(List.of());
-    for (int at = 0; at < copies.size(); at++) {
-      if (copies.get(at) == Copy.SOUND) {
-        blobs.get(at).sound.add(node);
-      } else if (copies.get(at) == Copy.DAMAGED) {
-        blobs.get(at).damaged.add(node);
-      }
+    // Two versions of an object may share a blob.
+    var byId = new HashMap<String, List<Search>>();
+    blobs.forEach(blob -> byId.computeIfAbsent(blob.blobId, _ -> new ArrayList<>()).add(blob));
+    var answer = answer(node, () -> nodes.pieces(node, List.copyOf(byId.keySet())));
+    if (answer.isEmpty()) {
+      return;
+    }
+    if (answer.get().drivesAbsent()) {
+      withAbsentDrives.add(node.nodeId());
+    }
+    for (var text : answer.get().pieces()) {
+      var slot = new Slot(PieceId.parse(text), node.nodeId());
+      boolean damaged = answer.get().damaged().contains(text);
+      byId.getOrDefault(slot.piece().blobId(), List.of())
+          .forEach(blob -> (damaged ? blob.damaged : blob.sound).add(slot));
     }
   }
 
-  /** Whether a node that may have a copy has not answered. */
+  /** Whether a node or a drive that may have a piece has not answered. */
   public boolean anyUnasked() {
-    return members.stream()
-        .anyMatch(node -> node.state() != Member.State.JOINING && silent.contains(node.nodeId()));
+    return !withAbsentDrives.isEmpty()
+        || members.stream()
+            .anyMatch(
+                node -> node.state() != Member.State.JOINING && silent.contains(node.nodeId()));
   }
 
   /** As {@link NodeCopies#verify}; empty if the node does not answer. */
-  public Optional<Boolean> verify(Member node, String blobId, int chunk)
-      throws InterruptedException {
-    return answer(node, () -> nodes.verify(node, blobId, chunk));
+  public Optional<Boolean> verify(Slot piece, int chunk) throws InterruptedException {
+    var node = map.member(piece.nodeId()).orElseThrow();
+    return answer(node, () -> nodes.verify(node, piece.piece().text(), chunk));
   }
 
-  /** Has the nodes look at their copies of the blob. */
-  public void tell(String blobId, List<Member> doubted) throws InterruptedException {
-    for (var node : doubted) {
-      answer(node, () -> nodes.doubt(node, scope, blobId));
+  /** Has the nodes look at these pieces of theirs. */
+  public void tell(List<Slot> doubted) throws InterruptedException {
+    for (var slot : doubted) {
+      var node = map.member(slot.nodeId());
+      if (node.isPresent()) {
+        answer(node.get(), () -> nodes.doubt(node.get(), scope, slot.piece().text()));
+      }
     }
   }
 

@@ -1,51 +1,50 @@
 package coffer.node.cluster.census;
 
-import coffer.node.peer.Member;
+import coffer.node.peer.placement.Slot;
 import java.util.List;
 
 /**
- * The copies of one blob, as the nodes have reported them. Pure.
+ * The pieces of one blob, as the nodes have reported them.
  *
- * @param targets the nodes that should have a copy
- * @param wanted the number of copies that it should have; more than the targets while nodes join
- * @param sound the nodes that answer and have a complete copy without known damage
- * @param damaged the nodes that answer and have a damaged copy
- * @param unasked whether a node that may have a copy does not answer
+ * @param slots the pieces that it should have, and their nodes
+ * @param sound the complete pieces without known damage, on nodes that answer
+ * @param state see {@link Verdict}
  */
-public record Holding(
-    List<Member> targets, int wanted, List<Member> sound, List<Member> damaged, boolean unasked) {
+public record Holding(List<Slot> slots, List<Slot> sound, List<Slot> damaged, State state) {
 
   /** The states of a blob, from good to bad. */
   public enum State {
     WHOLE,
-    /** It has enough copies, but not all on the nodes that should have them. */
+    /** It waits for a move or a conversion, and is safe meanwhile. */
+    MOVING,
+    /** It has enough pieces, but they may share more nodes or zones than they should. */
     MISPLACED,
-    /** It can be read, from fewer copies than it should have. */
+    /** It can be read, and has fewer spare pieces than it should. */
     DEGRADED,
-    /** It cannot be read until a node is back. */
+    /** It can be read, and has no spare piece although it should. */
+    AT_RISK,
+    /** It cannot be read until a node or a drive is back. */
     UNAVAILABLE,
-    /** All nodes answer, and none has a sound copy. */
-    LOST
+    /** All nodes and drives answer, and their sound pieces do not make up the blob. */
+    LOST;
+
+    public boolean isReadable() {
+      return this != UNAVAILABLE && this != LOST;
+    }
+
+    boolean hasFullRedundancy() {
+      return this == WHOLE || this == MOVING;
+    }
   }
 
   public Holding {
-    targets = List.copyOf(targets);
+    slots = List.copyOf(slots);
     sound = List.copyOf(sound);
     damaged = List.copyOf(damaged);
   }
 
-  public State state() {
-    if (sound.isEmpty()) {
-      return unasked ? State.UNAVAILABLE : State.LOST;
-    }
-    if (sound.size() < wanted) {
-      return State.DEGRADED;
-    }
-    return lacking().isEmpty() ? State.WHOLE : State.MISPLACED;
-  }
-
-  /** The targets without a sound copy. */
-  public List<Member> lacking() {
-    return targets.stream().filter(target -> !sound.contains(target)).toList();
+  /** The slots without a sound piece. */
+  public List<Slot> lacking() {
+    return slots.stream().filter(slot -> !sound.contains(slot)).toList();
   }
 }

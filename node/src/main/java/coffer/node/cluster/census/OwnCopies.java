@@ -2,6 +2,7 @@ package coffer.node.cluster.census;
 
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
+import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.disk.LocalBlobs;
@@ -9,9 +10,9 @@ import coffer.node.storage.repair.LocalCopies;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 
-/** The answers of this node about its copies, whichever node is named. */
+/** The answers of this node about its pieces, whichever node is named. */
 public record OwnCopies(LocalBlobs local, LocalCopies known, OwnShare share) implements NodeCopies {
   @Override
   public CompletionStage<Agreement> agreement(Member node, ShareQuestion question) {
@@ -19,27 +20,24 @@ public record OwnCopies(LocalBlobs local, LocalCopies known, OwnShare share) imp
   }
 
   @Override
-  public CompletionStage<List<Copy>> copies(Member node, List<String> blobIds) {
+  public CompletionStage<Held> pieces(Member node, List<String> blobIds) {
+    boolean absentBefore = local.drivesAbsent() > 0;
     return local
-        .held(blobIds)
+        .pieces(blobIds)
         .thenApply(
-            held ->
-                IntStream.range(0, held.length)
-                    .mapToObj(at -> copy(blobIds.get(at), held[at]))
-                    .toList());
-  }
-
-  private Copy copy(String blobId, int chunks) {
-    if (chunks == 0) {
-      return Copy.ABSENT;
-    }
-    return known.damaged().contains(blobId) ? Copy.DAMAGED : Copy.SOUND;
+            held -> {
+              var pieces = held.stream().map(HeldBlob::blobId).toList();
+              return new Held(
+                  pieces,
+                  pieces.stream().filter(known.damaged()::contains).collect(Collectors.toSet()),
+                  absentBefore || local.drivesAbsent() > 0);
+            });
   }
 
   @Override
-  public CompletionStage<Boolean> verify(Member node, String blobId, int chunk) {
+  public CompletionStage<Boolean> verify(Member node, String pieceId, int chunk) {
     return local
-        .readVerified(blobId, chunk)
+        .readVerified(pieceId, chunk)
         .thenApply(bytes -> true)
         .exceptionallyCompose(
             failed ->
@@ -57,8 +55,8 @@ public record OwnCopies(LocalBlobs local, LocalCopies known, OwnShare share) imp
   }
 
   @Override
-  public CompletionStage<Boolean> doubt(Member node, Scope scope, String blobId) {
-    known.doubt(scope, blobId);
+  public CompletionStage<Boolean> doubt(Member node, Scope scope, String pieceId) {
+    known.doubt(scope, pieceId);
     return CompletableFuture.completedStage(true);
   }
 }

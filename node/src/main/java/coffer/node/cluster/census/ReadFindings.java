@@ -1,13 +1,13 @@
 package coffer.node.cluster.census;
 
-import coffer.node.peer.Members;
-import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.SuspectChunks;
 import coffer.node.storage.repair.LocalCopies;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * The blobs that reads, counts and checks on this node have found unreadable. The nodes that should
@@ -19,12 +19,12 @@ public final class ReadFindings implements SuspectChunks {
   private final Map<String, Integer> chunks = new ConcurrentHashMap<>();
   private final LocalCopies own;
   private final NodeCopies nodes;
-  private final Members members;
+  private final ClusterView view;
 
-  public ReadFindings(LocalCopies own, NodeCopies nodes, Members members) {
+  public ReadFindings(LocalCopies own, NodeCopies nodes, ClusterView view) {
     this.own = own;
     this.nodes = nodes;
-    this.members = members;
+    this.view = view;
   }
 
   @Override
@@ -41,11 +41,16 @@ public final class ReadFindings implements SuspectChunks {
   public void unreadable(Scope scope, String blobId, int chunk) {
     makeRoom();
     chunks.put(blobId, chunk);
-    Placement.targets(scope, blobId, members.all())
-        .forEach(node -> nodes.doubt(node, scope, blobId));
+    var map = view.map();
+    Stream.concat(map.slots(scope, blobId).stream(), map.copies(scope, blobId).stream())
+        .distinct()
+        .forEach(
+            slot ->
+                map.member(slot.nodeId())
+                    .ifPresent(node -> nodes.doubt(node, scope, slot.piece().text())));
   }
 
-  /** Reports a blob without a sound copy. */
+  /** Reports a blob that its sound pieces do not make up. */
   public void withoutCopy(String blobId) {
     makeRoom();
     chunks.putIfAbsent(blobId, ALL);

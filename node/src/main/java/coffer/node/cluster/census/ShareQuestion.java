@@ -14,14 +14,15 @@ import java.util.stream.Stream;
  * behind.
  *
  * <p>Encoded: flag audit (1 byte); count, high and low of each digest (8 bytes each); the scope's
- * id and the members as lines of UTF-8.
+ * id, the placement and the members as lines of UTF-8.
  *
+ * @param placement as {@link Census.Basis#placement()}
  * @param members as {@link Census.Basis#members}
  * @param digests of all the group's blobs, for each partition
  * @param audit whether the node first looks for files that have vanished
  */
 public record ShareQuestion(
-    Scope scope, List<String> members, List<Digest> digests, boolean audit) {
+    Scope scope, String placement, List<String> members, List<Digest> digests, boolean audit) {
   private static final int HEAD_BYTES = 1 + Partitions.COUNT * 3 * Long.BYTES;
 
   public ShareQuestion {
@@ -30,7 +31,9 @@ public record ShareQuestion(
   }
 
   byte[] encode() {
-    var text = (scope.id() + "\n" + String.join("\n", members)).getBytes(StandardCharsets.UTF_8);
+    var text =
+        (scope.id() + "\n" + placement + "\n" + String.join("\n", members))
+            .getBytes(StandardCharsets.UTF_8);
     var out = ByteBuffer.allocate(HEAD_BYTES + text.length).put((byte) (audit ? 1 : 0));
     digests.forEach(one -> out.putLong(one.count()).putLong(one.high()).putLong(one.low()));
     return out.put(text).array();
@@ -48,7 +51,14 @@ public record ShareQuestion(
             .limit(Partitions.COUNT)
             .toList();
     var lines = StandardCharsets.UTF_8.decode(in).toString().lines().toList();
+    if (lines.size() < 2) {
+      throw new IllegalArgumentException("a truncated question");
+    }
     return new ShareQuestion(
-        Scope.parse(lines.getFirst()), lines.subList(1, lines.size()), digests, audit);
+        Scope.parse(lines.getFirst()),
+        lines.get(1),
+        lines.subList(2, lines.size()),
+        digests,
+        audit);
   }
 }

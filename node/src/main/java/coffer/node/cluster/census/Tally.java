@@ -1,27 +1,43 @@
 package coffer.node.cluster.census;
 
+import coffer.node.cluster.census.Holding.State;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** The sums of a {@link Census} in progress. Pure; its memory depends on the nodes alone. */
 final class Tally {
-  private final Map<Holding.State, Long> blobs = new EnumMap<>(Holding.State.class);
+  private final Map<State, Long> states = new EnumMap<>(State.class);
   private final Map<String, Long> lacking = new HashMap<>();
 
-  void add(Holding blob) {
-    blobs.merge(blob.state(), 1L, Long::sum);
-    blob.lacking().forEach(node -> lacking.merge(node.nodeId(), 1L, Long::sum));
+  /** Counts so many blobs that are held alike. */
+  void add(Holding blob, long times) {
+    if (times > 0 && blob.state() != State.WHOLE) {
+      states.merge(blob.state(), times, Long::sum);
+      blob.lacking().forEach(slot -> lacking.merge(slot.nodeId(), times, Long::sum));
+    }
   }
 
-  Census census(String group, Census.Basis basis) {
-    return new Census(
-        group,
-        basis,
-        blobs.getOrDefault(Holding.State.MISPLACED, 0L),
-        blobs.getOrDefault(Holding.State.DEGRADED, 0L),
-        blobs.getOrDefault(Holding.State.UNAVAILABLE, 0L),
-        blobs.getOrDefault(Holding.State.LOST, 0L),
-        lacking);
+  /**
+   * @param factor by which a sample is extrapolated; unreadable blobs never are
+   */
+  void add(Tally other, double factor) {
+    other.states.forEach(
+        (state, blobs) ->
+            states.merge(
+                state,
+                state.isReadable() ? Math.round((double) blobs * factor) : blobs,
+                Long::sum));
+    other.lacking.forEach(
+        (node, pieces) -> lacking.merge(node, Math.round((double) pieces * factor), Long::sum));
+  }
+
+  boolean isOnlyMoving() {
+    return states.keySet().equals(Set.of(State.MOVING));
+  }
+
+  Census census(String group, Census.Basis basis, long blobs, boolean estimated) {
+    return new Census(group, basis, blobs, states, lacking, estimated);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The counting of blobs by the copies that really exist. It only looks: repair is in {@link
+ * The counting of blobs by the pieces that really exist. It only looks: repair is in {@link
  * coffer.node.storage.repair}. Begin with {@link coffer.node.cluster.census.Census}.
  */
 @NullMarked

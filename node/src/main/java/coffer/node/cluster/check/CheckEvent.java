@@ -39,11 +39,11 @@ public sealed interface CheckEvent {
 
   /** Why an object cannot be read, the least bad first. */
   enum Cause {
-    /** Nodes that may have its data do not answer. */
+    /** Nodes or drives that may have its data do not answer. */
     UNAVAILABLE,
     /** Its rows in the index are damaged. */
     DAMAGED,
-    /** No node has a sound copy of its data. */
+    /** What is sound of its data does not make it up. */
     LOST
   }
 

@@ -7,13 +7,11 @@ import coffer.node.cluster.check.CheckEvent.Cause;
 import coffer.node.index.GroupRows;
 import coffer.node.index.GroupRows.BlobRow;
 import coffer.node.index.VersionBlobs;
-import coffer.node.peer.Member;
+import coffer.node.peer.placement.Slot;
 import coffer.node.storage.BlobStore;
-import coffer.node.storage.disk.ChunkLayout;
 import coffer.store.bucket.Bucket;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -119,40 +117,33 @@ final class GroupCheck {
 
   private Optional<Cause> cause(BlobRow blob, Holding holding)
       throws IOException, InterruptedException {
-    boolean readable = question.deep() ? read(blob, holding) : !holding.sound().isEmpty();
+    boolean readable = question.deep() ? read(blob, holding) : holding.state().isReadable();
     // Its object may have been deleted since the page was read.
     if (readable || !rows.refersTo(blob)) {
       return Optional.empty();
     }
-    holders.tell(blob.blobId(), holding.lacking());
+    holders.tell(holding.lacking());
     return Optional.of(holders.anyUnasked() ? Cause.UNAVAILABLE : Cause.LOST);
   }
 
-  /** Reads all copies, and tells the nodes whose copy is not what they thought. */
+  /** Reads all pieces, and tells the nodes whose piece is not what they thought. */
   private boolean read(BlobRow blob, Holding known) throws IOException, InterruptedException {
-    var copies = Stream.concat(known.sound().stream(), known.damaged().stream()).toList();
-    var bad = new HashSet<Member>();
-    boolean readable = !copies.isEmpty();
-    for (int chunk = 0; readable && chunk < ChunkLayout.chunksFor(blob.storedBytes()); chunk++) {
-      readable = false;
-      for (var node : copies) {
-        var sound = holders.verify(node, blob.blobId(), chunk);
-        readable |= sound.orElse(false);
-        if (!sound.orElse(true)) {
-          bad.add(node);
-        }
-      }
+    var pieces = Stream.concat(known.sound().stream(), known.damaged().stream()).toList();
+    var reads = new PieceReads(pieces, blob.storedBytes());
+    for (int chunk = 0; reads.isReadable() && chunk < reads.chunks(); chunk++) {
+      reads.read(chunk, holders::verify);
       long left = blob.storedBytes() - (long) chunk * BlobStore.CHUNK_BYTES;
-      bytes += Math.min(left, BlobStore.CHUNK_BYTES);
+      bytes += pieces.isEmpty() ? 0 : Math.min(left, BlobStore.CHUNK_BYTES);
       reportIfDue();
     }
+    // Repair knows the slots that a moving blob has yet to fill.
+    var lacking = known.state() == Holding.State.MOVING ? List.<Slot>of() : known.lacking();
     holders.tell(
-        blob.blobId(),
-        Stream.concat(copies.stream(), known.lacking().stream())
+        Stream.concat(pieces.stream(), lacking.stream())
             .distinct()
-            .filter(node -> bad.contains(node) == known.sound().contains(node))
+            .filter(piece -> reads.isBad(piece) == known.sound().contains(piece))
             .toList());
-    return readable;
+    return reads.isReadable();
   }
 
   private void reportIfDue() throws IOException {

@@ -5,10 +5,10 @@ import coffer.node.cluster.census.NodeCopies;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.GroupRows;
 import coffer.node.peer.Member;
-import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
@@ -37,7 +37,7 @@ public final class StoreCheck implements PeerHandler {
 
   private final List<GroupRows> groups;
   private final NodeCopies copies;
-  private final Members members;
+  private final ClusterView members;
   private final Optional<Peers> peers;
 
   /**
@@ -51,7 +51,7 @@ public final class StoreCheck implements PeerHandler {
    * @param groups this node's: the region, then its zone
    */
   public StoreCheck(
-      List<GroupRows> groups, NodeCopies copies, Members members, Optional<Peers> peers) {
+      List<GroupRows> groups, NodeCopies copies, ClusterView members, Optional<Peers> peers) {
     this.groups = List.copyOf(groups);
     this.copies = copies;
     this.members = members;
@@ -95,7 +95,7 @@ public final class StoreCheck implements PeerHandler {
                     .formatted(members.self().zone())));
       }
       for (var rows : own) {
-        var holders = new Holders(copies, Scope.parse(rows.group()), members.all(), List.of());
+        var holders = new Holders(copies, Scope.parse(rows.group()), members.map(), List.of());
         new GroupCheck(rows, holders, question, sink).run();
       }
     } catch (InterruptedException stopping) {

@@ -69,7 +69,7 @@ final class BackgroundWork implements AutoCloseable {
   }
 
   /** Never blocks. */
-  Background report(Optional<Activity> repair) {
+  Background report(Optional<Activity> repair, Optional<Activity> move) {
     var ofBlobs = blobs.progress();
     var ofRows = rows.progress();
     var slowest =
@@ -79,6 +79,7 @@ final class BackgroundWork implements AutoCloseable {
     return new Background(
         Stream.of(
                 repair,
+                move,
                 indexCopy(),
                 catalogueBuild(),
                 listBuild(),

@@ -85,12 +85,10 @@ public final class ClusterHealth implements NodeHealth {
   public ClusterHealth(Parts parts) {
     this.parts = parts;
     var index = parts.index();
-    var members = index.members().orElseThrow();
-    var own = new OwnCopies(parts.disk(), parts.healing().copies(), new OwnShare(index, members));
+    var members = index.view();
+    var own = new OwnCopies(parts.disk(), parts.healing().copies(), new OwnShare(index));
     copies = new ClusterCopies(own, members, parts.calls(), parts.chunks());
-    local =
-        new LocalHealth(
-            parts.settings(), index, own, copies, members, parts.quarantine(), CALL_PAUSE);
+    local = new LocalHealth(parts.settings(), index, own, copies, parts.quarantine(), CALL_PAUSE);
     var peers = new StoreCheck.Peers(parts.calls(), index::caughtUp);
     check = new StoreCheck(local.groups(), copies, members, Optional.of(peers));
     recent = new RecentReports(members);
@@ -210,7 +208,7 @@ public final class ClusterHealth implements NodeHealth {
   @Override
   public long missingCopies() {
     return parts.source().own().missingRuns()
-        + local.findings().censuses().stream().mapToLong(Census::onSilentNodes).sum();
+        + local.censuses().stream().mapToLong(Census::onSilentNodes).sum();
   }
 
   @Override
@@ -220,7 +218,7 @@ public final class ClusterHealth implements NodeHealth {
 
   @Override
   public Background background() {
-    return work.report(repair);
+    return work.report(repair, local.move());
   }
 
   @Override

@@ -40,7 +40,8 @@ public final class HealthMetrics {
         () -> health.recent().map(HealthMetrics::conditions).orElse(NOT_ASKED_YET));
     metrics.gauge(
         "coffer_blobs",
-        "Blobs of the store that are degraded, unavailable or lost; absent while unknown.",
+        "Blobs of the store that are moving, degraded, at risk, unavailable or lost; absent while"
+            + " unknown.",
         "state",
         () -> health.recent().map(status -> blobs(status.blobs())).orElse(Map.of()));
     metrics.gauge(
@@ -63,8 +64,10 @@ public final class HealthMetrics {
       Stream.of(
               ConditionKind.BLOBS_LOST,
               ConditionKind.BLOBS_UNAVAILABLE,
+              ConditionKind.BLOBS_AT_RISK,
               ConditionKind.BLOBS_DEGRADED,
-              ConditionKind.BLOBS_MISPLACED)
+              ConditionKind.BLOBS_MISPLACED,
+              ConditionKind.BLOBS_MOVING)
           .forEach(kind -> series.remove(labels(kind.name(), kind.severity())));
     }
     status.conditions().forEach(one -> series.put(labels(one.name(), one.severity()), one.count()));
@@ -79,6 +82,8 @@ public final class HealthMetrics {
     var series = new HashMap<String, Long>();
     Optional.ofNullable(counts.degraded()).ifPresent(count -> series.put("degraded", count));
     Optional.ofNullable(counts.unavailable()).ifPresent(count -> series.put("unavailable", count));
+    Optional.ofNullable(counts.atRisk()).ifPresent(count -> series.put("at-risk", count));
+    Optional.ofNullable(counts.moving()).ifPresent(count -> series.put("moving", count));
     Optional.ofNullable(counts.lost()).ifPresent(count -> series.put("lost", count));
     return series;
   }

@@ -1,19 +1,24 @@
 package coffer.node.cluster.health;
 
+import coffer.node.cluster.census.Census;
 import coffer.node.cluster.census.CensusTaker;
+import coffer.node.cluster.census.Holding;
 import coffer.node.cluster.census.NodeCopies;
 import coffer.node.cluster.census.OwnCopies;
 import coffer.node.cluster.census.ReadFindings;
+import coffer.node.cluster.status.Activity;
 import coffer.node.cluster.status.Findings;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
-import coffer.node.peer.Members;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.CertificateState;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.storage.SuspectChunks;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.FreeSpace;
+import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.repair.LocalCopies;
 import java.io.IOException;
@@ -21,12 +26,14 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What a node finds out by itself: the state of its disk and rows, and its counts of blobs. */
 final class LocalHealth implements AutoCloseable {
   private final NodeSettings settings;
   private final IndexNode index;
   private final Optional<Disk> disk;
+  private final LocalBlobs blobs;
   private final LocalCopies copies;
   private final FreeSpace room;
   private final List<GroupRows> groups;
@@ -43,7 +50,6 @@ final class LocalHealth implements AutoCloseable {
       IndexNode index,
       OwnCopies own,
       NodeCopies nodes,
-      Members members,
       Quarantine quarantine,
       Duration recount) {
     this.quarantine = quarantine;
@@ -51,6 +57,7 @@ final class LocalHealth implements AutoCloseable {
     this.index = index;
     // Asking any other would open it: a node without S3 does so only for backups.
     disk = own.local() instanceof Disk opened ? Optional.of(opened) : Optional.empty();
+    blobs = own.local();
     copies = own.known();
     try {
       room = FreeSpace.of(settings.data());
@@ -58,7 +65,7 @@ final class LocalHealth implements AutoCloseable {
       throw new UncheckedIOException("cannot measure the disk of " + settings.data(), failed);
     }
     groups = GroupRows.of(index);
-    reads = new ReadFindings(copies, nodes, members);
+    reads = new ReadFindings(copies, nodes, index.view());
     takers =
         groups.stream()
             .map(rows -> new CensusTaker(rows, nodes, reads::withoutCopy, recount))
@@ -88,11 +95,32 @@ final class LocalHealth implements AutoCloseable {
 
   /** Never blocks. */
   Findings findings() {
+    return findings(index.view().map(), blobs.drivesAbsent(), censuses());
+  }
+
+  List<Census> censuses() {
+    return takers.stream().flatMap(taker -> taker.latest().stream()).toList();
+  }
+
+  /** The share of the counted blobs that is in place, while any is moving. */
+  Optional<Activity> move() {
+    var counted = censuses();
+    long moving = counted.stream().mapToLong(one -> one.in(Holding.State.MOVING)).sum();
+    long all = counted.stream().mapToLong(Census::blobs).sum();
+    long open = counted.stream().mapToLong(Census::incomplete).sum();
+    Integer percent = all < open || all == 0 ? null : (int) (100 * (all - open) / all);
+    return moving == 0
+        ? Optional.empty()
+        : Optional.of(new Activity(Activity.Kind.MOVE.label(), percent, null, null, null));
+  }
+
+  /** As {@link #findings()}, with what the caller has looked up already. */
+  Findings findings(ClusterMap map, int drivesAbsent, List<Census> censuses) {
     var damage = groups.stream().map(GroupRows::damage).toList();
     var swept = quarantine.state();
     return new Findings(
-        // A standalone node has no other copies: its census shows them as lost.
-        index.members().isPresent() ? copies.damaged().size() : 0,
+        // A standalone node with one drive has no other copies: its census shows them as lost.
+        index.members().isPresent() || !map.layouts().isEmpty() ? copies.damaged().size() : 0,
         !room.forChanges() || disk.filter(Disk::isFull).isPresent(),
         disk.filter(Disk::isRoomScarce).isPresent(),
         !index.writable(),
@@ -102,12 +130,18 @@ final class LocalHealth implements AutoCloseable {
         swept.blobs(),
         swept.paused(),
         settings.lifecycle().day().toMillis(),
-        takers.stream().flatMap(taker -> taker.latest().stream()).toList(),
+        censuses,
         settings
             .clients()
             .certificate()
             .map(OperatorCertificate::state)
-            .orElse(CertificateState.SOUND));
+            .orElse(CertificateState.SOUND),
+        groups.stream()
+            .map(GroupRows::group)
+            .collect(
+                Collectors.toMap(
+                    group -> group, group -> Census.Basis.placement(map, Scope.parse(group)))),
+        drivesAbsent);
   }
 
   @Override

@@ -1,6 +1,5 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.census.Census;
 import coffer.node.cluster.census.CensusTaker;
 import coffer.node.cluster.census.OwnCopies;
 import coffer.node.cluster.census.OwnShare;
@@ -13,11 +12,11 @@ import coffer.node.cluster.status.DiskRoom;
 import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.IndexNode;
-import coffer.node.peer.Member;
-import coffer.node.peer.Members;
+import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.pace.Pacing;
@@ -30,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -40,7 +40,7 @@ import java.util.concurrent.TimeUnit;
  * start, every hour and when a read fails, and scrubs them at most every day.
  */
 public final class StandaloneHealth implements NodeHealth {
-  private static final String ID = "self";
+  private static final String ID = AloneReport.ID;
   private static final Duration RECOUNT = Duration.ofHours(1);
   private static final Duration SCRUB_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.scrub.pause.ms", Duration.ofDays(1).toMillis()));
@@ -55,19 +55,13 @@ public final class StandaloneHealth implements NodeHealth {
   private final NodeSettings settings;
   private final IndexNode index;
   private final NodeClock time;
-  private final Alone members;
+  private final LocalBlobs disk;
+  private final AloneReport named = new AloneReport();
   private final LocalCopies copies;
   private final LocalHealth local;
   private final StoreCheck check;
   private final BackgroundWork work;
   private final OwnPace pace;
-
-  private record Alone(Member self) implements Members {
-    @Override
-    public List<Member> all() {
-      return List.of(self);
-    }
-  }
 
   /**
    * Starts watching, in the background.
@@ -86,11 +80,11 @@ public final class StandaloneHealth implements NodeHealth {
     this.settings = settings;
     this.index = index;
     this.time = time;
-    members = new Alone(new Member(ID, settings.zone(), "", 0, "", Member.State.ACTIVE, ""));
+    this.disk = disk;
     copies = new LocalCopies(disk, Optional.of(settings.data()));
-    var own = new OwnCopies(disk, copies, new OwnShare(index, members));
-    local = new LocalHealth(settings, index, own, own, members, quarantine, RECOUNT);
-    check = new StoreCheck(local.groups(), own, members, Optional.empty());
+    var own = new OwnCopies(disk, copies, new OwnShare(index));
+    local = new LocalHealth(settings, index, own, own, quarantine, RECOUNT);
+    check = new StoreCheck(local.groups(), own, index.view(), Optional.empty());
     work =
         new BackgroundWork(
             new BackgroundWork.Parts(
@@ -113,12 +107,17 @@ public final class StandaloneHealth implements NodeHealth {
           }
         });
     copies.start();
-    var duty = new CensusTaker.Duty(members.all(), Census.Basis.of(members.all(), id -> true));
-    for (var taker : local.takers()) {
-      taker.assign(Optional.of(duty));
-      taker.start();
-    }
+    assign(index.view().map(), disk.drivesAbsent());
+    local.takers().forEach(CensusTaker::start);
     work.start(SCRUB_PAUSE);
+  }
+
+  /** Counts anew if the layout or the drives have changed. */
+  private void assign(ClusterMap map, int drivesAbsent) {
+    for (var taker : local.takers()) {
+      var basis = AloneReport.basis(map, Scope.parse(taker.group()), drivesAbsent);
+      taker.assign(Optional.of(new CensusTaker.Duty(map, basis)));
+    }
   }
 
   private void recount() {
@@ -132,24 +131,29 @@ public final class StandaloneHealth implements NodeHealth {
 
   private CompletionStage<ClusterStatus> counted(int waits) {
     boolean doubts = copies.hasDoubts();
-    var own = own();
-    return waits == 0 || (own.compared() && !doubts)
-        ? CompletableFuture.completedStage(status(own))
+    var status = statusNow();
+    return waits == 0 || (status.blobs().lost() != null && !doubts)
+        ? CompletableFuture.completedStage(status)
         : CompletableFuture.supplyAsync(() -> waits - 1, AFTER_A_WAIT).thenCompose(this::counted);
   }
 
-  private ClusterStatus status(NodeStatus own) {
-    return ClusterStatus.of(store, members.all(), Map.of(ID, own));
+  private ClusterStatus statusNow() {
+    var map = index.view().map();
+    return ClusterStatus.of(store, new Reports(named.of(map), Map.of(ID, own(map)), Set.of()));
   }
 
-  private NodeStatus own() {
-    var findings = local.findings();
+  private NodeStatus own(ClusterMap map) {
+    int absent = disk.drivesAbsent();
+    assign(map, absent);
+    var censuses =
+        local.censuses().stream().flatMap(one -> named.of(one, map, absent).stream()).toList();
+    var findings = local.findings(map, absent, censuses);
     return new NodeStatus(
         ID,
-        findings.censuses().stream().mapToLong(Census::incomplete).sum(),
+        censuses.stream().mapToLong(one -> one.lacking().getOrDefault(ID, 0L)).sum(),
         0,
         0,
-        findings.censuses().size() == local.groups().size(),
+        censuses.stream().filter(one -> !one.estimated()).count() == local.groups().size(),
         work.scrubbed().map(Instant::toEpochMilli).orElse(0L),
         index.replicas().stream().map(StandaloneHealth::group).toList(),
         time.reading(),
@@ -173,7 +177,7 @@ public final class StandaloneHealth implements NodeHealth {
 
   @Override
   public Optional<ClusterStatus> recent() {
-    return Optional.of(status(own()));
+    return Optional.of(statusNow());
   }
 
   @Override
@@ -183,7 +187,7 @@ public final class StandaloneHealth implements NodeHealth {
 
   @Override
   public long missingCopies() {
-    return own().missingRuns();
+    return own(index.view().map()).missingRuns();
   }
 
   @Override
@@ -193,12 +197,13 @@ public final class StandaloneHealth implements NodeHealth {
 
   @Override
   public Background background() {
-    return work.report(Optional.empty());
+    return work.report(Optional.empty(), local.move());
   }
 
   @Override
   public CompletionStage<NodePace.All> pace(Question.Pace asked) {
-    var answer = pace.answer(StatusPage.place(members.self()), asked);
+    var answer =
+        pace.answer(StatusPage.place(named.of(index.view().map()).members().getFirst()), asked);
     return CompletableFuture.completedStage(new NodePace.All(List.of(answer)));
   }
 

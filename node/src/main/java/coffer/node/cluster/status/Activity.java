@@ -19,8 +19,10 @@ public record Activity(
 
   /** The kinds, in the order in which they are shown. */
   public enum Kind {
-    /** Fetching the copies that the node lacks. */
+    /** Fetching or rebuilding the pieces that the node lacks. */
     REPAIR,
+    /** Moving and converting the blobs of the groups that the node counts. */
+    MOVE,
     /** Fetching a group's rows from another replica. */
     INDEX_COPY,
     /** Building the catalogue of the node's blobs. */

@@ -2,16 +2,17 @@ package coffer.node.cluster.status;
 
 import coffer.node.cluster.census.Census;
 import coffer.node.cluster.census.CensusTaker;
+import coffer.node.cluster.census.Verdict;
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
-import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The choice of the groups whose blobs are counted, and of the node that does it. Nothing is
- * counted while all nodes of a group answer and have all their copies. Pure.
+ * counted while all nodes of a group answer and have all their pieces. Pure.
  */
 public final class CensusDuties {
   private CensusDuties() {}
@@ -19,14 +20,18 @@ public final class CensusDuties {
   /** The node's duty in the scope, if it has one. */
   public static Optional<CensusTaker.Duty> of(String nodeId, Scope scope, Reports reports) {
     return !whole(scope, reports) && counter(scope, reports).equals(Optional.of(nodeId))
-        ? Optional.of(new CensusTaker.Duty(reports.members(), basis(scope, reports)))
+        ? Optional.of(new CensusTaker.Duty(reports.map(), basis(scope, reports)))
         : Optional.empty();
   }
 
-  /** Whether the nodes' own comparisons show that every blob of the scope has all its copies. */
+  /** Whether the nodes' own comparisons show that every blob of the scope has all its pieces. */
   static boolean whole(Scope scope, Reports reports) {
-    return Placement.enoughTargets(scope, reports.members())
+    var map = reports.map();
+    return Verdict.hasEnoughSlots(map, scope)
+        && Verdict.nodesWithSlots(map, scope).allMatch(reports::answers)
+        && dissenters(scope, reports).isEmpty()
         && scope.among(reports.members()).stream()
+            .filter(node -> Verdict.needs(map, scope, node))
             .allMatch(
                 node ->
                     reports
@@ -35,8 +40,30 @@ public final class CensusDuties {
                         .isPresent());
   }
 
+  /** The nodes of the scope that answer, and go by another layout or other nodes that are out. */
+  static List<Member> dissenters(Scope scope, Reports reports) {
+    var placement = Census.Basis.placement(reports.map(), scope);
+    return scope.among(
+        reports.whose(
+            own ->
+                !placement.equals(
+                    Optional.ofNullable(own.findings())
+                        .map(found -> found.placements().get(scope.id()))
+                        .orElse(""))));
+  }
+
   static Census.Basis basis(Scope scope, Reports reports) {
-    return Census.Basis.of(scope.among(reports.members()), reports::answers);
+    return Census.Basis.of(
+        reports.map(),
+        scope,
+        reports::answers,
+        id ->
+            reports
+                .map()
+                .member(id)
+                .flatMap(reports::findings)
+                .map(Findings::drivesAbsent)
+                .orElse(0));
   }
 
   /** The node with the most complete rows, among those that can count. */

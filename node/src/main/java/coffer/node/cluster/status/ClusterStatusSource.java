@@ -81,6 +81,8 @@ public final class ClusterStatusSource implements PeerHandler {
 
   /** This node's report. Never blocks. */
   public NodeStatus own() {
+    // First, so that a comparison is never reported with a newer layout than its own.
+    var found = findings.get();
     var now = copies.get();
     return new NodeStatus(
         members.self().nodeId(),
@@ -94,7 +96,7 @@ public final class ClusterStatusSource implements PeerHandler {
         zoneMembers.getAsInt(),
         sealLost.getAsBoolean(),
         disk.get(),
-        findings.get().orElse(null),
+        found.orElse(null),
         background.get(),
         level.get().orElse(null),
         null);

@@ -16,8 +16,8 @@ public enum ConditionKind {
   ZONE_DOWN(Severity.ERROR, "Start the nodes of the zone, or restore their network connection."),
   BLOBS_UNAVAILABLE(
       Severity.ERROR,
-      "Start the nodes that are down, and keep their disks. \"coffer check --data DIR\" lists the"
-          + " objects."),
+      "Bring back the nodes and drives that are down, and do not erase them. \"coffer check --data"
+          + " DIR\" lists the objects."),
   INDEX_DAMAGED(
       Severity.ERROR,
       "Check the disk. \"coffer check --data DIR\" lists the objects: delete them, or restore the"
@@ -44,6 +44,10 @@ public enum ConditionKind {
       Severity.WARNING,
       "\"coffer drive list --data DIR\" on that node shows the cause. Add a drive, or cancel the"
           + " drain by adding this one again."),
+  BLOBS_AT_RISK(
+      Severity.WARNING,
+      "Bring back or replace the nodes and drives that are down, and stop no others. These blobs"
+          + " are repaired first."),
   BLOBS_DEGRADED(
       Severity.WARNING,
       "Running nodes with free space repair their copies automatically. Do not stop another node"
@@ -77,6 +81,9 @@ public enum ConditionKind {
       "Find out why it was not renewed. The node reloads the files automatically."),
   BLOBS_UNKNOWN(
       Severity.UNKNOWN, "Fix the other conditions, if there are any, and wait for the count."),
+  BLOBS_MOVING(
+      Severity.INFO,
+      "No action is needed: the nodes do this in the background if they have free space."),
   DISK_LOW(
       Severity.INFO, "Delete objects, enlarge the disk, or add drives or nodes before it is full."),
   DRIVES_FULL(

@@ -3,11 +3,12 @@ package coffer.node.cluster.status;
 import coffer.node.cluster.census.Census;
 import coffer.node.peer.tls.CertificateState;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a node has found out about its own disk and settings; part of its {@link NodeStatus}.
  *
- * @param damagedCopies number of its copies that are damaged now
+ * @param damagedCopies number of its copies and shards that are damaged now
  * @param diskFull whether it refuses new objects for lack of room
  * @param diskLow whether it soon will
  * @param logStopped whether a log takes no more writes until a restart
@@ -19,6 +20,8 @@ import java.util.List;
  * @param lifecycleDayMillis the length of a day in lifecycle rules
  * @param censuses of the groups whose blobs it counts
  * @param certificate of the operator's own; absent from earlier versions
+ * @param placements by group, what it places blobs by; see {@link Census.Basis#placement()}
+ * @param drivesAbsent number of its drives that may have pieces, and cannot be read
  */
 public record Findings(
     long damagedCopies,
@@ -32,10 +35,13 @@ public record Findings(
     boolean sweepPaused,
     long lifecycleDayMillis,
     List<Census> censuses,
-    CertificateState certificate) {
+    CertificateState certificate,
+    Map<String, String> placements,
+    int drivesAbsent) {
   public Findings {
     emptyGroups = List.copyOf(emptyGroups);
     censuses = List.copyOf(censuses);
     certificate = certificate == null ? CertificateState.SOUND : certificate;
+    placements = placements == null ? Map.of() : Map.copyOf(placements);
   }
 }

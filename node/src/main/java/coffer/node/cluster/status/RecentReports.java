@@ -1,7 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.peer.Member;
-import coffer.node.peer.Members;
+import coffer.node.peer.placement.ClusterView;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 
 /** The last answer or silence of each other node. Never blocks; safe for several threads. */
 public final class RecentReports {
-  private final Members members;
+  private final ClusterView members;
   private final Map<String, Optional<NodeStatus>> heard = new ConcurrentHashMap<>();
   private final Set<String> emptyGroups = ConcurrentHashMap.newKeySet();
 
-  public RecentReports(Members members) {
+  public RecentReports(ClusterView members) {
     this.members = members;
   }
 
@@ -73,6 +73,6 @@ public final class RecentReports {
             emptyGroups.remove(group);
           }
         });
-    return new Reports(members.all(), byNode, emptyGroups);
+    return new Reports(members.map(), byNode, emptyGroups);
   }
 }

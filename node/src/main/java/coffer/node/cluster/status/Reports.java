@@ -2,6 +2,7 @@ package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Scope;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,22 +20,30 @@ import java.util.stream.Stream;
 /**
  * What one node has heard from the nodes of its store: all that health is decided from. Pure.
  *
+ * @param map as that node knows it
  * @param byNode the reports by node id, of the nodes that answered
  * @param emptyGroups the groups that had no bucket when a node of them last answered
  */
-public record Reports(
-    List<Member> members, Map<String, NodeStatus> byNode, Set<String> emptyGroups) {
+public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String> emptyGroups) {
   /** Largest lag of a healthy replica, in entries, while writes continue. */
   static final long LAG_MAX = 1000;
 
   private static final int NAMES_MAX = 5;
 
   public Reports {
-    members = List.copyOf(members);
     var ofMembers = new HashMap<>(byNode);
-    ofMembers.keySet().retainAll(members.stream().map(Member::nodeId).toList());
+    ofMembers.keySet().retainAll(map.members().stream().map(Member::nodeId).toList());
     byNode = Map.copyOf(ofMembers);
     emptyGroups = Set.copyOf(emptyGroups);
+  }
+
+  /** The reports of a cluster without layouts. */
+  public Reports(List<Member> members, Map<String, NodeStatus> byNode, Set<String> emptyGroups) {
+    this(ClusterMap.hashed(members), byNode, emptyGroups);
+  }
+
+  public List<Member> members() {
+    return map.members();
   }
 
   boolean answers(String nodeId) {
@@ -52,16 +61,18 @@ public record Reports(
 
   /** The nodes that answer, and whose report matches. */
   List<Member> whose(Predicate<NodeStatus> matches) {
-    return members.stream().filter(member -> of(member).filter(matches).isPresent()).toList();
+    return members().stream().filter(member -> of(member).filter(matches).isPresent()).toList();
   }
 
   /** The nodes whose findings are known, and match. */
   List<Member> finding(Predicate<Findings> matches) {
-    return members.stream().filter(member -> findings(member).filter(matches).isPresent()).toList();
+    return members().stream()
+        .filter(member -> findings(member).filter(matches).isPresent())
+        .toList();
   }
 
   long sum(ToLongFunction<Findings> field) {
-    return members.stream().flatMap(member -> findings(member).stream()).mapToLong(field).sum();
+    return members().stream().flatMap(member -> findings(member).stream()).mapToLong(field).sum();
   }
 
   /** The feature level by the node that knows most; empty if only earlier releases answer. */
@@ -78,13 +89,13 @@ public record Reports(
   List<Scope> scopes() {
     return Stream.concat(
             Stream.<Scope>of(new Scope.Region()),
-            members.stream().map(Member::zone).distinct().sorted().map(Scope.Zone::new))
+            members().stream().map(Member::zone).distinct().sorted().map(Scope.Zone::new))
         .toList();
   }
 
   /** Whether no node of the scope answers. */
   boolean silent(Scope scope) {
-    return scope.among(members).stream().noneMatch(member -> answers(member.nodeId()));
+    return scope.among(members()).stream().noneMatch(member -> answers(member.nodeId()));
   }
 
   /** A node's replica of a group, as it reports it. */

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -83,8 +84,8 @@ final class StatusText {
 
   private static String totals(ClusterStatus status) {
     var line = "  blobs with too few replicas: ";
-    long under = status.underReplicated();
     var blobs = status.blobs();
+    long under = status.underReplicated() - Objects.requireNonNullElse(blobs.moving(), 0L);
     if (blobs.equals(BlobCounts.UNKNOWN) && status.conditions().isEmpty()) {
       // The node runs an earlier release.
       return line + under + "\n";

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.node.cluster.census.Holding.State;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Slot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,19 +33,30 @@ final class HoldersTest {
   private final List<Member> targets = Placement.targets(REGION, BLOB, members);
   private final Member spare =
       members.stream().filter(node -> !targets.contains(node)).findFirst().orElseThrow();
-  private final Map<Member, NodeCopies.Copy> copies = new HashMap<>();
+
+  /** Whether each copy is sound. */
+  private final Map<Member, Boolean> copies = new HashMap<>();
+
   private final Set<Member> down = new HashSet<>();
+  private final Set<Member> withAbsentDrive = new HashSet<>();
   private final List<Member> asked = new ArrayList<>();
   private Consumer<Member> onAsked = node -> {};
 
   private final class Nodes implements NodeCopies {
     @Override
-    public CompletionStage<List<Copy>> copies(Member node, List<String> blobIds) {
+    public CompletionStage<Held> pieces(Member node, List<String> blobIds) {
       asked.add(node);
       onAsked.accept(node);
       return down.contains(node)
           ? CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNKNOWN, 0, "down"))
-          : CompletableFuture.completedStage(List.of(copies.getOrDefault(node, Copy.ABSENT)));
+          : CompletableFuture.completedStage(Held.decode(held(node).encode()));
+    }
+
+    private Held held(Member node) {
+      return new Held(
+          copies.containsKey(node) ? List.of(BLOB) : List.of(),
+          copies.getOrDefault(node, true) ? Set.of() : Set.of(BLOB),
+          withAbsentDrive.contains(node));
     }
 
     @Override
@@ -58,48 +71,58 @@ final class HoldersTest {
   }
 
   private Holding holding() throws InterruptedException {
-    return new Holders(new Nodes(), REGION, members, List.of()).of(List.of(BLOB)).getFirst();
+    return new Holders(new Nodes(), REGION, ClusterMap.hashed(members), List.of())
+        .of(List.of(BLOB))
+        .getFirst();
   }
 
   @Test
   void wholeBlobIsAskedForAtItsTargetsAlone() throws InterruptedException {
-    targets.forEach(node -> copies.put(node, NodeCopies.Copy.SOUND));
+    targets.forEach(node -> copies.put(node, true));
     assertEquals(State.WHOLE, holding().state());
     assertEquals(Set.copyOf(targets), Set.copyOf(asked));
   }
 
   @Test
   void copyOfAStandInCounts() throws InterruptedException {
-    targets.forEach(node -> copies.put(node, NodeCopies.Copy.SOUND));
+    targets.forEach(node -> copies.put(node, true));
     down.add(targets.getFirst());
     assertEquals(State.DEGRADED, holding().state());
-    copies.put(spare, NodeCopies.Copy.SOUND);
+    copies.put(spare, true);
     assertEquals(State.MISPLACED, holding().state());
-    assertEquals(List.of(targets.getFirst()), holding().lacking());
+    assertEquals(
+        List.of(targets.getFirst().nodeId()),
+        holding().lacking().stream().map(Slot::nodeId).toList());
   }
 
   @Test
   void blobLacksTheCopyOfAJoiningReplacement() throws InterruptedException {
     var two = members.subList(0, 2);
-    two.forEach(node -> copies.put(node, NodeCopies.Copy.SOUND));
+    two.forEach(node -> copies.put(node, true));
     var leaving = members.get(2).in(Member.State.LEAVING);
     var joining = members.get(3).in(Member.State.JOINING);
     assertEquals(State.WHOLE, stateWith(two, leaving));
     assertEquals(State.DEGRADED, stateWith(two, joining));
     assertEquals(State.DEGRADED, stateWith(two, leaving, joining));
-    copies.put(leaving, NodeCopies.Copy.SOUND);
+    copies.put(leaving, true);
     assertEquals(State.WHOLE, stateWith(two, leaving, joining));
   }
 
   private State stateWith(List<Member> active, Member... others) throws InterruptedException {
     var all = Stream.concat(active.stream(), Stream.of(others)).toList();
-    return new Holders(new Nodes(), REGION, all, List.of()).of(List.of(BLOB)).getFirst().state();
+    return new Holders(new Nodes(), REGION, ClusterMap.hashed(all), List.of())
+        .of(List.of(BLOB))
+        .getFirst()
+        .state();
   }
 
   @Test
-  void blobIsLostOnlyIfEveryNodeAnswers() throws InterruptedException {
-    copies.put(targets.getFirst(), NodeCopies.Copy.DAMAGED);
+  void blobIsLostOnlyIfEveryNodeAndDriveAnswers() throws InterruptedException {
+    copies.put(targets.getFirst(), false);
     assertEquals(State.LOST, holding().state());
+    withAbsentDrive.add(spare);
+    assertEquals(State.UNAVAILABLE, holding().state());
+    withAbsentDrive.clear();
     down.add(spare);
     assertEquals(State.UNAVAILABLE, holding().state());
   }
@@ -109,7 +132,7 @@ final class HoldersTest {
     onAsked =
         node -> {
           if (node.equals(spare)) {
-            targets.forEach(target -> copies.put(target, NodeCopies.Copy.SOUND));
+            targets.forEach(target -> copies.put(target, true));
           }
         };
     assertEquals(State.WHOLE, holding().state());

@@ -20,16 +20,18 @@ final class HealthMetricsTest {
 
   @Test
   void unknownIsNoZero() {
-    var partly = new BlobCounts(2L, null, null);
+    var partly = new BlobCounts(2L, null, null, null, null);
     assertEquals(Map.of("degraded", 2L), HealthMetrics.blobs(partly));
     assertFalse(HealthMetrics.conditions(status(partly)).containsKey(LOST));
-    assertEquals(0L, HealthMetrics.conditions(status(new BlobCounts(0L, 0L, 0L))).get(LOST));
+    assertEquals(
+        0L, HealthMetrics.conditions(status(new BlobCounts(0L, 0L, 0L, 0L, 0L))).get(LOST));
   }
 
   @Test
   void lossesOfOneGroupShowWhileAnotherIsUnknown() {
     var lost = new Condition("BLOBS_LOST", Condition.Severity.ERROR, 5, "", "");
-    var series = HealthMetrics.conditions(status(new BlobCounts(null, null, null), lost));
+    var series =
+        HealthMetrics.conditions(status(new BlobCounts(null, null, null, null, null), lost));
     assertEquals(5L, series.get(LOST));
   }
 }

@@ -34,7 +34,7 @@ final class ConditionsTest {
   void healthyClusterCountsNothing() {
     assertEquals(List.of(), cluster.conditions());
     assertTrue(cluster.status().healthy());
-    assertEquals(new BlobCounts(0L, 0L, 0L), cluster.status().blobs());
+    assertEquals(new BlobCounts(0L, 0L, 0L, 0L, 0L), cluster.status().blobs());
     assertEquals(List.of(), counters());
   }
 
@@ -149,13 +149,14 @@ final class ConditionsTest {
     cluster.node("c").down = true;
     cluster.counted(2, 0, 0, Map.of("c", 2L));
     assertEquals(Condition.Severity.WARNING, cluster.status().conditions().getFirst().severity());
-    assertEquals(new BlobCounts(2L, null, null), cluster.status().blobs(), "it may have got some");
+    assertEquals(
+        new BlobCounts(2L, null, null, 0L, 0L), cluster.status().blobs(), "it may have got some");
     cluster.emptyGroups.remove("zone/zc");
     assertEquals(Condition.Severity.ERROR, cluster.status().conditions().getFirst().severity());
     assertEquals(
         List.of("ZONE_DOWN 1", "NODES_DOWN 1", "BLOBS_DEGRADED 2", "BLOBS_UNKNOWN 1"),
         cluster.conditions());
-    assertEquals(new BlobCounts(2L, null, null), cluster.status().blobs());
+    assertEquals(new BlobCounts(2L, null, null, 0L, 0L), cluster.status().blobs());
   }
 
   @Test

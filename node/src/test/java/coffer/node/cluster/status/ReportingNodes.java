@@ -1,9 +1,12 @@
 package coffer.node.cluster.status;
 
 import coffer.node.cluster.census.Census;
+import coffer.node.cluster.census.Holding.State;
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.Levels;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.CertificateState;
 import coffer.node.runtime.clock.ClockReading;
@@ -13,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -24,6 +28,8 @@ final class ReportingNodes {
 
   final Map<String, Node> nodes = new TreeMap<>();
   final Set<String> emptyGroups = new HashSet<>(Set.of("zone/za", "zone/zb", "zone/zc"));
+  final Set<String> out = new HashSet<>();
+  final Map<Scope, Layout> layouts = new HashMap<>();
   List<String> voters = IDS;
   Levels levels = new Levels(3, Map.of("a", 3, "b", 3, "c", 3));
 
@@ -46,6 +52,10 @@ final class ReportingNodes {
     Duration day = Duration.ofDays(1);
     String leader = "a";
     List<Census> censuses = List.of();
+    int drivesAbsent;
+
+    /** Empty for that of the cluster. */
+    Optional<ClusterMap> map = Optional.empty();
   }
 
   ReportingNodes() {
@@ -56,9 +66,13 @@ final class ReportingNodes {
     return Objects.requireNonNull(nodes.get(id));
   }
 
-  Reports reports() {
+  ClusterMap map() {
     var members =
         IDS.stream().map(id -> new Member(id, "z" + id, "h", 1, id, node(id).state, id)).toList();
+    return new ClusterMap(members, out, layouts);
+  }
+
+  Reports reports() {
     var byNode = new HashMap<String, NodeStatus>();
     nodes.forEach(
         (id, node) -> {
@@ -66,7 +80,7 @@ final class ReportingNodes {
             byNode.put(id, report(id, node));
           }
         });
-    return new Reports(members, byNode, emptyGroups);
+    return new Reports(map(), byNode, emptyGroups);
   }
 
   private NodeStatus report(String id, Node node) {
@@ -87,7 +101,11 @@ final class ReportingNodes {
             node.sweepPaused,
             node.day.toMillis(),
             node.censuses,
-            node.certificate);
+            node.certificate,
+            Map.of(
+                "region",
+                Census.Basis.placement(node.map.orElseGet(this::map), new Scope.Region())),
+            node.drivesAbsent);
     return new NodeStatus(
         id,
         node.missing,
@@ -108,9 +126,15 @@ final class ReportingNodes {
 
   /** Lets {@code a} report a count of the region, of the nodes that answer now. */
   void counted(long degraded, long unavailable, long lost, Map<String, Long> lacking) {
+    counted(
+        Map.of(State.DEGRADED, degraded, State.UNAVAILABLE, unavailable, State.LOST, lost),
+        lacking,
+        false);
+  }
+
+  void counted(Map<State, Long> states, Map<String, Long> lacking, boolean estimated) {
     var basis = CensusDuties.basis(new Scope.Region(), reports());
-    node("a").censuses =
-        List.of(new Census("region", basis, 0, degraded, unavailable, lost, lacking));
+    node("a").censuses = List.of(new Census("region", basis, 100, states, lacking, estimated));
   }
 
   ClusterStatus status() {
