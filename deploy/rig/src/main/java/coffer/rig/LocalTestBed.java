@@ -3,6 +3,7 @@ package coffer.rig;
 import coffer.lab.cluster.LocalCluster;
 import coffer.lab.cluster.ProductCommand;
 import coffer.lab.cluster.Topology;
+import coffer.rig.fault.DriveFaults;
 import coffer.rig.fault.FaultKind;
 import coffer.rig.fault.FaultSchedule;
 import coffer.rig.fault.SeededFaultSchedule;
@@ -74,14 +75,7 @@ final class LocalTestBed {
       before = Optional.of(ProductCommand.of(older).small());
     }
     var kinds = FaultKind.of(options.faults());
-    var disks =
-        kinds.stream()
-            .anyMatch(
-                kind ->
-                    switch (kind) {
-                      case DISK_FULL, POWER_LOSS, POWER_LOSS_ALL, POWER_LOSS_AFTER_KILL -> true;
-                      default -> false;
-                    });
+    var disks = kinds.stream().anyMatch(FaultKind::usesImages);
     var folder = options.folder().resolve("cluster");
     if (kinds.contains(FaultKind.POWER_LOSS_AFTER_KILL)) {
       product =
@@ -90,12 +84,12 @@ final class LocalTestBed {
     }
     var size = Integer.getInteger("rig.disk-mib", 16384);
     return new LocalCluster.Settings(
-        new Topology(options.zones(), options.nodes()),
+        new Topology(options.zones(), options.nodes(), options.drives()),
         folder,
         product,
         before,
         disks && LocalCluster.diskObstacle(folder).isEmpty() ? size : 0,
-        Map.of(),
+        kinds.contains(FaultKind.NODE_OUT) ? DriveFaults.SOON_OUT : Map.of(),
         !System.getProperty("rig.namespaces", "true").equals("false"));
   }
 

@@ -2,6 +2,7 @@ package coffer.rig;
 
 import static coffer.rig.OptionRange.check;
 
+import coffer.lab.cluster.Topology;
 import coffer.rig.fault.FaultSchedule;
 import coffer.rig.verdict.Verdict;
 import java.io.IOException;
@@ -80,6 +81,12 @@ final class RunCommand implements Callable<Integer> {
   private int nodes = 3;
 
   @Option(
+      names = "--drives",
+      paramLabel = "N",
+      description = "number of drives per node, with its data folder (default: 1)")
+  private int drives = 1;
+
+  @Option(
       names = "--upgrade-from",
       paramLabel = "DIR",
       description =
@@ -135,6 +142,7 @@ final class RunCommand implements Callable<Integer> {
         kinds,
         check("--zones", zones, 9),
         check("--nodes", nodes, 9),
+        check("--drives", drives, Topology.DRIVES_MAX),
         check("--clients", clients, 1000),
         check("--rate", rate, 100_000),
         folder

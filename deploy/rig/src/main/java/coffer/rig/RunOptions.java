@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param rounds turns of each kind of fault, after which the load ends; 0 for as many as fit
  * @param faults kinds of faults, or only {@code all} or {@code none}
  * @param nodes per zone
+ * @param drives per node
  * @param rate limit of operations per second, for all clients together
  * @param folder for the history, the verdict and the data of a local cluster
  * @param upgradeFrom a built checkout of an earlier version to start the nodes from
@@ -27,6 +28,7 @@ record RunOptions(
     List<String> faults,
     int zones,
     int nodes,
+    int drives,
     int clients,
     int rate,
     Path folder,
@@ -90,6 +92,7 @@ record RunOptions(
         faults,
         topology.zones(),
         topology.nodesPerZone(),
+        topology.drives(),
         clients,
         rate,
         folder.toAbsolutePath(),

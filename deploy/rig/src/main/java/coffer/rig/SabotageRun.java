@@ -13,8 +13,8 @@ import software.amazon.awssdk.services.kms.model.NotFoundException;
 import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 
 /**
- * A test of the rig with planted bugs. Each bug runs in a cluster of one zone and three nodes,
- * where a short run must detect it by the expected check.
+ * A test of the rig with planted bugs. Each bug runs in a cluster of one zone and three nodes, or
+ * on one node with six drives, where a short run must detect it by the expected check.
  */
 final class SabotageRun {
   private static final String SETTING = "rig.sabotage";
@@ -93,7 +93,7 @@ final class SabotageRun {
         number,
         Duration.ofSeconds(bug.seconds()),
         List.of(bug.faults().split(",")),
-        new Topology(1, 3),
+        bug.needsShards() ? new Topology(1, 1, 6) : new Topology(1, 3),
         8,
         60,
         folder.resolve(bug.word() + "-" + number));

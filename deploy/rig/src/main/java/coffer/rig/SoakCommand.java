@@ -53,6 +53,9 @@ final class SoakCommand implements Callable<Integer> {
       description = "folder for the report and the seeds that fail (default: a new folder)")
   private Optional<Path> folder = Optional.empty();
 
+  @Option(names = "--with-drives", description = "only clusters whose nodes have several drives")
+  private boolean withDrives;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     var time = OptionRange.minutes(minutes);
@@ -63,6 +66,7 @@ final class SoakCommand implements Callable<Integer> {
             .orElseGet(() -> List.of(FaultKind.values()));
     var possible = new HashMap<>(Probe.possible(LocalTestBed.checkout(), SoakPlan.TOPOLOGIES));
     possible.replaceAll((topology, all) -> all.stream().filter(kinds::contains).toList());
+    possible.keySet().removeIf(topology -> withDrives && topology.drives() == 1);
     var plan = new SoakPlan(seed, possible);
     var out =
         folder

@@ -17,7 +17,7 @@ public final class BitRot {
   /** RocksDB's tables, and the files with their long values. */
   private static final Pattern SST = Pattern.compile(".*\\.sst|[0-9]{6,20}\\.blob");
 
-  private static final Pattern BLOB = Pattern.compile("[0-9a-f]{32}\\.blob");
+  private static final Pattern BLOB = Pattern.compile("[0-9a-f]{32}([0-9a-f]{6})?\\.blob");
   private static final Pattern JOURNAL = Pattern.compile(".*\\.journal");
   private static final Pattern WAL = Pattern.compile("[0-9]+\\.log");
   private static final Pattern RAFT = Pattern.compile("log_(inprogress_)?[0-9]+(-[0-9]+)?");

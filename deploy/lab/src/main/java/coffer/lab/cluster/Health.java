@@ -19,7 +19,10 @@ record Health(Topology topology, NodeNetwork network) {
     return topology.nodes().stream()
         .map(network::endpoint)
         .allMatch(
-            endpoint -> topology.isStandalone() ? ClusterStatus.ready(endpoint) : whole(endpoint));
+            endpoint ->
+                topology.equals(new Topology(1, 1))
+                    ? ClusterStatus.ready(endpoint)
+                    : whole(endpoint));
   }
 
   /**

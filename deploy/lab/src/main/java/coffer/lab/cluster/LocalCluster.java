@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +50,7 @@ public final class LocalCluster implements ClusterUnderTest {
 
   private final Settings settings;
   private final NodeNetwork network;
-  private final Map<NodeId, NodeDisk> disks = new LinkedHashMap<>();
+  private final NodeDrives drives;
   private final NodeProcesses processes;
   private final Path agent;
   private final NodeClocks clocks;
@@ -67,7 +66,8 @@ public final class LocalCluster implements ClusterUnderTest {
     this.processes = new NodeProcesses(settings.environment(), new ProcessList(settings.folder()));
     this.clocks = new NodeClocks(settings.folder().resolve("clocks"), agent);
     this.versions = new NodeVersions(settings.product(), settings.before());
-    this.commands = new NodeCommands(settings, network);
+    this.drives = new NodeDrives(settings.topology(), settings.folder());
+    this.commands = new NodeCommands(settings, network, drives);
   }
 
   /**
@@ -109,9 +109,7 @@ public final class LocalCluster implements ClusterUnderTest {
 
   private void startAll() throws IOException, InterruptedException {
     var nodes = settings.topology().nodes();
-    for (var node : nodes) {
-      disks.put(node, disk(node));
-    }
+    drives.create(settings.diskMebibytes());
     var first = nodes.getFirst();
     if (!settings.topology().isStandalone()) {
       commands.init(first, data(first));
@@ -126,16 +124,9 @@ public final class LocalCluster implements ClusterUnderTest {
     }
   }
 
-  private NodeDisk disk(NodeId node) throws IOException {
-    var mount = settings.folder().resolve(node.name());
-    return settings.diskMebibytes() > 0
-        ? NodeDisk.mounted(mount, settings.diskMebibytes())
-        : NodeDisk.folder(mount);
-  }
-
   /** Starts a node's process, with the same arguments each time, and does not wait for it. */
   public void launch(NodeId node) throws IOException {
-    launch(node, commands.serve(node, data(node)));
+    launch(node, commands.serve(node));
   }
 
   void launch(NodeId node, List<String> arguments) throws IOException {
@@ -163,8 +154,8 @@ public final class LocalCluster implements ClusterUnderTest {
   }
 
   public NodeDisk disk(NodeId node, boolean bounded) {
-    var disk = disks.get(node);
-    if (disk == null || (bounded && !disk.bounded())) {
+    var disk = drives.of(node).getFirst();
+    if (bounded && !disk.bounded()) {
       throw new UnsupportedOperationException("the disk of " + node + " is a plain folder");
     }
     return disk;
@@ -172,7 +163,11 @@ public final class LocalCluster implements ClusterUnderTest {
 
   /** Whether disks can be filled and can lose power. */
   public boolean disksAreBounded() {
-    return disks.values().stream().allMatch(NodeDisk::bounded);
+    return drives.areBounded();
+  }
+
+  public NodeDrives drives() {
+    return drives;
   }
 
   public Path data(NodeId node) {
@@ -279,7 +274,9 @@ public final class LocalCluster implements ClusterUnderTest {
     if (settings.topology().isStandalone()) {
       throw new UnsupportedOperationException("a single node has no cluster to join");
     }
-    disk(node, false).wipe();
+    for (var disk : drives.of(node)) {
+      disk.wipe();
+    }
     var contact =
         settings.topology().nodes().stream()
             .filter(other -> !other.equals(node) && alive(other))
@@ -330,7 +327,7 @@ public final class LocalCluster implements ClusterUnderTest {
   @Override
   public List<Path> dataFolders() {
     var folders = new ArrayList<Path>();
-    settings.topology().nodes().forEach(node -> folders.add(data(node)));
+    settings.topology().nodes().forEach(node -> folders.addAll(drives.folders(node)));
     folders.add(settings.folder().resolve("logs"));
     return folders;
   }
@@ -347,7 +344,7 @@ public final class LocalCluster implements ClusterUnderTest {
 
   @Override
   public boolean awaitScrubbed(Duration atMost) throws InterruptedException {
-    return settings.topology().isStandalone()
+    return settings.topology().equals(new Topology(1, 1))
         || new Health(settings.topology(), network)
             .awaitScrubbed(System.currentTimeMillis(), atMost);
   }
@@ -355,7 +352,7 @@ public final class LocalCluster implements ClusterUnderTest {
   /** Compares the replicas; leaves all nodes stopped. */
   @Override
   public Optional<List<String>> replicaDifferences() throws InterruptedException {
-    return settings.topology().isStandalone()
+    return settings.topology().equals(new Topology(1, 1))
         ? Optional.empty()
         : Optional.of(new ReplicaCheck(this, settings).differences());
   }
@@ -366,9 +363,10 @@ public final class LocalCluster implements ClusterUnderTest {
   }
 
   private void removeAll() {
+    drives.thaw();
     processes.close();
     network.close();
-    disks.values().forEach(NodeDisk::close);
+    drives.close();
   }
 
   /**

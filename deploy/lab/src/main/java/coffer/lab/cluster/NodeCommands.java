@@ -17,11 +17,13 @@ final class NodeCommands {
 
   private final LocalCluster.Settings settings;
   private final NodeNetwork network;
+  private final NodeDrives drives;
   private final Map<NodeId, List<String>> joins = new HashMap<>();
   private String clusterId = "";
 
-  NodeCommands(LocalCluster.Settings settings, NodeNetwork network) {
+  NodeCommands(LocalCluster.Settings settings, NodeNetwork network, NodeDrives drives) {
     this.settings = settings;
+    this.drives = drives;
     this.network = network;
   }
 
@@ -45,26 +47,25 @@ final class NodeCommands {
   }
 
   /** Returns the arguments that start the node. */
-  List<String> serve(NodeId node, Path data) {
-    var arguments = new ArrayList<>(serveWithoutJoin(node, data));
+  List<String> serve(NodeId node) {
+    var arguments = new ArrayList<>(serveWithoutJoin(node));
     arguments.addAll(joins.getOrDefault(node, List.of()));
     return arguments;
   }
 
   /** Returns the arguments that start a node whose folder is part of the store already. */
-  List<String> serveWithoutJoin(NodeId node, Path data) {
+  List<String> serveWithoutJoin(NodeId node) {
     var arguments =
         new ArrayList<>(
             List.of(
                 "serve",
-                "--data",
-                data.toString(),
                 "--zone",
                 node.zoneName(),
                 "--host",
                 network.host(node),
                 "--port",
                 Integer.toString(network.s3Port(node))));
+    arguments.addAll(drives.options(node));
     if (!settings.topology().isStandalone()) {
       arguments.addAll(place(node));
     }

@@ -28,6 +28,7 @@ public final class NodeDisk implements AutoCloseable {
   private final Path image;
   private final Path mount;
   private final boolean mounted;
+  private volatile boolean frozen;
 
   private NodeDisk(Path image, Path mount, boolean mounted) {
     this.image = image;
@@ -105,6 +106,21 @@ public final class NodeDisk implements AutoCloseable {
           throw overtaken;
         }
       }
+    }
+  }
+
+  /** Lets all writes wait until that is undone. A process that waits cannot be killed. */
+  public NodeNetwork.Undo freeze() throws IOException {
+    frozen = true;
+    SystemCommand.run("fsfreeze", "--freeze", mount.toString());
+    return this::thaw;
+  }
+
+  /** Lets a frozen disk go on, so that its node can be killed. */
+  void thaw() {
+    if (frozen) {
+      SystemCommand.succeeds("fsfreeze", "--unfreeze", mount.toString());
+      frozen = false;
     }
   }
 

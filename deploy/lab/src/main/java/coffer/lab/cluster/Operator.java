@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * What an operator does with a local cluster after an accident: starts that may be refused, and the
@@ -15,6 +16,8 @@ import java.util.Optional;
  */
 public final class Operator {
   private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
+
+  private static final Duration ACCEPTED_MAX = Duration.ofMinutes(1);
 
   private final LocalCluster cluster;
 
@@ -48,7 +51,7 @@ public final class Operator {
   /** As {@link #start}, but with {@code --cluster-id} and without {@code --join}. */
   public Optional<Exit> startAsPartOf(NodeId node, String store)
       throws IOException, InterruptedException {
-    var arguments = new ArrayList<>(cluster.commands().serveWithoutJoin(node, cluster.data(node)));
+    var arguments = new ArrayList<>(cluster.commands().serveWithoutJoin(node));
     arguments.addAll(List.of("--cluster-id", store));
     cluster.launch(node, arguments);
     return cluster.process(node).awaitReadyOrExit(LocalCluster.READY_MAX);
@@ -77,6 +80,50 @@ public final class Operator {
       arguments.addAll(List.of("--wait", "4s"));
     }
     return cluster.commands().attempt(survivor, cluster.product(), arguments, RECOVERY_MAX);
+  }
+
+  /**
+   * Runs a command that asks a running node, such as {@code drive replace}, until it succeeds: the
+   * node may be restarting, or may not have noticed the fault yet.
+   *
+   * @return its output
+   */
+  public String run(NodeId node, String... words) throws IOException {
+    var arguments = new ArrayList<>(List.of(words));
+    arguments.addAll(cluster.drives().options(node));
+    long deadline = System.nanoTime() + ACCEPTED_MAX.toNanos();
+    while (true) {
+      var result = cluster.commands().attempt(node, cluster.product(), arguments, RECOVERY_MAX);
+      if (result.exit() == 0) {
+        return result.output();
+      }
+      if (System.nanoTime() > deadline) {
+        throw new IOException("coffer " + String.join(" ", words) + ": " + result.output());
+      }
+      LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+    }
+  }
+
+  /** Ends the nodes, and lets their disks lose what was not flushed. Needs disk images. */
+  public void cutPower(List<NodeId> nodes) throws IOException, InterruptedException {
+    var disks = nodes.stream().flatMap(node -> cluster.drives().of(node).stream()).toList();
+    if (!cluster.disksAreBounded()) {
+      throw new UnsupportedOperationException("the disks are plain folders");
+    }
+    for (var disk : disks) {
+      disk.losePower();
+    }
+    for (var node : nodes) {
+      cluster.kill(node);
+    }
+    for (var disk : disks) {
+      disk.powerOn();
+    }
+  }
+
+  /** Tells a node to use the empty folder that stands in the place of a drive. */
+  public void replace(DriveId drive) throws IOException {
+    run(drive.node(), "drive", "replace", cluster.drives().disk(drive).data().toString());
   }
 
   /** Returns the voters of a group, as reported by any node; empty if none answers. */

@@ -45,7 +45,7 @@ final class ReplicaCheck {
       }
     }
     for (var node : settings.topology().nodes()) {
-      comparison.add(node, settings.product(), cluster.data(node));
+      comparison.add(node, settings.product(), cluster.drives().folders(node));
     }
     return comparison;
   }

@@ -8,15 +8,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * A comparison of the data of stopped nodes, as printed by {@code coffer.node.digest.Digests}. The
- * rows of an index group must be the same on all its nodes, each blob that a row refers to must
- * have all its replicas, and all replicas of a blob must be the same.
+ * rows of an index group must be the same on all its nodes, and each blob that a row refers to must
+ * pass {@link BlobPieces}.
  */
 final class ReplicaComparison {
-  private static final int REPLICAS = 3;
+  private static final int BLOB_DIGITS = 32;
   private static final String REGION = "region";
 
   /** Every stored byte is read and hashed, gigabytes after a long run. */
@@ -25,11 +24,12 @@ final class ReplicaComparison {
   private record Rows(String applied, String digest) {}
 
   /** The contents of a node. */
-  private record Contents(
-      Map<String, Rows> rows, Map<String, String> groupOfRun, Map<String, String> runs) {}
+  private record Contents(Map<String, Rows> rows, Map<String, String> groupOfRun) {}
 
   private final Topology topology;
   private final Map<NodeId, Contents> nodes = new TreeMap<>(NodeId.ORDER);
+
+  private final Map<String, List<BlobPieces.Piece>> pieces = new HashMap<>();
 
   ReplicaComparison(Topology topology) {
     this.topology = topology;
@@ -40,9 +40,9 @@ final class ReplicaComparison {
    *
    * @throws IOException if it cannot be read
    */
-  void add(NodeId node, ProductCommand product, Path data) throws IOException {
+  void add(NodeId node, ProductCommand product, List<Path> folders) throws IOException {
     var digests = product.withMain("coffer.node.digest.Digests");
-    var words = digests.words(List.of(), List.of(data.toString()));
+    var words = digests.words(List.of(), folders.stream().map(Path::toString).toList());
     var result = SystemCommand.attempt(Map.of(), words, READING_MAX);
     if (result.exit() != 0) {
       throw new IOException(node + ": " + result.output());
@@ -54,13 +54,25 @@ final class ReplicaComparison {
    * @param printed by {@code Digests}
    */
   void add(NodeId node, String printed) {
-    var contents = new Contents(new HashMap<>(), new HashMap<>(), new HashMap<>());
+    var contents = new Contents(new HashMap<>(), new HashMap<>());
+    var drive = new DriveId(node, 1);
     for (var line : printed.lines().toList()) {
       var words = line.split(" ");
       switch (words[0]) {
         case "rows" -> contents.rows().put(group(node, words[1]), new Rows(words[2], words[3]));
         case "refers" -> contents.groupOfRun().put(words[2], group(node, words[1]));
-        case "run" -> contents.runs().put(words[1], words[2] + " " + words[3]);
+        case "drive" -> drive = new DriveId(node, Integer.parseInt(words[1]));
+        case "run" -> {
+          int end = Math.min(BLOB_DIGITS, words[1].length());
+          pieces
+              .computeIfAbsent(words[1].substring(0, end), blob -> new ArrayList<>())
+              .add(
+                  new BlobPieces.Piece(
+                      drive,
+                      words[1].substring(end),
+                      words[2] + " " + words[3],
+                      words.length > 4 ? words[4] : ""));
+        }
         default -> {
           // Output of libraries.
         }
@@ -112,28 +124,17 @@ final class ReplicaComparison {
     return runs;
   }
 
-  private void judge(String run, String group, List<String> offences) {
-    var region = group.equals(REGION);
+  private void judge(String blob, String group, List<String> offences) {
     var homes =
-        topology.nodes().stream().filter(node -> region || node.zoneName().equals(group)).toList();
-    var digests = new TreeSet<String>();
-    var holders = new ArrayList<NodeId>();
-    var lacking = new ArrayList<String>();
-    for (var node : homes) {
-      var contents = nodes.get(node);
-      var copy = contents == null ? null : contents.runs().get(run);
-      if (copy != null && !copy.startsWith("0 ")) {
-        holders.add(node);
-        digests.add(copy);
-      } else {
-        lacking.add(node + " has " + (copy == null ? "nothing" : "it in part: " + copy));
-      }
-    }
-    if (holders.size() < Math.min(REPLICAS, homes.size())) {
-      offences.add("run " + run + " of " + group + " is whole on " + holders + " only; " + lacking);
-    }
-    if (digests.size() > 1) {
-      offences.add("the copies of run " + run + " of " + group + " differ: " + digests);
-    }
+        topology.nodes().stream()
+            .filter(node -> group.equals(REGION) || node.zoneName().equals(group))
+            .toList();
+    var held =
+        pieces.getOrDefault(blob, List.of()).stream()
+            .filter(piece -> homes.contains(piece.drive().node()))
+            .toList();
+    new BlobPieces(topology, homes, held)
+        .offences()
+        .forEach(offence -> offences.add(offence.formatted(blob + " of " + group)));
   }
 }

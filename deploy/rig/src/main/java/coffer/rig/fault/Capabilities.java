@@ -60,7 +60,14 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
               SLOW_LINK ->
               "";
           case LATENCY -> namespaces.isEmpty() ? tunnels : "";
-          case DISK_FULL, POWER_LOSS, POWER_LOSS_ALL, POWER_LOSS_AFTER_KILL -> disks;
+          case DISK_FULL,
+              POWER_LOSS,
+              POWER_LOSS_ALL,
+              POWER_LOSS_AFTER_KILL,
+              DRIVE_HUNG,
+              DRIVE_FULL ->
+              disks;
+          case DRIVE_GONE, DRIVE_LOST, DRIVE_DAMAGED, DRIVES_SWAPPED, RECODE, NODE_OUT -> "";
           case CLOCK_JUMP -> clock;
           case KILL,
               KILL_LEADER,
@@ -100,11 +107,11 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
       case LOSS -> network("iptables statistic");
       case LATENCY -> network("a TUN device with a queue in user space");
       case SLOW_LINK -> network("tc tbf");
-      case DISK_FULL -> "an ext4 image, filled by a file";
+      case DISK_FULL, DRIVE_FULL -> "an ext4 image, filled by a file";
       case POWER_LOSS, POWER_LOSS_ALL -> "an ext4 image, shut down without a flush, and SIGKILL";
       case POWER_LOSS_AFTER_KILL ->
           "an agent that crashes the nodes in place of a flush, restarts, then as for power-loss";
-      case DAMAGE -> "bits flipped in stored files";
+      case DAMAGE, DRIVE_DAMAGED -> "bits flipped in stored files";
       case PART_MISSING -> "a start without raft/, index/, both, chunks/ or the root key";
       case PART_EMPTY -> "a start with one of these empty";
       case PART_OLDER -> "a start with a copy of one of these from before the last start";
@@ -112,6 +119,12 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
       case EMPTY_MOUNT -> "a start with --cluster-id on an empty folder";
       case LOSE_REGION_QUORUM, LOSE_ZONE_QUORUM ->
           "SIGKILL of two voters, coffer recover, their return, then as for wipe";
+      case DRIVE_GONE -> "a folder renamed, and renamed back";
+      case DRIVE_LOST -> "a folder emptied, then coffer drive replace";
+      case DRIVE_HUNG -> "an ext4 image, frozen";
+      case DRIVES_SWAPPED -> "two starts with exchanged folders";
+      case RECODE -> "coffer layout code";
+      case NODE_OUT -> "SIGKILL, and a restart after the layout has changed";
       case CLOCK_JUMP -> CLOCK;
       case KMS_DISABLE -> "DisableKey and EnableKey";
     };

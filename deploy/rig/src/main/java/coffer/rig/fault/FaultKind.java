@@ -78,7 +78,26 @@ public enum FaultKind {
   /** Two voters of the region are lost for good, and the quorum is recovered. */
   LOSE_REGION_QUORUM(Reach.QUORUM, After.HEALS),
   /** Two voters of a zone are lost for good, and the quorum is recovered. */
-  LOSE_ZONE_QUORUM(Reach.QUORUM, After.HEALS);
+  LOSE_ZONE_QUORUM(Reach.QUORUM, After.HEALS),
+  /** A drive's folder vanishes, or an empty one takes its place, and later returns. */
+  DRIVE_GONE(Reach.NODE, After.HEALS),
+  /** A drive loses all it has and is replaced; the rebuild may be interrupted. */
+  DRIVE_LOST(Reach.NODE, After.HEALS),
+  /** All writes to a drive wait. */
+  DRIVE_HUNG(Reach.NODE, After.HEALS),
+  /** A drive is full. */
+  DRIVE_FULL(Reach.NODE, After.HEALS),
+  /** Bits flip in a file of a drive. */
+  DRIVE_DAMAGED(Reach.NODE, After.HEALS),
+  /** Two nodes start with a drive of each other. */
+  DRIVES_SWAPPED(Reach.PAIR, After.HEALS),
+  /** The erasure code changes, and changes back; the conversions may be interrupted. */
+  RECODE(Reach.NODE, After.HEALS),
+  /**
+   * A node stays away until its data moves to the others, and returns. Must be requested
+   * explicitly.
+   */
+  NODE_OUT(Reach.PAIR, After.HEALS);
 
   /** The nodes that a fault makes unavailable. */
   public enum Reach {
@@ -121,8 +140,30 @@ public enum FaultKind {
   /** Whether it needs an operator to end. Such kinds must be requested explicitly. */
   public boolean isAccident() {
     return switch (this) {
-      case PART_MISSING, PART_EMPTY, PART_OLDER, PART_FOREIGN, EMPTY_MOUNT -> true;
+      case PART_MISSING, PART_EMPTY, PART_OLDER, PART_FOREIGN, EMPTY_MOUNT, NODE_OUT -> true;
       default -> reach == Reach.QUORUM;
+    };
+  }
+
+  /** Whether it needs nodes with several drives. */
+  public boolean needsDrives() {
+    return compareTo(DRIVE_GONE) >= 0 && this != NODE_OUT;
+  }
+
+  /** Whether it needs disk images, or can do more with them. */
+  public boolean usesImages() {
+    return switch (this) {
+      case DISK_FULL,
+          POWER_LOSS,
+          POWER_LOSS_ALL,
+          POWER_LOSS_AFTER_KILL,
+          DRIVE_HUNG,
+          DRIVE_FULL,
+          DRIVE_LOST,
+          RECODE,
+          NODE_OUT ->
+          true;
+      default -> false;
     };
   }
 

@@ -3,6 +3,7 @@ package coffer.rig.fault;
 import coffer.lab.cluster.LocalCluster;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.NodeNetwork;
+import coffer.lab.cluster.Operator;
 import coffer.lab.cluster.Steps;
 import coffer.lab.cluster.Steps.Step;
 import coffer.lab.fault.Fault.ClockJump;
@@ -47,6 +48,7 @@ final class FaultProcedures {
   private final Partitions partitions;
   private final BootAccidents boots;
   private final QuorumLoss quorums;
+  private final DriveFaults drives;
 
   /** A wait for the cluster to be healthy, which ends early if the schedule is stopped. */
   interface HealthWait {
@@ -69,6 +71,7 @@ final class FaultProcedures {
     this.healthy = healthy;
     this.log = log;
     this.partitions = new Partitions(cluster);
+    this.drives = new DriveFaults(cluster, log);
     this.boots = new BootAccidents(cluster, log);
     this.quorums = new QuorumLoss(cluster, partitions, log);
   }
@@ -127,6 +130,14 @@ final class FaultProcedures {
       case PART_FOREIGN -> accident(fault, boots::partForeign);
       case EMPTY_MOUNT -> accident(fault, boots::emptyMount);
       case LOSE_REGION_QUORUM, LOSE_ZONE_QUORUM -> accident(fault, quorums::inject);
+      case DRIVE_GONE -> accident(fault, drives::gone);
+      case DRIVE_LOST -> accident(fault, drives::lost);
+      case DRIVE_HUNG -> accident(fault, drives::hung);
+      case DRIVE_FULL -> accident(fault, drives::full);
+      case DRIVE_DAMAGED -> accident(fault, drives::damaged);
+      case DRIVES_SWAPPED -> accident(fault, drives::swapped);
+      case RECODE -> accident(fault, drives::recode);
+      case NODE_OUT -> accident(fault, drives::nodeOut);
     };
   }
 
@@ -149,7 +160,7 @@ final class FaultProcedures {
 
   /** Returns the checks of how the cluster behaved in accidents. */
   List<Finding> findings() {
-    return List.of(boots.finding(), quorums.finding());
+    return List.of(boots.finding(), quorums.finding(), drives.finding());
   }
 
   /** Returns what the faults do now. For any thread. */
@@ -293,13 +304,7 @@ final class FaultProcedures {
   }
 
   private Ending losePower(List<NodeId> nodes) throws IOException, InterruptedException {
-    for (var node : nodes) {
-      cluster.disk(node, true).losePower();
-    }
-    for (var node : nodes) {
-      cluster.kill(node);
-      cluster.disk(node, true).powerOn();
-    }
+    new Operator(cluster).cutPower(nodes);
     return () -> cluster.restart(nodes);
   }
 

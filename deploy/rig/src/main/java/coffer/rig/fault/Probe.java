@@ -47,7 +47,11 @@ public final class Probe {
     var means = capabilities(checkout);
     var lines = new ArrayList<String>();
     for (var kind : FaultKind.values()) {
-      var why = obstacle(kind, topology, means).map(reason -> "not injected: " + reason);
+      var fitting =
+          kind.needsDrives() || kind == FaultKind.NODE_OUT
+              ? new Topology(topology.zones(), 4, 3)
+              : topology;
+      var why = obstacle(kind, fitting, means).map(reason -> "not injected: " + reason);
       lines.add("%-21s %s".formatted(kind.word(), why.orElseGet(() -> means.method(kind))));
     }
     return lines;

@@ -21,6 +21,7 @@ import java.util.Set;
 final class SafetyRule {
   private static final int ZONES_TO_LOSE_ONE = 3;
   private static final int VOTERS = 3;
+  private static final int DRIVES_MIN = 3;
 
   private final Topology topology;
 
@@ -30,6 +31,17 @@ final class SafetyRule {
 
   /** Returns the reason why the topology does not survive faults of a kind; empty if it does. */
   Optional<String> obstacle(FaultKind kind) {
+    if (kind.needsDrives() && topology.drives() < DRIVES_MIN) {
+      return Optional.of("needs three drives in a node");
+    }
+    if (kind == FaultKind.NODE_OUT) {
+      return topology.nodesPerZone() > VOTERS
+          ? Optional.empty()
+          : Optional.of("needs four nodes in a zone");
+    }
+    if (kind.isAccident() && topology.drives() > 1) {
+      return Optional.of("needs nodes with one drive");
+    }
     if (topology.isStandalone()) {
       switch (kind) {
         case KILL_LEADER,
@@ -41,6 +53,8 @@ final class SafetyRule {
             CUT_PAIR,
             CUT_ONE_WAY,
             DAMAGE,
+            DRIVES_SWAPPED,
+            NODE_OUT,
             LOSE_REGION_QUORUM,
             LOSE_ZONE_QUORUM -> {
           return Optional.of("needs more nodes");
@@ -66,7 +80,13 @@ final class SafetyRule {
             PART_EMPTY,
             PART_OLDER,
             PART_FOREIGN,
-            EMPTY_MOUNT -> {
+            EMPTY_MOUNT,
+            DRIVE_GONE,
+            DRIVE_LOST,
+            DRIVE_HUNG,
+            DRIVE_FULL,
+            DRIVE_DAMAGED,
+            RECODE -> {
           return Optional.empty();
         }
       }

@@ -36,6 +36,11 @@ import java.util.SplittableRandom;
  *                 survivor   which of the three voters survives, from 0
  *                 behind-ms  time for which it is cut off before the others are lost
  *                 returning  number of old members that come back
+ *   drive*, recode, node-out
+ *                 drive      its number, from 1
+ *                 ms         how long it lasts
+ *                 crash      none, kill or power: what interrupts the repair or conversion
+ *                 seed       selects the rest
  * </pre>
  *
  * A schedule damages only one node, so that undetected damage on different replicas can never
@@ -205,7 +210,15 @@ public final class ScheduleGenerator {
               PART_FOREIGN,
               EMPTY_MOUNT,
               LOSE_REGION_QUORUM,
-              LOSE_ZONE_QUORUM ->
+              LOSE_ZONE_QUORUM,
+              DRIVE_GONE,
+              DRIVE_LOST,
+              DRIVE_HUNG,
+              DRIVE_FULL,
+              DRIVE_DAMAGED,
+              DRIVES_SWAPPED,
+              RECODE,
+              NODE_OUT ->
               0;
           case ISOLATE, ISOLATE_LEADER, ISOLATE_ZONE, CUT_PAIR, CUT_ONE_WAY ->
               between(1000, 15_000);
@@ -247,6 +260,15 @@ public final class ScheduleGenerator {
       case PART_MISSING, PART_EMPTY, PART_OLDER, PART_FOREIGN ->
           Map.of("part", oneOf(Part.hitBy(kind)).word(), "killed", truthValue());
       case EMPTY_MOUNT -> Map.of("killed", truthValue());
+      case DRIVE_GONE,
+          DRIVE_LOST,
+          DRIVE_HUNG,
+          DRIVE_FULL,
+          DRIVE_DAMAGED,
+          DRIVES_SWAPPED,
+          RECODE,
+          NODE_OUT ->
+          ofDrives(kind);
       case LOSE_REGION_QUORUM -> quorumLoss("region");
       case LOSE_ZONE_QUORUM -> quorumLoss("zone/" + oneOf(topology.zoneNames()));
       case KILL,
@@ -267,6 +289,17 @@ public final class ScheduleGenerator {
           POWER_LOSS_ALL ->
           Map.of();
     };
+  }
+
+  private Map<String, String> ofDrives(FaultKind kind) {
+    // Only a standalone node has mirrors of its data folder.
+    boolean any =
+        topology.isStandalone() && kind != FaultKind.DRIVE_DAMAGED && kind != FaultKind.DRIVE_FULL;
+    return Map.of(
+        "drive", number(any ? 1 : Math.min(2, topology.drives()), topology.drives()),
+        "ms", number(8000, 20_000),
+        "crash", oneOf(List.of("none", "kill", "power")),
+        "seed", number(0, Integer.MAX_VALUE));
   }
 
   private Map<String, String> quorumLoss(String group) {

@@ -2,8 +2,13 @@ package coffer.rig.health;
 
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.Topology;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The state of a cluster at one moment, as the rig knows it without asking a node.
@@ -30,6 +35,35 @@ record Truth(
    * @param live on the disks of running nodes
    */
   record Copies(int wanted, int live) {
+    /**
+     * Counts a blob's pieces, in their best form. The shards of a code k+m count as m + 1 copies,
+     * and k of them as one.
+     *
+     * @param suffixes of their ids: data shards, parity shards and number in hex; empty for a first
+     *     copy
+     */
+    static Copies of(int copiesWanted, List<String> suffixes) {
+      var shards =
+          suffixes.stream()
+              .filter(suffix -> !suffix.isEmpty() && !suffix.startsWith("01"))
+              .toList();
+      var forms =
+          new ArrayList<>(List.of(new Copies(copiesWanted, suffixes.size() - shards.size())));
+      shards.stream()
+          .distinct()
+          .collect(
+              Collectors.groupingBy(
+                  suffix -> HexFormat.fromHexDigits(suffix, 0, 4), Collectors.counting()))
+          .forEach(
+              (code, count) ->
+                  forms.add(
+                      new Copies(
+                          (code & 0xff) + 1, (int) Math.max(0, count - (code >> Byte.SIZE) + 1))));
+      return Collections.max(
+          forms,
+          Comparator.comparing((Copies form) -> !form.lacking()).thenComparingInt(Copies::live));
+    }
+
     boolean lacking() {
       return live < wanted;
     }

@@ -3,15 +3,15 @@ package coffer.rig.health;
 import coffer.lab.cluster.LocalCluster;
 import coffer.lab.cluster.NodeId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Blobs whose copies the rig can count on the disks. Their objects are written before the load and
@@ -19,14 +19,14 @@ import java.util.function.Consumer;
  * whether an object still needs them, so that the witnesses give a lower bound of what is missing.
  */
 public final class Witnesses {
-  private static final int COPIES = 3;
+  private static final int BLOB_DIGITS = 32;
   private static final Duration COPIED_MAX = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Path BLOBS = Path.of("chunks", "blobs");
 
   /**
    * @param zone of its directory bucket; empty for a general purpose bucket
-   * @param file within a data folder
+   * @param file its folder within a drive, and the blob's id
    */
   private record Witness(String zone, Path file) {}
 
@@ -77,41 +77,54 @@ public final class Witnesses {
     }
   }
 
-  private static Set<Path> files(LocalCluster cluster) throws IOException {
-    var files = new HashSet<Path>();
+  /** Returns each blob that has a file, with the folder of that within a drive. */
+  private static Set<Path> files(LocalCluster cluster) {
+    var blobs = new HashSet<Path>();
     for (var node : cluster.nodesByZone().nodes()) {
-      var data = cluster.data(node);
-      if (!Files.isDirectory(data.resolve(BLOBS))) {
-        continue;
-      }
-      // Not the folder "new", whose files are renamed all the time.
-      try (var folders = Files.newDirectoryStream(data.resolve(BLOBS), "??")) {
-        for (var folder : folders) {
-          try (var blobs = Files.list(folder)) {
-            blobs.map(data::relativize).forEach(files::add);
-          } catch (UncheckedIOException unreadable) {
-            throw unreadable.getCause();
-          }
-        }
+      for (var drive : cluster.drives().folders(node)) {
+        // Not the folder "new", whose files are renamed all the time.
+        names(drive.resolve(BLOBS))
+            .filter(name -> name.length() == 2)
+            .map(BLOBS::resolve)
+            .forEach(
+                shelf ->
+                    names(drive.resolve(shelf))
+                        .forEach(name -> blobs.add(shelf.resolve(name.substring(0, BLOB_DIGITS)))));
       }
     }
-    return files;
+    return blobs;
   }
 
-  /** Counts the copies on the disks of the running nodes. */
+  /** Returns none for a folder that is away. */
+  private static Stream<String> names(Path folder) {
+    return Stream.ofNullable(folder.toFile().list()).flatMap(Stream::of);
+  }
+
+  /** Counts the copies and shards on the drives of the running nodes. */
   List<Truth.Copies> copies(Set<NodeId> running, Set<String> lostZones) {
+    var suffixes = new HashMap<String, List<String>>();
+    var shelves =
+        witnesses.stream().map(witness -> witness.file().resolveSibling("")).distinct().toList();
+    running.stream()
+        .flatMap(node -> cluster.drives().folders(node).stream())
+        .flatMap(drive -> shelves.stream().map(drive::resolve))
+        .flatMap(Witnesses::names)
+        .forEach(
+            name ->
+                suffixes
+                    .computeIfAbsent(name.substring(0, BLOB_DIGITS), blob -> new ArrayList<>())
+                    .add(name.substring(BLOB_DIGITS, name.indexOf('.'))));
     var topology = cluster.nodesByZone();
-    var copies = new ArrayList<Truth.Copies>();
-    for (var witness : witnesses) {
-      if (!lostZones.contains(witness.zone())) {
-        int homes = witness.zone().isEmpty() ? topology.nodes().size() : topology.nodesPerZone();
-        long live =
-            running.stream()
-                .filter(node -> Files.exists(cluster.data(node).resolve(witness.file())))
-                .count();
-        copies.add(new Truth.Copies(Math.min(COPIES, homes), (int) live));
-      }
-    }
-    return copies;
+    return witnesses.stream()
+        .filter(witness -> !lostZones.contains(witness.zone()))
+        .map(
+            witness ->
+                Truth.Copies.of(
+                    topology.copiesAmong(
+                        witness.zone().isEmpty()
+                            ? topology.nodes().size()
+                            : topology.nodesPerZone()),
+                    suffixes.getOrDefault(witness.file().getFileName().toString(), List.of())))
+        .toList();
   }
 }

@@ -60,6 +60,14 @@ public final class Hooks {
     return all.size() > 1 ? all.subList(0, all.size() - 1) : all;
   }
 
+  /** Returns a code's computation with one bit changed in each row of its matrix. */
+  public static Object withWrongFactors(Object computation) throws ReflectiveOperationException {
+    for (var row : (int[][]) field(computation, "factors")) {
+      row[0] ^= 2;
+    }
+    return computation;
+  }
+
   /** Returns true. */
   public static Object always(Object[] arguments) {
     return true;

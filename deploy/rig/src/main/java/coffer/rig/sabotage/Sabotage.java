@@ -127,9 +127,24 @@ public enum Sabotage {
 
   /** Only one replica of each chunk is stored. */
   ONE_COPY(
-      "coffer.node.peer.placement.Placement",
-      "ranked",
-      new ChangeResult("first"),
+      List.of(
+          new Edit("coffer.node.peer.placement.Placement", "ranked", new ChangeResult("first")),
+          new Edit("coffer.node.peer.placement.Layout", "copiesOf", new ChangeResult("first"))),
+      "none",
+      20,
+      Check.REPLICAS),
+  /** Lost shards are computed wrongly. Their drives must refuse them, so the loss stays. */
+  WRONG_REBUILD(
+      "coffer.node.storage.erasure.ReedSolomon",
+      "of",
+      new ChangeResult("withWrongFactors"),
+      "drive-lost",
+      Check.HEALING),
+  /** Parity is computed wrongly, with checksums to match. */
+  WRONG_PARITY(
+      "coffer.node.storage.erasure.ReedSolomon",
+      "encoding",
+      new ChangeResult("withWrongFactors"),
       "none",
       Check.REPLICAS);
 
@@ -205,6 +220,11 @@ public enum Sabotage {
   /** Returns the duration of a run, in seconds; longer for bugs that rarely have an effect. */
   public int seconds() {
     return seconds;
+  }
+
+  /** Whether it has an effect only where blobs are coded. */
+  public boolean needsShards() {
+    return this == WRONG_REBUILD || this == WRONG_PARITY;
   }
 
   public Check detectedBy() {

@@ -17,9 +17,19 @@ import java.util.SplittableRandom;
  * those that had the fewest turns on that topology, and then on any, so that none is left out.
  */
 public final class SoakPlan {
-  /** One node, a zone of three, and three zones of one. */
+  /**
+   * One node, a zone of three, and three zones of one; the same with several drives; a zone of
+   * four.
+   */
   public static final List<Topology> TOPOLOGIES =
-      List.of(new Topology(1, 1), new Topology(1, 3), new Topology(3, 1));
+      List.of(
+          new Topology(1, 1),
+          new Topology(1, 3),
+          new Topology(3, 1),
+          new Topology(1, 1, 6),
+          new Topology(1, 3, 3),
+          new Topology(3, 1, 3),
+          new Topology(1, 4, 3));
 
   private static final int KINDS_MIN = 2;
   private static final int KINDS_MAX = 5;

@@ -51,7 +51,14 @@ public record SoakReport(List<FaultKind> kinds, List<TrialResult> results, Durat
                 kinds.stream().mapToInt(this::survived).sum()));
     out.append("%-22s".formatted("survived, zones x nodes"));
     SoakPlan.TOPOLOGIES.forEach(
-        topology -> out.append("%6s".formatted(topology.zones() + "x" + topology.nodesPerZone())));
+        topology ->
+            out.append(
+                "%6s"
+                    .formatted(
+                        topology.zones()
+                            + "x"
+                            + topology.nodesPerZone()
+                            + (topology.drives() == 1 ? "" : "x" + topology.drives()))));
     out.append("  in failed seeds\n");
     kinds.stream().filter(this::hadTurn).forEach(kind -> out.append(row(kind)));
     var waiting =

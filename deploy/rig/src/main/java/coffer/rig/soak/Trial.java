@@ -23,11 +23,12 @@ public record Trial(long seed, Topology topology, List<FaultKind> kinds) {
 
   /** Returns the command that repeats it. */
   public String command() {
-    return "deploy/bin/rig run --seed %d --zones %d --nodes %d --faults %s --rounds %d --clients %d --rate %d"
+    return "deploy/bin/rig run --seed %d --zones %d --nodes %d%s --faults %s --rounds %d --clients %d --rate %d"
         .formatted(
             seed,
             topology.zones(),
             topology.nodesPerZone(),
+            topology.drives() == 1 ? "" : " --drives " + topology.drives(),
             String.join(",", words()),
             ROUNDS,
             CLIENTS,

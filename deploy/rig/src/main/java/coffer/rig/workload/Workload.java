@@ -42,6 +42,9 @@ public final class Workload {
 
   private static final int STILL_BYTES = ValueSizes.FILE_MIN + 1024;
 
+  /** Enough for 5+4. */
+  private static final int STILL_CODED_BYTES = 6 * ValueSizes.FILE_MIN;
+
   /** The number of the client that prepares and mends the buckets. */
   private static final int OWNER = -1;
 
@@ -107,7 +110,14 @@ public final class Workload {
     try (var connection = Connection.to(cluster, 0)) {
       var requests = ownerRequests(connection);
       for (var space : buckets.of(zone)) {
-        space.stillKeys().forEach(key -> requests.put(space, key, STILL_BYTES, Condition.NONE));
+        var keys = space.stillKeys();
+        keys.forEach(
+            key ->
+                requests.put(
+                    space,
+                    key,
+                    key.equals(keys.getFirst()) ? STILL_CODED_BYTES : STILL_BYTES,
+                    Condition.NONE));
       }
     }
   }

@@ -57,13 +57,13 @@ final class SoakTest {
       trials(seed, ALL.size() / 2).forEach(trial -> early.addAll(trial.kinds()));
       assertEquals(Set.copyOf(ALL), early, "seed " + seed);
       var pairs = new HashSet<String>();
-      for (var trial : trials(seed, 2 * ALL.size())) {
+      for (var trial : trials(seed, SoakPlan.TOPOLOGIES.size() * ALL.size() * 2 / 3)) {
         trial.kinds().forEach(kind -> pairs.add(trial.topology() + " " + kind));
         assertTrue(trial.kinds().size() >= 2 && trial.kinds().size() <= 5, trial::toString);
         assertFalse(
             trial.kinds().containsAll(List.of(FaultKind.DAMAGE, FaultKind.LOSE_ZONE_QUORUM)));
       }
-      assertEquals(3 * ALL.size(), pairs.size(), "on each topology, seed " + seed);
+      assertEquals(SoakPlan.TOPOLOGIES.size() * ALL.size(), pairs.size(), "on each topology, seed " + seed);
     }
   }
 

@@ -14,8 +14,12 @@ import java.util.function.BiConsumer;
  *
  * @param chunks 0 for one that is incomplete or unreadable
  * @param digest SHA-256 of all chunks, in hex
+ * @param fold empty for a copy; for a shard the XOR of all blocks of 32 bytes of its chunks, in
+ *     hex. The folds of a blob's shards are shards of one another, so parity can be checked across
+ *     nodes
  */
-public record BlobContents(int chunks, String digest) {
+public record BlobContents(int chunks, String digest, String fold) {
+  private static final int FOLD_BYTES = 32;
 
   /**
    * Reads everything in a store that no process has open, in the same order on each node.
@@ -37,12 +41,19 @@ public record BlobContents(int chunks, String digest) {
   private static BlobContents of(ChunkStore store, BlobId blob, int chunks) {
     try {
       var sha256 = MessageDigest.getInstance("SHA-256");
+      var fold = new byte[FOLD_BYTES];
       for (int chunk = 0; chunk < chunks; chunk++) {
-        sha256.update(store.readVerified(blob, chunk));
+        var bytes = store.readVerified(blob, chunk);
+        sha256.update(bytes);
+        for (int at = 0; blob.isShard() && at < bytes.length; at++) {
+          fold[at % FOLD_BYTES] ^= bytes[at];
+        }
       }
-      return new BlobContents(chunks, HexFormat.of().formatHex(sha256.digest()));
+      var hex = HexFormat.of();
+      return new BlobContents(
+          chunks, hex.formatHex(sha256.digest()), blob.isShard() ? hex.formatHex(fold) : "");
     } catch (ChunkStoreException unread) {
-      return new BlobContents(0, unread.kind().name());
+      return new BlobContents(0, unread.kind().name(), "");
     } catch (NoSuchAlgorithmException impossible) {
       throw new IllegalStateException(impossible);
     }

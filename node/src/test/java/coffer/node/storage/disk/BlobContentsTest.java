@@ -24,7 +24,7 @@ final class BlobContentsTest {
     }
     var found = new HashMap<String, BlobContents>();
     BlobContents.visit(folder.resolve(disk), found::put);
-    return found.getOrDefault(RUN.hex(), new BlobContents(0, ""));
+    return found.getOrDefault(RUN.hex(), new BlobContents(0, "", ""));
   }
 
   @Test
