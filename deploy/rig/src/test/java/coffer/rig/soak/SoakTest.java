@@ -63,7 +63,8 @@ final class SoakTest {
         assertFalse(
             trial.kinds().containsAll(List.of(FaultKind.DAMAGE, FaultKind.LOSE_ZONE_QUORUM)));
       }
-      assertEquals(SoakPlan.TOPOLOGIES.size() * ALL.size(), pairs.size(), "on each topology, seed " + seed);
+      assertEquals(
+          SoakPlan.TOPOLOGIES.size() * ALL.size(), pairs.size(), "on each topology, seed " + seed);
     }
   }
 
