@@ -14,6 +14,15 @@ import org.rocksdb.RocksDBException;
 public record DatabaseState(
     long tableBytes, long memtableBytes, long compactionBytes, long stalls) {
 
+  /** The state of two databases together. */
+  public DatabaseState plus(DatabaseState other) {
+    return new DatabaseState(
+        tableBytes + other.tableBytes,
+        memtableBytes + other.memtableBytes,
+        compactionBytes + other.compactionBytes,
+        stalls + other.stalls);
+  }
+
   /** Asks an open database; it reads no file. */
   public static DatabaseState of(RocksDB rocks) throws RocksDBException {
     var stalls = rocks.getMapProperty("rocksdb.cf-write-stall-stats");

@@ -1,0 +1,258 @@
+package coffer.node.storage.drive;
+
+import coffer.kms.stage.Reason;
+import coffer.node.peer.partition.Catalogue;
+import coffer.node.runtime.rocksdb.DatabaseState;
+import coffer.node.storage.drive.DriveStatus.State;
+import coffer.node.storage.drive.KnownDrive.Role;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The state of one drive. No method blocks; its {@link DriveWatch} looks at the drive itself. */
+final class Drive implements DriveChoice.Seat {
+  private static final Logger LOG = LoggerFactory.getLogger(Drive.class);
+
+  /** So many different pieces with I/O errors within a minute are more than a bad sector. */
+  static final int FAILED_PIECES_MAX = 8;
+
+  private static final Duration FAILURES_KEPT = Duration.ofMinutes(1);
+
+  /** Some file systems report another size with every write. */
+  private static final int SIZE_PARTS = 10;
+
+  /** The last measurement. */
+  record Gauge(
+      Hardware.Space space,
+      boolean full,
+      boolean scarce,
+      String fileSystem,
+      Optional<DatabaseState> database) {}
+
+  private record Condition(State state, String reason, Instant since) {}
+
+  final DriveFolder folder;
+  final DriveWatch watch;
+  private final DriveSet set;
+  private final long seed;
+  private final AtomicLong errors = new AtomicLong();
+  private final Map<String, Instant> failedPieces = new HashMap<>();
+
+  private volatile KnownDrive known;
+  private volatile @Nullable OpenDrive open;
+  private volatile Gauge gauge;
+  private volatile Condition condition;
+  private volatile Catalogue.Totals lastTotals = new Catalogue.Totals(0, 0);
+  private volatile String stuck = "";
+  private @Nullable Finding fault;
+
+  Drive(KnownDrive known, boolean isData, DriveSet set) {
+    this.known = known;
+    this.set = set;
+    folder = new DriveFolder(known.path(), isData);
+    seed = HexFormat.fromHexDigitsToLong(known.seed());
+    gauge =
+        new Gauge(new Hardware.Space(known.totalBytes(), 0), false, false, "", Optional.empty());
+    condition = new Condition(present(), "", set.setup.clock().instant());
+    watch = new DriveWatch(this, set);
+  }
+
+  KnownDrive known() {
+    return known;
+  }
+
+  /** Null while it is out of service. */
+  @Nullable OpenDrive open() {
+    return open;
+  }
+
+  Gauge gauge() {
+    return gauge;
+  }
+
+  State state() {
+    return condition.state();
+  }
+
+  /** Whether answers may lack its pieces. */
+  boolean isAbsent() {
+    var serving = open;
+    return serving == null ? state().isFault() : serving.wasStalled();
+  }
+
+  /** Whether it is out of service, and may hold pieces that were written before that time. */
+  boolean isAwaySince(Instant time) {
+    var now = condition;
+    return now.state().isFault() && now.since().isAfter(time);
+  }
+
+  @Override
+  public long seed() {
+    return seed;
+  }
+
+  @Override
+  public long totalBytes() {
+    return known.totalBytes();
+  }
+
+  @Override
+  public long freeBytes() {
+    return gauge.space().freeBytes();
+  }
+
+  @Override
+  public boolean takesPieces() {
+    return open != null && !gauge.full() && !known.role().isLeaving();
+  }
+
+  @Override
+  public boolean isFilling() {
+    return known.role() == Role.FILLING;
+  }
+
+  void become(Role role) {
+    stuck = "";
+    update(() -> known = known.as(role));
+  }
+
+  /** Says why its drain cannot finish. */
+  void stuck(String why) {
+    stuck = why;
+  }
+
+  void measured(Gauge now) {
+    update(
+        () -> {
+          gauge = now;
+          long total = now.space().totalBytes();
+          if (Math.abs(total - known.totalBytes()) > total / SIZE_PARTS) {
+            known = known.sized(total);
+          }
+        });
+  }
+
+  void serve(OpenDrive opened) {
+    update(
+        () -> {
+          open = opened;
+          fault = null;
+          failedPieces.clear();
+        });
+  }
+
+  /** Takes it out of service, or gives another reason why it is out. Its calls fail. */
+  void takeOut(State state, String reason) {
+    end(Finding.fault(state, reason));
+  }
+
+  /** Closes its store, if it is open, without calling that a fault. */
+  void close() {
+    end(null);
+  }
+
+  private void end(@Nullable Finding why) {
+    var ended = new ArrayList<OpenDrive>();
+    update(
+        () -> {
+          var was = open;
+          if (was != null) {
+            lastTotals = was.blobs.catalogue().totals();
+            watch.ended(was, why != null && why.state() != State.MISSING);
+            ended.add(was);
+          }
+          open = null;
+          fault = why == null ? fault : why;
+        });
+    ended.forEach(OpenDrive::end);
+  }
+
+  /** Counts an I/O error. */
+  void failed(String piece, Throwable failure) {
+    errors.incrementAndGet();
+    watch.probeSoon();
+    if (set.isSeveral() && Hardware.fault(failure).isPresent() && isFailing(piece)) {
+      takeOut(State.FAILING, "its calls fail: " + Reason.of(failure));
+    }
+  }
+
+  private synchronized boolean isFailing(String piece) {
+    var now = set.setup.clock().instant();
+    failedPieces.values().removeIf(then -> then.isBefore(now.minus(FAILURES_KEPT)));
+    if (failedPieces.size() < FAILED_PIECES_MAX) {
+      failedPieces.put(piece, now);
+    }
+    return open != null && failedPieces.size() == FAILED_PIECES_MAX;
+  }
+
+  private void update(Runnable change) {
+    Condition before;
+    Condition after;
+    synchronized (this) {
+      before = condition;
+      change.run();
+      var state = present();
+      after =
+          new Condition(
+              state,
+              fault != null && state.isFault() ? fault.reason() : "",
+              state == before.state() ? before.since() : set.setup.clock().instant());
+      condition = after;
+    }
+    if (after.state() != before.state()) {
+      if (after.state().isFault()) {
+        LOG.error("{} is {} and out of service: {}", this, after.state().label(), after.reason());
+      } else if (set.isSeveral()) {
+        LOG.info("{} is {}", this, after.state().label());
+      }
+      set.changed(before.state().inService() != after.state().inService());
+    }
+  }
+
+  private State present() {
+    if (known.role() == Role.DRAINED) {
+      return State.DRAINED;
+    }
+    if (fault != null) {
+      return fault.state();
+    }
+    if (known.role() == Role.DRAINING) {
+      return State.DRAINING;
+    }
+    return gauge.full() ? State.FULL : State.SERVING;
+  }
+
+  DriveStatus status() {
+    var now = condition;
+    var serving = open;
+    var totals = serving == null ? lastTotals : serving.blobs.catalogue().totals();
+    var measured = gauge;
+    return new DriveStatus(
+        known.id(),
+        known.path(),
+        folder.isData(),
+        now.state(),
+        now.state() == State.DRAINING ? stuck : now.reason(),
+        now.since(),
+        known.role().isLeaving(),
+        measured.space().totalBytes(),
+        measured.space().freeBytes(),
+        totals.blobs(),
+        totals.storedBytes(),
+        measured.fileSystem(),
+        errors.get());
+  }
+
+  @Override
+  public String toString() {
+    return "drive " + known.id() + " at " + known.path();
+  }
+}

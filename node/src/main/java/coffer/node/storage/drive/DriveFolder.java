@@ -1,0 +1,155 @@
+package coffer.node.storage.drive;
+
+import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
+import coffer.node.storage.drive.DriveStatus.State;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The files of a drive beside its store. All methods block, for ever if the drive hangs.
+ *
+ * @param isData whether it is the data folder, whose identity as a drive is in its store: that may
+ *     be a mount point of its own
+ */
+record DriveFolder(Path path, boolean isData) {
+  private static final String LOCK = "lock";
+
+  /** What a new file system has, what mirrors keep, and what an adoption that crashed leaves. */
+  private static final Set<String> NO_CONTENT =
+      Set.of("lost+found", "mirror", "roster", "roster.lock", LOCK, "drive.partial");
+
+  /** A store that lacks one of these would open as if it had never had their content. */
+  private static final List<String> STORE_FILES =
+      List.of("db/CURRENT", "watermark", "journal/watermark");
+
+  Path chunks() {
+    return path.resolve("chunks");
+  }
+
+  private Path identityFolder() {
+    return isData ? chunks() : path;
+  }
+
+  /** Writes nothing. */
+  Finding inspect(String store, String node) {
+    try {
+      if (!Files.readAttributes(path, BasicFileAttributes.class).isDirectory()) {
+        return Finding.fault(State.FOREIGN, "it is not a folder");
+      }
+      var identity = DriveIdentity.in(identityFolder());
+      if (identity.isEmpty()) {
+        return content(identityFolder())
+            .map(file -> Finding.fault(State.FOREIGN, "it is no drive, and contains " + file))
+            .orElse(Finding.fault(State.EMPTY, "its folder is empty: is the drive mounted?"));
+      }
+      var found = identity.get();
+      if (!found.store().equals(store)) {
+        return Finding.fault(State.FOREIGN, "it belongs to store " + found.store());
+      }
+      return found.node().equals(node)
+          ? inspectStore(Optional.of(found.id()))
+          : Finding.fault(State.FOREIGN, "it belongs to node " + found.node());
+    } catch (NoSuchFileException absent) {
+      return Finding.fault(State.MISSING, "its folder does not exist");
+    } catch (IOException | UncheckedIOException failed) {
+      return Finding.fault(State.FAILING, Reason.of(failed));
+    }
+  }
+
+  private Finding inspectStore(Optional<String> id) throws IOException {
+    for (var file : STORE_FILES) {
+      if (!Files.exists(chunks().resolve(file))) {
+        return content(chunks()).isEmpty()
+            ? new Finding(State.EMPTY, "its folder chunks is empty or gone", id)
+            : new Finding(State.FAILING, "it lacks the file chunks/" + file, id);
+      }
+    }
+    return new Finding(State.SERVING, "", id);
+  }
+
+  private static Optional<String> content(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return Optional.empty();
+    }
+    try (var files = Files.list(folder)) {
+      return files
+          .map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> !NO_CONTENT.contains(name) && !name.equals(DriveIdentity.FILE))
+          .findAny();
+    }
+  }
+
+  /** The path without links, as far as it exists. */
+  Path realPath() {
+    for (var known = path; known != null; known = known.getParent()) {
+      try {
+        return known.toRealPath().resolve(known.relativize(path));
+      } catch (IOException absent) {
+        // Its parent may exist.
+      }
+    }
+    return path;
+  }
+
+  /** Makes it a drive of the node. */
+  void stamp(DriveIdentity identity) throws IOException {
+    DurableFile.createFolders(identityFolder());
+    identity.writeTo(identityFolder());
+    DurableFile.createFolders(chunks());
+  }
+
+  /**
+   * The path by which the store is used: a link to {@code chunks} that only this drive has. RocksDB
+   * creates and deletes files by name, even while it closes, and so would otherwise do that on
+   * whatever is mounted in this drive's place.
+   */
+  Path store(String id) throws IOException {
+    if (isData) {
+      return chunks();
+    }
+    var link = path.resolve(".chunks-" + id);
+    if (!Files.isSymbolicLink(link)) {
+      // A copy of the drive may have an empty folder for it.
+      Files.deleteIfExists(link);
+      Files.createSymbolicLink(link, path.relativize(chunks()));
+    }
+    return link;
+  }
+
+  /** Locks a further drive until the result is closed; the data folder has its node's lock. */
+  AutoCloseable lock() throws IOException {
+    if (isData) {
+      return () -> {};
+    }
+    var channel =
+        FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      if (channel.tryLock() != null) {
+        return channel;
+      }
+    } catch (OverlappingFileLockException held) {
+      // By this process; reported below.
+    } catch (IOException failed) {
+      channel.close();
+      throw failed;
+    }
+    channel.close();
+    throw new IOException("it is still in use, by this or another process");
+  }
+
+  /** Whether it has a mirror of the node's keys and index. */
+  boolean hasMirror() {
+    return !isData && Files.exists(path.resolve("mirror/identity"));
+  }
+}

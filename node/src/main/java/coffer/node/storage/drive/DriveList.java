@@ -1,0 +1,316 @@
+package coffer.node.storage.drive;
+
+import coffer.kms.stage.Reason;
+import coffer.node.runtime.dispatch.SerialExecutor;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.disk.Disk;
+import coffer.node.storage.drive.DriveStatus.State;
+import coffer.node.storage.drive.KnownDrive.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The list of a node's drives, in memory and in {@link KnownDrives}: its start, and the steps that
+ * change it. Methods block, but not for a drive that hangs; one runs at a time.
+ */
+final class DriveList {
+  private static final Logger LOG = LoggerFactory.getLogger(DriveList.class);
+
+  private final DriveSet set;
+  private final DriveSetup setup;
+  private final List<KnownDrive> forgotten = new ArrayList<>();
+
+  /** What must hold before the only drive's store is opened; empty once it is. */
+  private volatile Optional<Runnable> unopened = Optional.empty();
+
+  private volatile @Nullable Disk first;
+
+  DriveList(DriveSet set) {
+    this.set = set;
+    setup = set.setup;
+  }
+
+  /**
+   * @param deferred whether the store of a node with one drive is opened only by {@link #openData}
+   * @param check runs before the store of a node that knows no further drive is opened
+   */
+  synchronized void start(boolean deferred, Runnable check) {
+    var stored = read();
+    var remembered = stored.stream().skip(1).toList();
+    var paths = new LinkedHashSet<>(setup.configured());
+    remembered.stream()
+        .filter(drive -> drive.role() != Role.FORGOTTEN)
+        .forEach(drive -> paths.add(drive.path()));
+    var folders = new ArrayList<DriveFolder>();
+    paths.forEach(path -> folders.add(new DriveFolder(path, false)));
+    if (!paths.isEmpty()) {
+      folders.add(new DriveFolder(setup.data(), true));
+    }
+    var seen = look(folders);
+    var data = Optional.ofNullable(paths.contains(setup.data()) ? null : seen.remove(setup.data()));
+    var found =
+        Recognition.of(
+            remembered,
+            setup.configured(),
+            seen,
+            data.map(Recognition.Seen::real).orElse(setup.data()));
+    found.ignored().forEach(LOG::warn);
+
+    var id = setup.node().substring(0, DriveIdentity.ID_DIGITS);
+    var dataDrive =
+        stored.stream().findFirst().orElse(new KnownDrive(id, id, Role.ACTIVE, 0, setup.data()));
+    var drives = new ArrayList<>(List.of(new Drive(dataDrive.at(setup.data()), true, set)));
+    for (var drive : found.known()) {
+      if (drive.role() == Role.FORGOTTEN) {
+        forgotten.add(drive);
+      } else {
+        drives.add(new Drive(drive, false, set));
+      }
+    }
+    set.set(drives);
+    set.expect(drives.size() + found.adopted().size());
+    if (drives.size() > 1 || !setup.home().equals(setup.data())) {
+      data.ifPresent(folder -> seen.put(setup.data(), folder));
+      startSeveral(seen);
+    } else {
+      unopened = Optional.of(check);
+      startSingle(deferred && found.adopted().isEmpty(), !found.adopted().isEmpty());
+    }
+    adoptAll(found.adopted(), seen);
+    if (!list().equals(stored) && (list().size() > 1 || !stored.isEmpty())) {
+      saveAtStart(!found.adopted().isEmpty());
+    }
+  }
+
+  private List<KnownDrive> read() {
+    try {
+      return KnownDrives.read(setup.home());
+    } catch (IOException failed) {
+      throw new DriveException(
+          "cannot read the list of drives: %s. Delete it, and start with all drives in the settings"
+              .formatted(Reason.of(failed)));
+    }
+  }
+
+  private void startSingle(boolean deferred, boolean getsMore) {
+    if (!deferred) {
+      openData(getsMore);
+    }
+    set.data().watch.start(false);
+    DriveSet.isDoneBy(set.data().watch.tried, deadline(set.patience.start()));
+  }
+
+  private void startSeveral(Map<Path, Recognition.Seen> seen) {
+    set.becomeSeveral();
+    var awaited = new ArrayList<Drive>();
+    for (var drive : set.all()) {
+      var folder = seen.get(drive.folder.path());
+      if (folder != null && folder.finding().state() == State.HUNG) {
+        drive.takeOut(State.HUNG, folder.finding().reason());
+      } else {
+        awaited.add(drive);
+      }
+      drive.watch.start(drive.folder.isData() && !setup.standalone());
+    }
+    long deadline = deadline(set.patience.hung());
+    for (var drive : awaited) {
+      if (!DriveSet.isDoneBy(drive.watch.tried, deadline) && drive.open() == null) {
+        drive.takeOut(State.HUNG, "its store has not opened yet");
+      }
+    }
+  }
+
+  private void adoptAll(List<Path> paths, Map<Path, Recognition.Seen> seen) {
+    var drives = new ArrayList<Drive>();
+    for (var path : paths) {
+      var finding = Objects.requireNonNull(seen.get(path)).finding();
+      var id = finding.id().orElseGet(DriveIdentity::newId);
+      drives.add(new Drive(new KnownDrive(id, id, Role.FILLING, 0, path), false, set));
+    }
+    if (!drives.isEmpty()) {
+      open(drives);
+      set.set(Stream.concat(set.all().stream(), drives.stream()).toList());
+    }
+  }
+
+  /** A node on a full disk must still start; but no drive may get pieces and be unknown later. */
+  private void saveAtStart(boolean required) {
+    try {
+      save(list());
+    } catch (DriveException failed) {
+      if (required) {
+        throw failed;
+      }
+      LOG.warn("{}", Reason.of(failed));
+    }
+  }
+
+  /** The disk that the node has had as its only one, if so. */
+  @Nullable Disk first() {
+    return first;
+  }
+
+  boolean isOpened() {
+    return unopened.isEmpty();
+  }
+
+  /**
+   * Opens the store of the only drive, unless that was done.
+   *
+   * @param getsMore whether further drives are about to be adopted
+   * @throws ChunkStoreException if it cannot be opened
+   */
+  synchronized void openData(boolean getsMore) {
+    if (unopened.isEmpty()) {
+      return;
+    }
+    set.requireOpen();
+    unopened.get().run();
+    var drive = set.data();
+    var chunks = drive.folder.chunks();
+    Supplier<Disk> opening =
+        () ->
+            getsMore
+                ? Disk.openAmong(set.sharing(), chunks, setup.clock(), setup.system())
+                : Disk.open(chunks, setup.clock(), setup.system());
+    Disk disk;
+    try {
+      disk = opening.get();
+    } catch (ChunkStoreException failed) {
+      if (setup.standalone()) {
+        throw failed;
+      }
+      Disk.setAside(chunks, setup.clock(), failed);
+      disk = opening.get();
+    }
+    drive.serve(new OpenDrive(drive, set, disk, chunks, () -> {}));
+    first = disk;
+    unopened = Optional.empty();
+    setup.dataOpened().run();
+  }
+
+  /** Looks at folders side by side; one that does not answer in time is hung. */
+  Map<Path, Recognition.Seen> look(List<DriveFolder> folders) {
+    var looks = new LinkedHashMap<Path, CompletableFuture<Recognition.Seen>>();
+    for (var folder : folders) {
+      looks.put(
+          folder.path(),
+          CompletableFuture.supplyAsync(
+              () ->
+                  new Recognition.Seen(
+                      folder.realPath(), folder.inspect(setup.store(), setup.node())),
+              new SerialExecutor()));
+    }
+    long deadline = deadline(set.patience.start());
+    var hung = Finding.fault(State.HUNG, "its folder does not answer");
+    var seen = new LinkedHashMap<Path, Recognition.Seen>();
+    looks.forEach(
+        (path, look) ->
+            seen.put(
+                path,
+                DriveSet.isDoneBy(look, deadline)
+                    ? look.join()
+                    : new Recognition.Seen(path, hung)));
+    return seen;
+  }
+
+  /** Adopts and opens drives that are not in the set yet; all of them or none. */
+  synchronized void open(List<Drive> drives) {
+    if (!set.isSeveral()) {
+      openData(true);
+      try {
+        set.data().folder.stamp(set.identity(set.data().known().id()));
+      } catch (IOException failed) {
+        throw new DriveException("cannot write to the data folder: " + Reason.of(failed));
+      }
+      set.becomeSeveral();
+    }
+    drives.forEach(drive -> drive.watch.start(true));
+    long deadline = deadline(set.patience.hung());
+    for (var drive : drives) {
+      boolean tried = DriveSet.isDoneBy(drive.watch.tried, deadline);
+      if (drive.open() == null) {
+        drives.forEach(this::stop);
+        throw Recognition.refusal(
+            drive.folder.path(),
+            Finding.fault(State.FAILING, tried ? drive.status().reason() : "it does not answer"));
+      }
+    }
+  }
+
+  /** Closes a drive, and waits a little for that, so that its folder can be used again. */
+  void stop(Drive drive) {
+    boolean hung = drive.state() == State.HUNG;
+    var closed = drive.watch.stop();
+    if (!hung) {
+      DriveSet.isDoneBy(closed, deadline(set.patience.start()));
+    }
+  }
+
+  /**
+   * Makes these the node's drives.
+   *
+   * @param retired one that is no longer among them
+   */
+  synchronized void commit(List<Drive> drives, Optional<KnownDrive> retired) {
+    var ignored = new ArrayList<>(forgotten);
+    retired.ifPresent(drive -> ignored.add(drive.as(Role.FORGOTTEN)));
+    ignored.removeIf(
+        gone ->
+            !setup.configured().contains(gone.path())
+                || drives.stream().anyMatch(drive -> drive.known().path().equals(gone.path())));
+    save(Stream.concat(drives.stream().map(Drive::known), ignored.stream()).toList());
+    forgotten.clear();
+    forgotten.addAll(ignored);
+    set.set(drives);
+    set.changed(true);
+  }
+
+  /** Gives a drive a role if it still has the expected one. */
+  synchronized void change(Drive drive, Role expected, Role role) {
+    if (drive.known().role() == expected && set.all().contains(drive)) {
+      var id = drive.known().id();
+      save(
+          list().stream()
+              .map(
+                  known ->
+                      known.id().equals(id) && known.role() == expected ? known.as(role) : known)
+              .toList());
+      drive.become(role);
+      set.set(set.all());
+      drive.watch.wake();
+      set.changed(false);
+    }
+  }
+
+  private List<KnownDrive> list() {
+    return Stream.concat(set.all().stream().map(Drive::known), forgotten.stream()).toList();
+  }
+
+  private void save(List<KnownDrive> drives) {
+    set.requireOpen();
+    try {
+      KnownDrives.write(setup.home(), drives);
+    } catch (IOException failed) {
+      throw new DriveException("cannot save the list of drives: " + Reason.of(failed));
+    }
+  }
+
+  private static long deadline(Duration patience) {
+    return System.nanoTime() + patience.toNanos();
+  }
+}

@@ -1,0 +1,250 @@
+package coffer.node.storage.drive;
+
+import coffer.kms.stage.Reason;
+import coffer.node.runtime.Count;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.disk.Disk;
+import coffer.node.storage.drive.DriveStatus.State;
+import coffer.node.storage.drive.KnownDrive.Role;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that looks after one drive: it opens the store, checks identity, space and writes,
+ * takes the drive out of service, and puts it back. Whatever hangs with the drive hangs here. While
+ * a node has one drive, it only measures.
+ */
+final class DriveWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(DriveWatch.class);
+  private static final long IDLE = -1;
+
+  /** A drive that has served so long is forgiven its earlier faults. */
+  private static final Duration PROBATION = Duration.ofHours(1);
+
+  /** Completes when the drive has been tried once. */
+  final CompletableFuture<Void> tried = new CompletableFuture<>();
+
+  private final Drive drive;
+  private final DriveSet set;
+  private final Thread thread;
+  private final AtomicInteger faults = new AtomicInteger();
+
+  private volatile long lookingSince = IDLE;
+  private volatile long retryAt;
+  private volatile long probeAt;
+  private volatile long servedAt;
+  private volatile boolean stopped;
+  private volatile boolean adopts;
+  private volatile CompletableFuture<Void> closed = CompletableFuture.completedFuture(null);
+  private @Nullable FileStore fileSystem;
+  private String fileSystemName = "";
+
+  DriveWatch(Drive drive, DriveSet set) {
+    this.drive = drive;
+    this.set = set;
+    thread =
+        Thread.ofPlatform()
+            .name("coffer-drive-" + drive.known().id())
+            .daemon()
+            .unstarted(this::run);
+  }
+
+  /**
+   * @param adopts whether the first try may make a drive of an empty folder
+   */
+  void start(boolean adopts) {
+    this.adopts = adopts;
+    thread.start();
+  }
+
+  void wake() {
+    LockSupport.unpark(thread);
+  }
+
+  void probeSoon() {
+    probeAt = 0;
+    wake();
+  }
+
+  /** Notes that the store is being closed; a drive that keeps failing is tried ever more rarely. */
+  void ended(OpenDrive store, boolean counts) {
+    closed = store.closed;
+    if (set.time() - servedAt > PROBATION.toNanos()) {
+      faults.set(0);
+    }
+    if (counts) {
+      pause();
+    }
+  }
+
+  private void pause() {
+    retryAt = set.time() + set.patience.pauseAfter(faults.incrementAndGet()).toNanos();
+  }
+
+  /** Takes the drive out of service if it hangs. Runs on another thread. */
+  void check() {
+    long since = lookingSince;
+    long lookNanos = since == IDLE ? 0 : set.time() - since;
+    var open = drive.open();
+    var hung = set.patience.hung();
+    if (open == null ? lookNanos > hung.toNanos() : open.check(lookNanos)) {
+      drive.takeOut(State.HUNG, "it has not answered for " + Count.of(hung.toSeconds(), "second"));
+    }
+  }
+
+  /** Closes the store for good; the result completes when that is done. */
+  CompletableFuture<Void> stop() {
+    stopped = true;
+    drive.close();
+    wake();
+    return closed;
+  }
+
+  private void run() {
+    while (!stopped) {
+      lookingSince = set.time();
+      try {
+        look();
+      } catch (IOException | RuntimeException failed) {
+        failed(failed);
+      }
+      lookingSince = IDLE;
+      adopts = false;
+      tried.complete(null);
+      LockSupport.parkNanos(this, set.patience.look().toNanos());
+    }
+    // It may have been opening meanwhile.
+    drive.close();
+  }
+
+  private void failed(Exception failure) {
+    var fault = Hardware.fault(failure);
+    if (!set.isSeveral() || stopped || fault.isEmpty() && drive.open() != null) {
+      LOG.debug("cannot look at {}: {}", drive, Reason.of(failure));
+    } else {
+      drive.takeOut(fault.orElse(State.FAILING), Reason.of(failure));
+    }
+  }
+
+  private void look() throws IOException {
+    var open = drive.open();
+    if (!set.isSeveral()) {
+      measure(open, set.setup.data());
+    } else if (drive.known().role() == Role.DRAINED) {
+      drive.close();
+    } else if (isItself(open == null && adopts)) {
+      if (open != null) {
+        probeIfDue(open.store);
+        measure(open, open.store);
+      } else if (closed.isDone() && set.time() >= retryAt) {
+        open();
+      }
+    }
+  }
+
+  private boolean isItself(boolean mayBeNew) throws IOException {
+    var id = drive.known().id();
+    var found = drive.folder.inspect(set.setup.store(), set.setup.node());
+    if (found.id().filter(other -> !other.equals(id)).isPresent()) {
+      drive.takeOut(State.FOREIGN, "its folder has drive " + found.id().get() + " of this node");
+      return false;
+    }
+    // In a cluster the start has checked the data folder, and refills its store.
+    if (mayBeNew && (found.isAdoptable() || drive.folder.isData() && !set.setup.standalone())) {
+      drive.folder.stamp(set.identity(id));
+      return true;
+    }
+    if (found.state() == State.FAILING) {
+      throw new IOException(found.reason());
+    }
+    if (found.state() != State.SERVING) {
+      drive.takeOut(found.state(), found.reason());
+    }
+    return found.state() == State.SERVING;
+  }
+
+  private void probeIfDue(Path store) throws IOException {
+    if (set.time() >= probeAt) {
+      probeAt = set.time() + set.patience.probe().toNanos();
+      try {
+        set.hardware.probe(drive.folder.path(), store);
+      } catch (IOException failed) {
+        if (Hardware.fault(failed).isPresent()) {
+          throw failed;
+        }
+      }
+    }
+  }
+
+  private void open() throws IOException {
+    var store = drive.folder.store(drive.known().id());
+    probeAt = 0;
+    probeIfDue(store);
+    var lock = drive.folder.lock();
+    OpenDrive opened;
+    try {
+      opened = new OpenDrive(drive, set, openStore(store), store, lock);
+    } catch (IOException | RuntimeException failed) {
+      pause();
+      try (var _ = lock) {
+        throw failed;
+      } catch (Exception cause) {
+        throw new IOException(cause);
+      }
+    }
+    fileSystem = null;
+    try {
+      measure(opened, store);
+    } finally {
+      // Recovery may have taken long.
+      lookingSince = set.time();
+      servedAt = set.time();
+      drive.serve(opened);
+    }
+    if (drive.folder.isData()) {
+      set.setup.dataOpened().run();
+    }
+  }
+
+  private Disk openStore(Path store) throws IOException {
+    var setup = set.setup;
+    try {
+      return Disk.openAmong(set.sharing(), store, setup.clock(), setup.system());
+    } catch (ChunkStoreException failed) {
+      if (setup.standalone()) {
+        throw failed;
+      }
+      Disk.setAside(drive.folder.chunks(), setup.clock(), failed);
+      drive.folder.stamp(set.identity(drive.known().id()));
+      return Disk.openAmong(set.sharing(), store, setup.clock(), setup.system());
+    }
+  }
+
+  private void measure(@Nullable OpenDrive open, Path otherwise) throws IOException {
+    var measured = fileSystem;
+    if (measured == null) {
+      var folder = open == null ? otherwise : open.store;
+      measured = Files.getFileStore(folder);
+      fileSystemName = Hardware.name(measured, folder);
+      fileSystem = open == null ? null : measured;
+    }
+    var disk = Optional.ofNullable(open).map(serving -> serving.disk);
+    drive.measured(
+        new Drive.Gauge(
+            set.hardware.space(drive.folder.path(), measured),
+            disk.filter(Disk::isFull).isPresent(),
+            disk.filter(Disk::isRoomScarce).isPresent(),
+            fileSystemName,
+            disk.filter(_ -> set.isSeveral()).map(Disk::state)));
+  }
+}

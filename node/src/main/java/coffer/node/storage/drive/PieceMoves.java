@@ -1,0 +1,238 @@
+package coffer.node.storage.drive;
+
+import coffer.kms.stage.Reason;
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.drive.OpenDrive.Manner;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The moves of one pass, blob by blob. Blocks; safe for several threads with different blobs. */
+final class PieceMoves {
+  private static final Logger LOG = LoggerFactory.getLogger(PieceMoves.class);
+
+  /** Why a piece is still on a drive that is being drained. */
+  enum Obstacle {
+    NO_DRIVE,
+    DAMAGE,
+    FAILURE
+  }
+
+  private record Left(Drive drive, Obstacle obstacle) {}
+
+  private final DriveSet set;
+  private final PieceWrites writes;
+  private final Predicate<Drive> sheds;
+  private final Map<Left, Long> left = new ConcurrentHashMap<>();
+  private final AtomicLong moved = new AtomicLong();
+  private final AtomicBoolean failed = new AtomicBoolean();
+
+  PieceMoves(DriveSet set, PieceWrites writes, Predicate<Drive> sheds) {
+    this.set = set;
+    this.writes = writes;
+    this.sheds = sheds;
+  }
+
+  long moved() {
+    return moved.get();
+  }
+
+  /** Whether something has failed that another pass may do. */
+  boolean hasFailed() {
+    return failed.get();
+  }
+
+  long left(Drive drive, Obstacle obstacle) {
+    return left.getOrDefault(new Left(drive, obstacle), 0L);
+  }
+
+  /** Whether {@link #settle} has anything to do. Does not block. */
+  boolean isUnsettled(List<UnionCatalogue.Spread> blob) {
+    var places = new HashMap<PieceId, OpenDrive>();
+    for (var piece : blob) {
+      if (piece.holders().size() > 1) {
+        return true;
+      }
+      places.put(PieceId.parse(piece.id()), piece.holders().keySet().iterator().next());
+    }
+    return places.entrySet().stream()
+        .anyMatch(
+            place ->
+                place.getValue().drive.known().role().isLeaving()
+                    || !destinations(place.getKey(), place.getValue(), places).isEmpty());
+  }
+
+  /** Leaves each piece of a blob on one drive, and moves those that should not be on theirs. */
+  void settle(List<UnionCatalogue.Spread> blob) throws InterruptedException {
+    var places = new HashMap<PieceId, OpenDrive>();
+    var doubled = new ArrayList<UnionCatalogue.Spread>();
+    for (var piece : blob) {
+      if (piece.holders().size() == 1) {
+        places.put(PieceId.parse(piece.id()), piece.holders().keySet().iterator().next());
+      } else {
+        doubled.add(piece);
+      }
+    }
+    for (var piece : doubled) {
+      keepOne(piece, places).ifPresent(kept -> places.put(PieceId.parse(piece.id()), kept));
+    }
+    for (var piece : blob) {
+      var id = PieceId.parse(piece.id());
+      var from = places.get(id);
+      if (from != null) {
+        var obstacle = move(Objects.requireNonNull(piece.holders().get(from)), from, places);
+        obstacle.ifPresent(why -> left.merge(new Left(from.drive, why), 1L, Long::sum));
+      }
+    }
+  }
+
+  private List<Drive> destinations(PieceId piece, OpenDrive from, Map<PieceId, OpenDrive> places) {
+    var barred = siblingsDrives(piece, places);
+    var urge = DriveChoice.Urge.NONE;
+    if (from.drive.known().role().isLeaving() || barred.contains(from.drive)) {
+      urge = DriveChoice.Urge.LEAVE;
+    } else if (sheds.test(from.drive)) {
+      urge = DriveChoice.Urge.SHED;
+    } else if (set.choice().seats().stream().noneMatch(Drive::isFilling)) {
+      return List.of();
+    }
+    return set.choice().destinations(piece, from.drive, urge).stream()
+        .filter(drive -> !barred.contains(drive))
+        .toList();
+  }
+
+  private static Set<Drive> siblingsDrives(PieceId piece, Map<PieceId, OpenDrive> places) {
+    return places.entrySet().stream()
+        .filter(place -> place.getKey().isSiblingOf(piece))
+        .map(place -> place.getValue().drive)
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<Obstacle> move(HeldBlob held, OpenDrive from, Map<PieceId, OpenDrive> places)
+      throws InterruptedException {
+    var id = held.blobId();
+    var piece = PieceId.parse(id);
+    var destinations = destinations(piece, from, places);
+    if (!held.whole()) {
+      return Optional.of(Obstacle.DAMAGE);
+    }
+    if (destinations.isEmpty()) {
+      return Optional.of(Obstacle.NO_DRIVE);
+    }
+    var writer = writes.move(piece, held.storedBytes(), destinations);
+    boolean finished = false;
+    try {
+      read(from, held, bytes -> DriveSet.await(writer.append(bytes, bytes.length)));
+      var finish =
+          piece instanceof PieceId.Shard
+              ? writer.finish(DriveSet.await(from.call(Manner.WORK, id, on -> on.sums(id))))
+              : writer.finish();
+      // Not to be interrupted: the source may be gone already, so the target must not be abandoned.
+      finish.toCompletableFuture().join();
+      finished = true;
+      places.put(piece, writer.drive());
+      moved.incrementAndGet();
+      return Optional.empty();
+    } catch (RuntimeException failure) {
+      return Optional.of(obstacle(id, failure));
+    } finally {
+      if (!finished) {
+        writer.abandon();
+      }
+    }
+  }
+
+  private void read(OpenDrive from, HeldBlob held, Consumer<byte[]> into)
+      throws InterruptedException {
+    var id = held.blobId();
+    for (int next = 0; next < held.chunks(); next++) {
+      int chunk = next;
+      var bytes = DriveSet.await(from.call(Manner.WORK, id, on -> on.readVerified(id, chunk)));
+      set.setup.throttle().take(bytes.length);
+      into.accept(bytes);
+    }
+  }
+
+  private Obstacle obstacle(String id, RuntimeException failure) {
+    LOG.debug("cannot move blob {}: {}", id, Reason.of(failure));
+    if (OpenDrive.is(Kind.DAMAGED, failure)) {
+      set.damageListeners.forEach(listener -> listener.accept(id));
+      return Obstacle.DAMAGE;
+    }
+    failed.set(true);
+    return OpenDrive.is(Kind.FULL, failure) ? Obstacle.NO_DRIVE : Obstacle.FAILURE;
+  }
+
+  /** Deletes a piece from all drives but one on which it has just been read in full. */
+  private Optional<OpenDrive> keepOne(UnionCatalogue.Spread spread, Map<PieceId, OpenDrive> places)
+      throws InterruptedException {
+    var id = spread.id();
+    var piece = PieceId.parse(id);
+    var claim = set.claims.open(piece);
+    if (claim.isEmpty()) {
+      failed.set(true);
+      return Optional.empty();
+    }
+    try {
+      var kept = firstSound(spread, siblingsDrives(piece, places));
+      if (kept.isPresent()) {
+        DriveSet.await(set.searches.afterThose());
+        for (var other : spread.holders().keySet()) {
+          if (!other.equals(kept.get()) && kept.get().equals(kept.get().drive.open())) {
+            // The claim must outlast the deletion, so this wait is not to be interrupted.
+            other.call(Manner.WORK, id, on -> on.delete(List.of(id))).join();
+          }
+        }
+      } else {
+        spread.holders().keySet().stream()
+            .map(holder -> new Left(holder.drive, Obstacle.DAMAGE))
+            .forEach(damaged -> left.merge(damaged, 1L, Long::sum));
+      }
+      return kept;
+    } catch (RuntimeException failure) {
+      obstacle(id, failure);
+      return Optional.empty();
+    } finally {
+      set.claims.end(claim.get(), false);
+    }
+  }
+
+  private Optional<OpenDrive> firstSound(UnionCatalogue.Spread spread, Set<Drive> barred)
+      throws InterruptedException {
+    var order = set.choice().order(PieceId.parse(spread.id()));
+    var holders = new ArrayList<>(spread.holders().entrySet());
+    holders.sort(
+        Comparator.<Map.Entry<OpenDrive, HeldBlob>, Boolean>comparing(
+                holder -> holder.getKey().drive.known().role().isLeaving())
+            .thenComparing(holder -> barred.contains(holder.getKey().drive))
+            .thenComparing(holder -> order.indexOf(holder.getKey().drive)));
+    int chunks = spread.best().chunks();
+    for (var holder : holders) {
+      try {
+        if (chunks > 0 && holder.getValue().chunks() == chunks) {
+          read(holder.getKey(), holder.getValue(), _ -> {});
+          return Optional.of(holder.getKey());
+        }
+      } catch (ChunkStoreException failure) {
+        obstacle(spread.id(), failure);
+      }
+    }
+    return Optional.empty();
+  }
+}

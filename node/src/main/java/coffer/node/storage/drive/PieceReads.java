@@ -1,0 +1,183 @@
+package coffer.node.storage.drive;
+
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.drive.OpenDrive.Manner;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The search for a piece: on its likeliest drive, then on all others at once. Nothing blocks. */
+final class PieceReads {
+  private static final int REMEMBERED = 8192;
+
+  /** The time in an id is by another node's clock. */
+  private static final Duration SKEW = Duration.ofMinutes(1);
+
+  /** The order in which failures are worth reporting. */
+  private static final List<Kind> TELLING = List.of(Kind.DAMAGED, Kind.FAILED, Kind.BUSY);
+
+  private record Found(String piece, Drive drive) {}
+
+  private final DriveSet set;
+
+  /** Pieces that were not at their homes, by hash: their next chunks are read soon. */
+  private final AtomicReferenceArray<@Nullable Found> astray =
+      new AtomicReferenceArray<>(REMEMBERED);
+
+  PieceReads(DriveSet set) {
+    this.set = set;
+  }
+
+  /** Null if that drive is out of service. */
+  @Nullable OpenDrive likeliest(BlobId piece) {
+    var id = piece.hex();
+    var found = astray.get(slot(id));
+    if (found != null && found.piece().equals(id)) {
+      return found.drive().open();
+    }
+    var choice = set.choice();
+    return choice.seats().isEmpty() ? null : choice.home(piece.piece()).open();
+  }
+
+  private static int slot(String id) {
+    return Math.floorMod(id.hashCode(), REMEMBERED);
+  }
+
+  <T> CompletionStage<T> read(String id, Function<LocalBlobs, CompletionStage<T>> read) {
+    var piece = BlobId.parse(id);
+    var first = likeliest(piece);
+    var search = new Search<>(piece, read);
+    search.ask(first == null ? List.of() : List.of(first), Manner.TRY, search::askOthers);
+    return search.result;
+  }
+
+  CompletionStage<int[]> held(List<String> ids) {
+    var subject = subject(ids);
+    return set.askAll(drive -> drive.call(Manner.TRY, subject, local -> local.held(ids)))
+        .thenApply(
+            answers -> {
+              var most = new int[ids.size()];
+              for (var chunks : answers.values()) {
+                Arrays.setAll(most, at -> Math.max(most[at], chunks[at]));
+              }
+              return most;
+            });
+  }
+
+  CompletionStage<List<HeldBlob>> pieces(List<String> ids) {
+    var subject = subject(ids);
+    return set.askAll(drive -> drive.call(Manner.LOOKUP, subject, local -> local.pieces(ids)))
+        .thenApply(answers -> answers.values().stream().flatMap(List::stream).distinct().toList());
+  }
+
+  /**
+   * Checks the ids, and returns what an error counts for. One bad sector fails many a batch, so all
+   * batches count as one piece.
+   */
+  static String subject(List<String> ids) {
+    ids.forEach(BlobId::parse);
+    return ids.size() == 1 ? ids.getFirst() : "";
+  }
+
+  /** One read, in three rounds at most. */
+  private final class Search<T> {
+    private final BlobId piece;
+    private final String id;
+    private final Function<LocalBlobs, CompletionStage<T>> read;
+    private final CompletableFuture<T> result = new CompletableFuture<>();
+    private final Map<OpenDrive, Throwable> failures = new ConcurrentHashMap<>();
+    private final Searches.Generation running = set.searches.begin();
+
+    Search(BlobId piece, Function<LocalBlobs, CompletionStage<T>> read) {
+      this.piece = piece;
+      this.read = read;
+      id = piece.hex();
+    }
+
+    /** Completes the result with the first answer; goes on if all fail. */
+    void ask(List<OpenDrive> drives, Manner manner, Runnable otherwise) {
+      if (drives.isEmpty()) {
+        otherwise.run();
+        return;
+      }
+      var unanswered = new AtomicInteger(drives.size());
+      var answered = new AtomicBoolean();
+      boolean guess = drives.size() == 1 && failures.isEmpty();
+      for (var drive : drives) {
+        var _ =
+            drive
+                .call(manner, id, read)
+                .whenComplete(
+                    (value, failure) -> {
+                      if (failure != null) {
+                        failures.put(drive, failure);
+                        if (unanswered.decrementAndGet() == 0) {
+                          otherwise.run();
+                        }
+                      } else if (answered.compareAndSet(false, true)) {
+                        if (!guess) {
+                          astray.set(slot(id), new Found(id, drive.drive));
+                        }
+                        running.end();
+                        result.complete(value);
+                      }
+                    });
+      }
+    }
+
+    void askOthers() {
+      var others = set.inService();
+      others.removeAll(failures.keySet());
+      ask(others, Manner.TRY, this::waitForStalled);
+    }
+
+    private void waitForStalled() {
+      var stalled = set.inService();
+      stalled.removeIf(
+          drive ->
+              Optional.ofNullable(failures.get(drive))
+                  .filter(failure -> !OpenDrive.is(Kind.CLOSED, failure))
+                  .isPresent());
+      ask(stalled, Manner.WORK, this::fail);
+    }
+
+    private void fail() {
+      running.end();
+      result.completeExceptionally(verdict());
+    }
+
+    private Throwable verdict() {
+      for (var kind : TELLING) {
+        for (var failure : failures.values()) {
+          if (OpenDrive.is(kind, failure)) {
+            return failure;
+          }
+        }
+      }
+      var written = Instant.ofEpochMilli(piece.millis()).minus(SKEW);
+      if (failures.isEmpty() || set.all().stream().anyMatch(drive -> drive.isAwaySince(written))) {
+        return new ChunkStoreException(
+            Kind.CLOSED, "blob " + id + " may be on a drive that is out of service");
+      }
+      return failures.values().stream()
+          .min(Comparator.comparing(failure -> OpenDrive.is(Kind.MISSING, failure)))
+          .orElseThrow();
+    }
+  }
+}

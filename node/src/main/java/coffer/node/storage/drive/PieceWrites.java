@@ -1,0 +1,236 @@
+package coffer.node.storage.drive;
+
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.BlobWriter;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.drive.Claims.Claim;
+import coffer.node.storage.drive.DriveStatus.State;
+import coffer.node.storage.drive.OpenDrive.Manner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The choice of a drive for each piece that is written or moved. Nothing but a count blocks. */
+final class PieceWrites {
+  private final DriveSet set;
+  private final LongAccumulator earliest = new LongAccumulator(Math::min, Long.MAX_VALUE);
+  private final LongAccumulator latest = new LongAccumulator(Math::max, Long.MIN_VALUE);
+
+  /** The ways of {@link LocalBlobs} to start a piece. */
+  enum Way {
+    BEGIN,
+    RECEIVE,
+    REPLACE
+  }
+
+  /** The whole pieces of a blob on each drive that has answered. */
+  private record Lookup(PieceId piece, Map<OpenDrive, List<HeldBlob>> found) {
+
+    List<OpenDrive> holders() {
+      return found.keySet().stream().filter(drive -> has(drive, piece::equals)).toList();
+    }
+
+    boolean isFree(OpenDrive drive, Set<String> surplus) {
+      return found.containsKey(drive)
+          && !has(drive, other -> other.isSiblingOf(piece) && !surplus.contains(other.text()));
+    }
+
+    private boolean has(OpenDrive drive, Predicate<PieceId> wanted) {
+      return found.getOrDefault(drive, List.of()).stream()
+          .anyMatch(held -> wanted.test(PieceId.parse(held.blobId())));
+    }
+  }
+
+  PieceWrites(DriveSet set) {
+    this.set = set;
+  }
+
+  BlobWriter start(Way way, String id, OptionalLong storedBytes, Set<String> surplus) {
+    var parsed = BlobId.parse(id);
+    var piece = parsed.piece();
+    earliest.accumulate(parsed.millis());
+    latest.accumulate(parsed.millis());
+    return claimed(
+        piece,
+        claim -> {
+          var drive =
+              claim.isFresh && way != Way.REPLACE
+                  ? set.claims.take(claim, open(set.choice().targets(piece)), false, Set.of())
+                  : Optional.<OpenDrive>empty();
+          return drive.isPresent()
+              ? CompletableFuture.completedFuture(drive.get())
+                  .thenApply(to -> target(way, to, id, storedBytes))
+              : lookUp(piece).thenApply(found -> place(way, claim, found, storedBytes, surplus));
+        });
+  }
+
+  /**
+   * Starts a piece on the first free one of these drives. Its finish deletes it from all others,
+   * and from that one too if it was deleted meanwhile.
+   */
+  PieceWriter move(PieceId piece, long storedBytes, List<Drive> destinations) {
+    return claimed(
+        piece,
+        claim ->
+            lookUp(piece)
+                .thenApply(
+                    found -> {
+                      var candidates = open(destinations);
+                      candidates.removeAll(found.holders());
+                      var to = take(claim, found, candidates, Set.of()).orElseThrow(this::noDrive);
+                      return new PieceWriter.Target(
+                          to,
+                          to.blobs.replace(piece.text(), OptionalLong.of(storedBytes)),
+                          () -> claim.isDeleted() ? remove(found, null) : remove(found, to));
+                    }));
+  }
+
+  private PieceWriter claimed(
+      PieceId piece, Function<Claim, CompletableFuture<PieceWriter.Target>> placing) {
+    var claim = set.claims.open(piece);
+    if (claim.isEmpty()) {
+      var busy = "blob " + piece.text() + " is already being written";
+      return PieceWriter.refused(piece.text(), new ChunkStoreException(Kind.BUSY, busy));
+    }
+    return new PieceWriter(
+        piece.text(),
+        CompletableFuture.completedFuture(claim.get()).thenCompose(placing),
+        stored -> set.claims.end(claim.get(), stored));
+  }
+
+  private PieceWriter.Target place(
+      Way way, Claim claim, Lookup found, OptionalLong storedBytes, Set<String> surplus) {
+    var id = claim.piece.text();
+    var holders = found.holders();
+    var chosen = Optional.<OpenDrive>empty();
+    if (holders.isEmpty() || way == Way.REPLACE) {
+      var candidates = new ArrayList<>(holders);
+      candidates.addAll(open(set.choice().targets(claim.piece)));
+      chosen =
+          take(claim, found, candidates, Set.of())
+              .or(() -> take(claim, found, candidates, surplus));
+    }
+    if (chosen.isEmpty() && !holders.isEmpty()) {
+      set.claims.stay(claim, holders.getFirst());
+    }
+    var to = chosen.or(() -> holders.stream().findFirst()).orElseThrow(this::noDrive);
+    return way == Way.REPLACE
+        ? new PieceWriter.Target(to, to.blobs.replace(id, storedBytes), () -> remove(found, to))
+        : target(way, to, id, storedBytes);
+  }
+
+  private static PieceWriter.Target target(
+      Way way, OpenDrive to, String id, OptionalLong storedBytes) {
+    return new PieceWriter.Target(
+        to,
+        way == Way.BEGIN ? to.blobs.begin(id, storedBytes) : to.blobs.receive(id, storedBytes),
+        () -> CompletableFuture.completedFuture(null));
+  }
+
+  private Optional<OpenDrive> take(
+      Claim claim, Lookup found, List<OpenDrive> candidates, Set<String> surplus) {
+    var free = candidates.stream().filter(drive -> found.isFree(drive, surplus)).toList();
+    return set.claims.take(claim, free, true, surplus);
+  }
+
+  /** Deletes the piece from all drives but one; a lookup does not show one that is incomplete. */
+  private CompletableFuture<Void> remove(Lookup found, @Nullable OpenDrive kept) {
+    var id = found.piece().text();
+    var unseen =
+        found.holders().stream().allMatch(holder -> holder.equals(kept))
+            ? CompletableFuture.<Void>completedFuture(null)
+            : set.searches.afterThose();
+    return unseen
+        .thenCompose(
+            _ -> {
+              if (kept != null && !kept.equals(kept.drive.open())) {
+                throw new ChunkStoreException(Kind.CLOSED, kept.drive + " is out of service");
+              }
+              return CompletableFuture.allOf(
+                  found.found().keySet().stream()
+                      .filter(drive -> !drive.equals(kept))
+                      .map(drive -> drive.call(Manner.WORK, id, on -> on.delete(List.of(id))))
+                      .toArray(CompletableFuture<?>[]::new));
+            })
+        .exceptionally(
+            _ -> {
+              set.untidy.set(true);
+              return null;
+            });
+  }
+
+  /** A drive that does not answer gets no piece; it may turn out to have the same one. */
+  private CompletableFuture<Lookup> lookUp(PieceId piece) {
+    var blob = List.of(piece.blobId());
+    return set.askAll(
+            drive -> drive.call(Manner.LOOKUP, piece.text(), local -> local.pieces(blob)),
+            _ -> {
+              set.untidy.set(true);
+              return true;
+            })
+        .thenApply(found -> new Lookup(piece, found));
+  }
+
+  /** Those that are in service, the slow ones last. */
+  private static List<OpenDrive> open(List<Drive> drives) {
+    var prompt = new ArrayList<OpenDrive>();
+    var slow = new ArrayList<OpenDrive>();
+    for (var drive : drives) {
+      var open = drive.open();
+      if (open != null) {
+        (open.isSlow() ? slow : prompt).add(open);
+      }
+    }
+    prompt.addAll(slow);
+    return prompt;
+  }
+
+  private ChunkStoreException noDrive() {
+    return set.all().stream().anyMatch(drive -> drive.state() == State.FULL)
+        ? new ChunkStoreException(Kind.FULL, "every drive is full, or has a piece of the blob")
+        : new ChunkStoreException(Kind.CLOSED, "every drive in service has a piece of the blob");
+  }
+
+  /** Deletes from the drives in service; a sweep finds what was on the others. */
+  CompletionStage<Void> delete(List<String> ids, boolean wholeBlobs) {
+    var subject = PieceReads.subject(ids);
+    set.claims.deleting(ids, wholeBlobs);
+    return set.askAll(
+            drive ->
+                drive.call(
+                    Manner.WORK,
+                    subject,
+                    local -> wholeBlobs ? local.deleteAll(ids) : local.delete(ids)))
+        .thenAccept(_ -> {});
+  }
+
+  /** As {@link LocalBlobs#vacancies}. Blocks. */
+  int vacancies(PieceId piece, Set<String> surplus) {
+    var found = DriveSet.await(lookUp(piece));
+    var barred = set.claims.writingSiblings(piece, surplus);
+    return (int)
+        set.inService().stream()
+            .filter(open -> open.drive.takesPieces() && !barred.contains(open.drive))
+            .filter(open -> found.isFree(open, surplus))
+            .count();
+  }
+
+  /** As {@link LocalBlobs#mayBeNew}; a drive that is opened again has forgotten it. */
+  boolean mayBeNew(String id) {
+    long millis = LocalBlobs.millisOf(id);
+    return millis >= earliest.get() && millis <= latest.get();
+  }
+}

@@ -1,0 +1,251 @@
+package coffer.node.storage.drive;
+
+import coffer.kms.stage.Reason;
+import coffer.node.peer.placement.Partitions;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.runtime.Count;
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.drive.DriveStatus.State;
+import coffer.node.storage.drive.KnownDrive.Role;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that moves pieces between a node's drives, in passes over their catalogues: off drives
+ * that are drained or nearly full, onto new ones, and apart from siblings and duplicates. A pass
+ * holds one page and keeps no position, since the next finds only what is left to do.
+ */
+final class Rebalancer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Rebalancer.class);
+  private static final int PAGE = 512;
+
+  /** Blobs that move at a time, each with a chunk in memory; small ones share flushes. */
+  private static final int MOVES_MAX = 8;
+
+  /** Passes that move nothing take at most one part in so many of the time. */
+  private static final int PAUSES = 10;
+
+  /** They are repeated after at most 32 looks at the drives, unless they take long. */
+  private static final int IDLE_PASSES_MAX = 6;
+
+  private final DriveSet set;
+  private final DriveList list;
+  private final PieceWrites writes;
+  private final UnionCatalogue catalogue;
+  private final Thread thread =
+      Thread.ofPlatform().name("coffer-drive-moves").daemon().unstarted(this::run);
+  private final Set<Drive> shedding = ConcurrentHashMap.newKeySet();
+  private final Set<Drive> onlyDamaged = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean started = new AtomicBoolean();
+  private final AtomicBoolean changed = new AtomicBoolean();
+
+  Rebalancer(DriveSet set, DriveList list, PieceWrites writes, UnionCatalogue catalogue) {
+    this.set = set;
+    this.list = list;
+    this.writes = writes;
+    this.catalogue = catalogue;
+  }
+
+  /** Has a pass begin soon, if there is a reason for one. */
+  void wake() {
+    changed.set(true);
+    if (set.isSeveral() && started.compareAndSet(false, true)) {
+      thread.start();
+    }
+  }
+
+  /** Whether a drain has moved all but damaged pieces. */
+  boolean hasOnlyDamage(Drive drive) {
+    return drive.state() == State.DRAINING && onlyDamaged.contains(drive);
+  }
+
+  private void run() {
+    int idlePasses = 0;
+    long dueAt = System.nanoTime();
+    try {
+      while (true) {
+        Thread.sleep(set.patience.look());
+        if (changed.getAndSet(false)) {
+          idlePasses = 0;
+        } else if (System.nanoTime() - dueAt < 0) {
+          continue;
+        }
+        if (isNeeded()) {
+          long since = System.nanoTime();
+          idlePasses = passOrWarn() ? 0 : Math.min(IDLE_PASSES_MAX, idlePasses + 1);
+          long now = System.nanoTime();
+          long pause = set.patience.pauseAfter(idlePasses).toNanos();
+          dueAt = idlePasses == 0 ? now : now + Math.max(pause, PAUSES * (now - since));
+        }
+      }
+    } catch (InterruptedException closing) {
+      LOG.trace("no more moves");
+    }
+  }
+
+  private boolean isNeeded() {
+    shedding.retainAll(set.all());
+    onlyDamaged.removeIf(drive -> drive.state() != State.DRAINING);
+    boolean needed = set.untidy.get();
+    for (var open : set.inService()) {
+      needed |= sheds(open.drive) || open.drive.known().role() != Role.ACTIVE;
+    }
+    return needed;
+  }
+
+  private boolean sheds(Drive drive) {
+    boolean sheds = set.choice().sheds(drive, shedding.contains(drive));
+    if (sheds) {
+      shedding.add(drive);
+    } else {
+      shedding.remove(drive);
+    }
+    return sheds;
+  }
+
+  /** Returns whether anything has moved. */
+  private boolean passOrWarn() throws InterruptedException {
+    try {
+      return pass();
+    } catch (RuntimeException failed) {
+      set.untidy.set(true);
+      if (!OpenDrive.is(Kind.CLOSED, failed) && !OpenDrive.is(Kind.BUSY, failed)) {
+        LOG.warn("cannot move pieces between drives now: {}", Reason.of(failed));
+      }
+      return false;
+    }
+  }
+
+  private boolean pass() throws InterruptedException {
+    set.untidy.set(false);
+    var roles = new HashMap<OpenDrive, Role>();
+    set.inService().forEach(open -> roles.put(open, open.drive.known().role()));
+    var moves = new PieceMoves(set, writes, this::sheds);
+    var digests = catalogue.digests();
+    var places = new Semaphore(MOVES_MAX);
+    try (var movers = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        for (int partition = 0; partition < Partitions.COUNT; partition++) {
+          if (digests.get(partition).count() > 0) {
+            visit(partition, moves, movers, places);
+          }
+        }
+      } catch (InterruptedException | RuntimeException ended) {
+        movers.shutdownNow();
+        throw ended;
+      }
+    }
+    if (moves.hasFailed()) {
+      set.untidy.set(true);
+    }
+    if (moves.moved() > 0) {
+      LOG.info("moved {} between drives", Count.of(moves.moved(), "piece"));
+    }
+    roles.forEach((open, role) -> conclude(open, role, moves));
+    return moves.moved() > 0;
+  }
+
+  private void visit(int partition, PieceMoves moves, Executor movers, Semaphore places)
+      throws InterruptedException {
+    var blob = new ArrayList<UnionCatalogue.Spread>();
+    var after = Optional.<String>empty();
+    do {
+      set.setup.throttle().take(0);
+      var page = catalogue.spread(partition, after, PAGE);
+      for (var piece : page) {
+        if (!blob.isEmpty() && !piece.id().startsWith(PieceId.blobOf(blob.getFirst().id()))) {
+          settle(List.copyOf(blob), moves, movers, places);
+          blob.clear();
+        }
+        blob.add(piece);
+      }
+      after = page.size() == PAGE ? Optional.of(page.getLast().id()) : Optional.empty();
+    } while (after.isPresent());
+    settle(blob, moves, movers, places);
+  }
+
+  private void settle(
+      List<UnionCatalogue.Spread> blob, PieceMoves moves, Executor movers, Semaphore places)
+      throws InterruptedException {
+    if (!moves.isUnsettled(blob)) {
+      return;
+    }
+    places.acquire();
+    movers.execute(
+        () -> {
+          try {
+            moves.settle(blob);
+          } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+          } finally {
+            places.release();
+          }
+        });
+  }
+
+  /** Ends the role that a drive has had throughout a pass, if its work is done. */
+  private void conclude(OpenDrive open, Role role, PieceMoves moves) {
+    var drive = open.drive;
+    if (!open.equals(drive.open()) || drive.known().role() != role) {
+      return;
+    }
+    if (role == Role.FILLING && !moves.hasFailed()) {
+      list.change(drive, Role.FILLING, Role.ACTIVE);
+    } else if (role == Role.DRAINING) {
+      var why = obstacles(open, moves);
+      if (why.isEmpty()) {
+        list.change(drive, Role.DRAINING, Role.DRAINED);
+      } else {
+        drive.stuck(why);
+      }
+    }
+  }
+
+  /** Empty only if the drive holds nothing, and nothing is on its way there. */
+  private String obstacles(OpenDrive open, PieceMoves moves) {
+    var drive = open.drive;
+    onlyDamaged.remove(drive);
+    if (set.claims.isOn(drive) || open.disk.isWriting()) {
+      return "an upload that began earlier is still writing to it";
+    }
+    long pieces = open.blobs.catalogue().totals().blobs();
+    long damaged = moves.left(drive, PieceMoves.Obstacle.DAMAGE);
+    long unplaced = moves.left(drive, PieceMoves.Obstacle.NO_DRIVE);
+    if (pieces > 0 && unplaced > 0) {
+      return "no drive can take %s: the others are full or have a piece of the same blob"
+          .formatted(Count.of(unplaced, "piece"));
+    }
+    if (pieces <= damaged) {
+      pieces = DriveSet.await(open.audit()).blobs();
+    }
+    if (pieces > damaged) {
+      return Count.of(pieces - damaged, "piece") + " could not be moved yet";
+    }
+    if (DriveSet.await(open.ask(_ -> drive.folder.hasMirror()))) {
+      return "it still has a mirror of the keys and the index";
+    }
+    if (pieces > 0) {
+      onlyDamaged.add(drive);
+      return "%s on it cannot be read; repair rebuilds them, or remove the drive without them"
+          .formatted(Count.of(pieces, "piece"));
+    }
+    return "";
+  }
+
+  @Override
+  public void close() {
+    if (started.getAndSet(true)) {
+      thread.interrupt();
+    }
+  }
+}
