@@ -23,6 +23,8 @@ final class Quantities {
               case "k", "kib" -> 1L << 10;
               case "m", "mib" -> 1L << 20;
               case "g", "gib" -> 1L << 30;
+              case "t", "tib" -> 1L << 40;
+              case "tb" -> 1_000_000_000_000L;
               case "kb" -> 1_000L;
               case "mb" -> 1_000_000L;
               case "gb" -> 1_000_000_000L;

@@ -2,6 +2,7 @@ package coffer.node.config;
 
 import coffer.kms.stage.Reason;
 import coffer.node.runtime.pace.PaceLimits;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
@@ -10,15 +11,20 @@ import java.util.Set;
  *
  * @param pace the limits of repair and scrub
  * @param keptLogBytes limit of the Raft log that a group keeps for replicas that catch up
+ * @param outAfter how long a node may be away before its data is rebuilt on the others
  */
-public record UpkeepSettings(PaceLimits pace, long keptLogBytes) {
-  static final UpkeepSettings DEFAULT = new UpkeepSettings(PaceLimits.USUAL, 16L << 30);
+public record UpkeepSettings(PaceLimits pace, long keptLogBytes, Duration outAfter) {
+  static final UpkeepSettings DEFAULT =
+      new UpkeepSettings(
+          PaceLimits.USUAL,
+          16L << 30,
+          Duration.ofMillis(Long.getLong("coffer.out.after.ms", 1_800_000)));
 
   static final String REPAIR = "repair";
   static final String SCRUB = "scrub";
   static final String KEPT_LOG = "kept-log-size";
 
-  static final Set<String> REPAIR_NAMES = Set.of("floor", "cap");
+  static final Set<String> REPAIR_NAMES = Set.of("floor", "cap", "out-after");
   static final Set<String> SCRUB_NAMES = Set.of("floor", "cap", "period");
 
   /**
@@ -38,7 +44,19 @@ public record UpkeepSettings(PaceLimits pace, long keptLogBytes) {
     var pace = changed(DEFAULT.pace, ofRepair, file.find(REPAIR));
     return new UpkeepSettings(
         changed(pace, ofScrub, file.find(SCRUB)),
-        file.bytes(KEPT_LOG).orElse(DEFAULT.keptLogBytes));
+        file.bytes(KEPT_LOG).orElse(DEFAULT.keptLogBytes),
+        repair
+            .flatMap(group -> group.find("out-after"))
+            .map(UpkeepSettings::outAfter)
+            .orElse(DEFAULT.outAfter));
+  }
+
+  private static Duration outAfter(Setting setting) {
+    var duration = setting.duration();
+    if (duration.toSeconds() < 5) {
+      throw setting.invalid("at least 5s, for example 30m");
+    }
+    return duration;
   }
 
   private static Optional<Long> rate(Optional<Section> group, String name) {

@@ -69,7 +69,7 @@ final class ClusterCalls {
     calls = new DispatchedPeerCalls(settings.calls(), answers);
     var region = Objects.requireNonNull(rows.get(BucketGroups.REGION));
     members = new ReplicatedMembers(settings.self(), region);
-    view = new ReplicatedView(members);
+    view = new ReplicatedView(members, region);
     members.onChange(_ -> view.refresh());
     transfers =
         new Transfers(

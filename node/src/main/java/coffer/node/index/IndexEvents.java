@@ -3,6 +3,7 @@ package coffer.node.index;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.layout.ReplicatedView;
+import coffer.node.index.row.LayoutCodec;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
 import java.util.List;
@@ -30,8 +31,8 @@ public final class IndexEvents {
   }
 
   /**
-   * Registers a listener for changes of KMS keys or members, which a node needs on disk to start in
-   * a zone that is cut off.
+   * Registers a listener for changes of KMS keys, members or layouts, which a node needs on disk to
+   * start in a zone that is cut off.
    */
   public void onKeysOrMembers(Runnable listener) {
     var first = RowKeys.kind(RowKeys.KEY_RING);
@@ -39,7 +40,8 @@ public final class IndexEvents {
     Objects.requireNonNull(rows.get(BucketGroups.REGION))
         .onApply(
             changes -> {
-              if (!changes.rows().subMap(first, end).isEmpty()) {
+              if (!changes.rows().subMap(first, end).isEmpty()
+                  || !LayoutCodec.changed(changes).isEmpty()) {
                 listener.run();
               }
             });

@@ -26,8 +26,6 @@ import coffer.node.peer.level.ClusterLevel;
 import coffer.node.runtime.rocksdb.DatabaseState;
 import coffer.store.bucket.BucketUsages;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +118,7 @@ public final class IndexNode implements AutoCloseable {
             .orElseGet(() -> new StandaloneCalls(groups));
     index = new ReplicatedIndex(calls, groups, buckets, this::require);
     keyRing.attach(calls);
+    view.attach(calls);
     cluster.ifPresent(others -> others.start(groups, rows, room.restart()));
     roomCare =
         new DiskFullHandler(
@@ -184,7 +183,10 @@ public final class IndexNode implements AutoCloseable {
           cluster.map(
               settings ->
                   new ClusterCalls(settings, opened, bound, raft, system.executionContext()));
-      var view = others.map(ClusterCalls::view).orElseGet(() -> ReplicatedView.alone(nodeId, zone));
+      var view =
+          others
+              .map(ClusterCalls::view)
+              .orElseGet(() -> ReplicatedView.alone(nodeId, zone, regionRows));
       var logs =
           others.isPresent()
               ? others.get().openLogs(raft, opened.keySet())
@@ -352,7 +354,7 @@ public final class IndexNode implements AutoCloseable {
 
   /** The databases of the rows by group, without those that are being replaced. */
   public Map<String, DatabaseState> databases() {
-    var states = new HashMap<String, DatabaseState>();
+    var states = new LinkedHashMap<String, DatabaseState>();
     rows.forEach((group, of) -> of.state().ifPresent(state -> states.put(group, state)));
     return states;
   }
@@ -384,7 +386,7 @@ public final class IndexNode implements AutoCloseable {
       bound.close();
       usages.close();
       cluster.ifPresent(ClusterCalls::close);
-      new ArrayList<>(groups.values()).forEach(IndexGroup::close);
+      List.copyOf(groups.values()).forEach(IndexGroup::close);
     } finally {
       try {
         logs.close();

@@ -14,6 +14,7 @@ import coffer.metrics.Metrics;
 import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
 import coffer.node.cluster.check.Answers;
+import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.health.PaceMetrics;
 import coffer.node.cluster.health.StandaloneHealth;
@@ -106,7 +107,12 @@ final class ClientServices {
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     base.commands()
         .answerWith(
-            new Answers(health::status, health.check(), health::pace, keys::rotateRootCredentials));
+            new Answers(
+                health::status,
+                health.check(),
+                health::pace,
+                _ -> LayoutReport.refused("this node has no layouts"),
+                keys::rotateRootCredentials));
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(new Housekeeping());
       return keys.listen(new KeyServiceGateway(keys.dependencies())::handle, Optional.empty());

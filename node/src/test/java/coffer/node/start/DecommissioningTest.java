@@ -44,7 +44,8 @@ class DecommissioningTest {
     var nodes = List.of(node("leaving", alive, 0), node("staying", true, missing));
     var blobs = new BlobCounts(0L, 0L, lost, 0L, 0L);
     return Decommissioning.left(
-        new ClusterStatus("", false, 0, nodes, List.of(), conditions, blobs, null), "leaving");
+        new ClusterStatus("", false, 0, nodes, List.of(), conditions, blobs, null, null),
+        "leaving");
   }
 
   private static ClusterStatus.Node node(String id, boolean alive, long missing) {

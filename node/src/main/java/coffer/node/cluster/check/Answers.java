@@ -14,6 +14,7 @@ public record Answers(
     Supplier<CompletionStage<ClusterStatus>> status,
     StoreCheck check,
     Function<Question.Pace, CompletionStage<NodePace.All>> pace,
+    Function<Question.OfLayouts, LayoutReport> layouts,
     Supplier<Rotation> rootCredentials)
     implements FolderCommands.Handler {
   @Override
@@ -21,6 +22,7 @@ public record Answers(
     switch (JsonLines.read(in, Question.class)) {
       case Question.Status asked -> JsonLines.write(out, status.get().toCompletableFuture().join());
       case Question.RotateRootCredentials asked -> JsonLines.write(out, rootCredentials.get());
+      case Question.OfLayouts asked -> JsonLines.write(out, layouts.apply(asked));
       case Question.Pace asked ->
           JsonLines.write(out, pace.apply(asked).toCompletableFuture().join());
       case Question.Check asked -> {

@@ -8,11 +8,11 @@ import java.util.stream.Stream;
 
 /** Background work and its rates and sizes as text for a terminal. */
 public final class ActivityText {
-  private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
+  private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
 
   private ActivityText() {}
 
-  static String of(Activity work) {
+  public static String of(Activity work) {
     var facts =
         Stream.of(
                 Optional.ofNullable(work.percent()).map(percent -> percent + " %"),

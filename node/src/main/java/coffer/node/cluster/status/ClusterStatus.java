@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param conditions the worst first; absent from earlier versions
  * @param blobs absent from earlier versions
  * @param featureLevel absent from earlier versions
+ * @param layout absent from earlier versions
  */
 public record ClusterStatus(
     String cluster,
@@ -29,7 +31,8 @@ public record ClusterStatus(
     List<Group> groups,
     List<Condition> conditions,
     BlobCounts blobs,
-    @Nullable LevelStatus featureLevel) {
+    @Nullable LevelStatus featureLevel,
+    @Nullable LayoutStatus layout) {
 
   /**
    * The status of a node.
@@ -84,20 +87,16 @@ public record ClusterStatus(
   public static ClusterStatus of(String cluster, Reports reports) {
     var blobs = new BlobHealth(reports);
     var conditions =
-        Stream.of(
-                blobs.conditions(),
-                GroupConditions.of(reports),
-                NodeConditions.of(reports),
-                DriveConditions.of(reports))
-            .flatMap(part -> part)
-            .sorted(
-                Comparator.comparing(Condition::severity)
-                    .reversed()
-                    .thenComparing(condition -> ConditionKind.valueOf(condition.name())))
-            .toList();
+        worstFirst(
+            Stream.of(
+                    blobs.conditions(),
+                    GroupConditions.of(reports),
+                    NodeConditions.of(reports),
+                    DriveConditions.of(reports))
+                .flatMap(part -> part));
     return new ClusterStatus(
         cluster,
-        conditions.stream().allMatch(condition -> condition.severity() == Condition.Severity.INFO),
+        areHarmless(conditions),
         blobs.underReplicated(),
         reports.members().stream()
             .map(member -> node(member, reports, blobs))
@@ -106,7 +105,34 @@ public record ClusterStatus(
         reports.groups(),
         conditions,
         blobs.counts(),
-        reports.level().orElse(null));
+        reports.level().orElse(null),
+        null);
+  }
+
+  /** This status with the layouts, and the conditions that follow from them. */
+  public ClusterStatus with(LayoutStatus known) {
+    var names =
+        nodes.stream()
+            .collect(Collectors.toMap(Node::id, node -> StatusText.place(node.zone(), node.id())));
+    var all =
+        worstFirst(
+            Stream.concat(conditions.stream(), known.conditions(id -> names.getOrDefault(id, id))));
+    return new ClusterStatus(
+        cluster, areHarmless(all), underReplicated, nodes, groups, all, blobs, featureLevel, known);
+  }
+
+  private static List<Condition> worstFirst(Stream<Condition> conditions) {
+    return conditions
+        .sorted(
+            Comparator.comparing(Condition::severity)
+                .reversed()
+                .thenComparing(condition -> ConditionKind.valueOf(condition.name())))
+        .toList();
+  }
+
+  private static boolean areHarmless(List<Condition> conditions) {
+    return conditions.stream()
+        .allMatch(condition -> condition.severity() == Condition.Severity.INFO);
   }
 
   private static Node node(Member member, Reports reports, BlobHealth blobs) {

@@ -59,6 +59,11 @@ public enum ConditionKind {
   BLOBS_MISPLACED(
       Severity.WARNING, "Wait: the nodes copy them automatically if they have free space."),
   NODES_JOINING(Severity.WARNING, "Wait. If this lasts for minutes, check their logs."),
+  LAYOUT_BEHIND(
+      Severity.WARNING,
+      "Wait. If this lasts, check that new nodes answer, and that the region has a leader."),
+  REBUILD_HELD_BACK(
+      Severity.WARNING, "Start them, or add nodes or drives that can take their data."),
   ZONE_SPLIT(
       Severity.WARNING,
       "Wait. If this lasts for minutes, check the network inside the zone, and restart these"
@@ -81,6 +86,10 @@ public enum ConditionKind {
       "Find out why it was not renewed. The node reloads the files automatically."),
   BLOBS_UNKNOWN(
       Severity.UNKNOWN, "Fix the other conditions, if there are any, and wait for the count."),
+  NODES_OUT(
+      Severity.INFO,
+      "Start them, and they get their share back; or remove them with \"coffer decommission\"."),
+  NODES_IN_MAINTENANCE(Severity.INFO, "Run \"coffer maintenance end\" when the work is done."),
   BLOBS_MOVING(
       Severity.INFO,
       "No action is needed: the nodes do this in the background if they have free space."),

@@ -134,14 +134,14 @@ public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String
 
   /** The first few nodes, as the status shows them. */
   static String names(List<Member> nodes) {
-    var shown =
-        nodes.stream()
-            .map(node -> StatusText.place(node.zone(), node.nodeId()))
-            .sorted()
-            .limit(NAMES_MAX)
-            .collect(Collectors.joining(", "));
-    return nodes.size() > NAMES_MAX
-        ? shown + " and " + (nodes.size() - NAMES_MAX) + " more"
+    return few(nodes.stream().map(node -> StatusText.place(node.zone(), node.nodeId())).toList());
+  }
+
+  /** The first few names. */
+  static String few(List<String> names) {
+    var shown = names.stream().sorted().limit(NAMES_MAX).collect(Collectors.joining(", "));
+    return names.size() > NAMES_MAX
+        ? shown + " and " + (names.size() - NAMES_MAX) + " more"
         : shown;
   }
 }

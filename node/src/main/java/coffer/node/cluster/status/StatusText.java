@@ -42,6 +42,9 @@ final class StatusText {
               .collect(Collectors.joining(" ")));
       text.append(", ").append(count(group.listeners().size(), "listener")).append('\n');
     }
+    if (status.layout() != null) {
+      text.append(status.layout().text());
+    }
     text.append(level(status.featureLevel(), places)).append(totals(status));
     for (var condition : status.conditions()) {
       text.append("%-7s %s: ".formatted(condition.severity(), condition.name()));

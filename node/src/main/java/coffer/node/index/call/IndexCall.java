@@ -16,6 +16,7 @@ import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -147,6 +148,18 @@ public sealed interface IndexCall {
 
   /** Stores the members' feature levels. Only the region's leader calls it, on itself. */
   record NoteLevels(List<Sighting> sightings) implements Write {}
+
+  /**
+   * Replaces layouts and their basis, in the region's group. Earlier versions refuse it.
+   *
+   * @param members the states of all members that they were planned for, by node id
+   * @param basis its row, with the revision after the stored one
+   */
+  record StoreLayouts(Map<String, Member.State> members, byte[] basis, List<LayoutWrite> layouts)
+      implements Write {}
+
+  /** The row of a scope's layout; an empty one deletes. */
+  record LayoutWrite(String scope, Optional<byte[]> row) {}
 
   /** Marks the node as leaving: nothing new is placed on it. */
   record Leave(String nodeId) implements Write {}

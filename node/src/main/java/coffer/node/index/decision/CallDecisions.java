@@ -89,6 +89,8 @@ public final class CallDecisions {
       case IndexCall.Announce(var member, var level) ->
           LevelDecisions.announce(view, member, level).map(IndexReply.Announced::new);
       case IndexCall.NoteLevels(var sightings) -> done(LevelDecisions.note(view, sightings));
+      case IndexCall.StoreLayouts call ->
+          LayoutDecisions.store(view, call).map(IndexReply.Flag::new);
       case IndexCall.Leave(var nodeId) ->
           MemberDecisions.leave(view, nodeId).map(IndexReply.Flag::new);
       case IndexCall.Remove(var nodeId) ->

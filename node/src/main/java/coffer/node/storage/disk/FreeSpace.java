@@ -42,10 +42,15 @@ public final class FreeSpace {
 
   private FreeSpace(FileStore disk, long totalBytes) throws IOException {
     this.disk = disk;
-    this.reserveBytes = Math.min(RESERVE_BYTES_MAX, totalBytes / 4);
+    this.reserveBytes = reserveOf(totalBytes);
     this.scarceBytes = Math.min(SCARCE_BYTES_MAX, totalBytes / SCARCE_PART);
     this.usableBytes = disk.getUsableSpace();
     this.checkedAtNanos = System.nanoTime();
+  }
+
+  /** The bytes that stay free on a disk of this size. */
+  public static long reserveOf(long totalBytes) {
+    return Math.min(RESERVE_BYTES_MAX, totalBytes / 4);
   }
 
   /** The guard of the disk that contains the folder. */

@@ -110,6 +110,12 @@ final class IndexCodecTest {
                 new IndexCall.RingWrite("key/2", 3, Optional.empty()))),
         new IndexCall.Announce(MEMBER, Optional.of(3)),
         new IndexCall.NoteLevels(List.of(new Sighting("n1", 2, 3))),
+        new IndexCall.StoreLayouts(
+            Map.of("n1", Member.State.LEAVING),
+            new byte[] {1},
+            List.of(
+                new IndexCall.LayoutWrite("region", Optional.of(new byte[] {2})),
+                new IndexCall.LayoutWrite("zone/a", Optional.empty()))),
         new IndexCall.Leave("n1"),
         new IndexCall.Remove("n1"),
         new IndexCall.Restore(new byte[] {1, 2}),

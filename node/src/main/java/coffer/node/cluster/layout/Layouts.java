@@ -1,0 +1,198 @@
+package coffer.node.cluster.layout;
+
+import coffer.kms.stage.Reason;
+import coffer.metrics.Metrics;
+import coffer.node.cluster.check.LayoutReport;
+import coffer.node.cluster.check.Question;
+import coffer.node.cluster.status.LayoutStatus;
+import coffer.node.index.GroupRows;
+import coffer.node.index.IndexNode;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerServer;
+import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.Layout;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.node.storage.drive.DriveStatus;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's part in the layouts of its store: it keeps them while it leads, and answers for them.
+ */
+public final class Layouts implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Layouts.class);
+  private static final long TICK_MS = 500;
+
+  /** Pause between the leader's rounds while nothing happens. */
+  private static final long ROUND_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final IndexNode index;
+  private final Planning planning;
+  private final InstantSource clock;
+  private final CapacityCalls calls;
+  private final LayoutKeeper keeper;
+  private final LayoutAnswers answers;
+  private final Runnable round = new RepeatedTask("keeping the layout", this::round);
+  private final AtomicBoolean due = new AtomicBoolean(true);
+  private final AtomicBoolean ticking = new AtomicBoolean();
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("coffer-layout").daemon().factory());
+  private volatile long lastRoundNanos = System.nanoTime();
+
+  /**
+   * The parts of the node that layouts are made from.
+   *
+   * @param drives must not block
+   * @param codedFromBirth whether the store has layouts and codes without being asked
+   * @param outAfter how long a node may be away before its data is rebuilt on the others
+   */
+  public record Parts(
+      IndexNode index,
+      Supplier<List<DriveStatus>> drives,
+      PeerCalls calls,
+      boolean codedFromBirth,
+      Duration outAfter,
+      InstantSource clock) {}
+
+  public Layouts(Parts parts) {
+    index = parts.index();
+    clock = parts.clock();
+    planning = new Planning(parts.codedFromBirth(), index.members().isEmpty());
+    calls =
+        new CapacityCalls(
+            index.view(),
+            parts.calls(),
+            () -> DriveCapacity.of(parts.drives().get()),
+            GroupRows.of(index));
+    var region = new IndexRegion(index, calls);
+    keeper = new LayoutKeeper(region, planning, parts.outAfter(), clock, System::nanoTime);
+    answers = new LayoutAnswers(region, planning, clock);
+  }
+
+  /** Starts on a node of a cluster. */
+  public void start(PeerServer server) {
+    server.register(CapacityCalls.PATH, calls);
+    index.events().onMembers(_ -> review());
+    review();
+    tick();
+  }
+
+  /** Starts on a standalone node. Blocks until the layout suits its drives, if it can be stored. */
+  public void startAlone() {
+    round.run();
+  }
+
+  /** Has the layout checked soon, since drives or members have changed. Never blocks. */
+  public void review() {
+    if (!due.getAndSet(true) || !ticking.get()) {
+      try {
+        thread.execute(round);
+      } catch (RejectedExecutionException closing) {
+        due.set(false);
+      }
+    }
+  }
+
+  /** A standalone node needs no thread, unless a change could not be stored at once. */
+  private void tick() {
+    if (!ticking.getAndSet(true)) {
+      thread.scheduleWithFixedDelay(round, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void round() {
+    if (!due.getAndSet(false) && System.nanoTime() - lastRoundNanos < ROUND_NANOS) {
+      return;
+    }
+    boolean settled = false;
+    try {
+      if (keeper.keep()) {
+        due.set(true);
+      } else {
+        settled = true;
+      }
+    } catch (CompletionException unconfirmed) {
+      // Leaders change and disks fill up; the status says so, and the next round tries again.
+      LOG.debug("cannot store the layout yet: {}", Reason.of(unconfirmed));
+    } finally {
+      lastRoundNanos = System.nanoTime();
+      if (!settled) {
+        tick();
+      }
+    }
+  }
+
+  /** Never blocks. */
+  public LayoutStatus status() {
+    var view = index.view();
+    return LayoutState.of(view.all(), view.stored(), planning, clock.instant());
+  }
+
+  /** Blocks. */
+  public LayoutReport answer(Question.OfLayouts question) {
+    return answers.answer(question);
+  }
+
+  /** Why a node must not be decommissioned, if so. Blocks. */
+  public Optional<String> objectionToLeaving(String nodeId) {
+    return answers.objectionToLeaving(nodeId);
+  }
+
+  /** Adds the metrics of layouts. */
+  public void register(Metrics metrics) {
+    metrics.gauge(
+        "coffer_layout_version",
+        "Version of each layout that this node knows.",
+        "scope",
+        () -> series(Layout::version));
+    metrics.gauge(
+        "coffer_layout_copies",
+        "Copies of each blob that is not stored as shards.",
+        "scope",
+        () -> series(layout -> layout.copies().width()));
+    metrics.gauge(
+        "coffer_layout_data_shards",
+        "Data shards of the erasure code; 0 without one.",
+        "scope",
+        () -> series(layout -> layout.code().map(Code::data).orElse(0)));
+    metrics.gauge(
+        "coffer_layout_parity_shards",
+        "Parity shards of the erasure code; 0 without one.",
+        "scope",
+        () -> series(layout -> layout.code().map(Code::parity).orElse(0)));
+    metrics.gauge(
+        "coffer_nodes_out",
+        "Nodes that have stayed away, so that their data is rebuilt on the others.",
+        () -> index.view().map().out().size());
+  }
+
+  private Map<String, Long> series(ToLongFunction<Layout> value) {
+    var series = new HashMap<String, Long>();
+    index
+        .view()
+        .map()
+        .layouts()
+        .forEach((scope, layout) -> series.put(scope.id(), value.applyAsLong(layout)));
+    return series;
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

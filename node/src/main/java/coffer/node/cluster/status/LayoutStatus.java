@@ -1,0 +1,113 @@
+package coffer.node.cluster.status;
+
+import coffer.node.runtime.Count;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The layouts of a store as one node knows them; part of its {@link ClusterStatus}.
+ *
+ * @param coding {@code auto}, {@code off} or a code, as chosen; null while blobs are placed by hash
+ * @param scopes the region first; none on a standalone node with one drive
+ * @param absent the nodes that are out, and those that would be if something did not prevent it
+ * @param behind ids of the nodes that have joined or gone since the layouts were planned
+ */
+public record LayoutStatus(
+    @Nullable String coding,
+    List<Placed> scopes,
+    List<Absent> absent,
+    List<Maintenance> maintenance,
+    List<String> behind) {
+
+  /**
+   * The layout of a scope.
+   *
+   * @param code null if all blobs are kept as copies
+   * @param nodes ids of those that have slots
+   */
+  public record Placed(
+      String scope, long version, @Nullable String code, int copies, List<String> nodes) {
+    /** For example {@code code 4+2, 3 copies of small blobs}. */
+    public String redundancy() {
+      var text = Count.of(copies, "copy", "copies");
+      return code == null ? text : "code " + code + ", " + text + " of small blobs";
+    }
+  }
+
+  /**
+   * @param out whether its data is rebuilt on the others
+   * @param reason a clause
+   */
+  public record Absent(String node, boolean out, String reason) {}
+
+  /**
+   * @param node its id; null for all nodes
+   * @param until in ms since 1970
+   */
+  public record Maintenance(@Nullable String node, long until) {}
+
+  public LayoutStatus {
+    scopes = List.copyOf(scopes);
+    absent = List.copyOf(absent);
+    maintenance = List.copyOf(maintenance);
+    behind = List.copyOf(behind);
+  }
+
+  /** Whether a node has a slot in any layout. */
+  public boolean places(String nodeId) {
+    return scopes.stream().anyMatch(scope -> scope.nodes().contains(nodeId));
+  }
+
+  /**
+   * @param name gives the name of a node for its id
+   */
+  Stream<Condition> conditions(UnaryOperator<String> name) {
+    var out = absent.stream().filter(Absent::out).map(node -> name.apply(node.node())).toList();
+    var kept =
+        absent.stream()
+            .filter(node -> !node.out())
+            .map(node -> name.apply(node.node()) + " (" + node.reason() + ")")
+            .toList();
+    var maintained =
+        maintenance.stream()
+            .map(
+                one ->
+                    (one.node() == null ? "all nodes" : name.apply(one.node()))
+                        + " until "
+                        + Instant.ofEpochMilli(one.until()))
+            .toList();
+    return Stream.of(
+            about(
+                ConditionKind.LAYOUT_BEHIND,
+                behind.stream().map(name).toList(),
+                "The layout does not reflect yet that these nodes have joined or gone: %s."),
+            about(ConditionKind.NODES_OUT, out, "The data of %s is rebuilt on the other nodes."),
+            about(
+                ConditionKind.REBUILD_HELD_BACK,
+                kept,
+                "The data of %s is not rebuilt on the other nodes."),
+            about(ConditionKind.NODES_IN_MAINTENANCE, maintained, "Maintenance is on for %s."))
+        .flatMap(part -> part);
+  }
+
+  private static Stream<Condition> about(ConditionKind kind, List<String> names, String summary) {
+    return kind.of(names.size(), summary.replace("%s", Reports.few(names)));
+  }
+
+  /** Lines for the status in a terminal; zones that are like the region have none. */
+  String text() {
+    var text = new StringBuilder();
+    for (var scope : scopes) {
+      var region = scopes.getFirst();
+      if (scope.equals(region) || !scope.nodes().equals(region.nodes())) {
+        text.append(
+            "  layout %-20s version %d, %s\n"
+                .formatted(scope.scope(), scope.version(), scope.redundancy()));
+      }
+    }
+    return text.toString();
+  }
+}
