@@ -116,9 +116,10 @@ final class ClusterServices implements AutoCloseable {
             new Healing.Parts(
                 disk,
                 chunkCalls,
-                members,
+                peering.calls(),
+                index.view(),
                 GroupBlobLists.of(index),
-                quarantine(),
+                Optional.of(quarantine()),
                 new LocalCopies(disk, Optional.of(settings.data())),
                 pacing.throttle(Work.REPAIR)),
             HealingSettings.usual(settings.lifecycle().garbageGrace()),
@@ -180,6 +181,8 @@ final class ClusterServices implements AutoCloseable {
   private void start() {
     var server = peering.server();
     index.handlers().forEach(server::register);
+    // First: without it, this node would pass for one of an earlier release.
+    healing.handlers().forEach(server::register);
     server.register("/" + ChunkHandler.PREFIX, chunks);
     health.start(server);
     server.register(MembershipHandler.PATH, new MembershipHandler(index));

@@ -91,6 +91,7 @@ final class MemberStart {
         others.blobs(),
         Optional.of(authority),
         Optional.of(others),
+        Optional.empty(),
         hold,
         opened.time());
   }

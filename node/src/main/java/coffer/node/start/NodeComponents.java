@@ -19,6 +19,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param blobs the blob store, local or replicated
  * @param authority issues the certificates of the endpoint and of nodes; empty if neither needs any
  * @param others empty for a standalone node
+ * @param repair empty for a node of a cluster
  * @param hold keeps garbage for backups
  * @param time the trusted time for expiry, and the clock for timestamps
  * @param commands answers {@code check} and {@code doctor} at the folder's socket
@@ -31,6 +32,7 @@ record NodeComponents(
     BlobStore blobs,
     Optional<ClusterAuthority> authority,
     Optional<ClusterServices> others,
+    Optional<StandaloneHealing> repair,
     GarbageHold hold,
     NodeClock time,
     FolderCommands commands) {
@@ -43,8 +45,20 @@ record NodeComponents(
       BlobStore blobs,
       Optional<ClusterAuthority> authority,
       Optional<ClusterServices> others,
+      Optional<StandaloneHealing> repair,
       GarbageHold hold,
       NodeClock time) {
-    this(system, buckets, index, disk, blobs, authority, others, hold, time, new FolderCommands());
+    this(
+        system,
+        buckets,
+        index,
+        disk,
+        blobs,
+        authority,
+        others,
+        repair,
+        hold,
+        time,
+        new FolderCommands());
   }
 }

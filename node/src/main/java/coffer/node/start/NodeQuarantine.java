@@ -7,6 +7,7 @@ import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.KeptQuarantine;
 import java.time.Clock;
+import java.util.Optional;
 
 /** The start of a node's quarantine, standalone or in a cluster. */
 final class NodeQuarantine {
@@ -18,6 +19,7 @@ final class NodeQuarantine {
         settings.data(),
         disk,
         GroupBlobLists.of(index),
+        Optional.of(index.view()),
         settings.lifecycle().quarantine(),
         SteadyClock.from(clock));
   }

@@ -89,6 +89,8 @@ final class StandaloneStart {
   }
 
   private NodeComponents components(IndexNode index, LocalBlobs disk) {
+    var repair = new StandaloneHealing(opened, index, disk);
+    stopWith.accept("repair", repair);
     return new NodeComponents(
         system,
         StandaloneBuckets.start(system, index.index(), opened.clock()),
@@ -97,6 +99,7 @@ final class StandaloneStart {
         new StandaloneBlobStore(disk),
         StartupFutures.on(certifying),
         Optional.empty(),
+        Optional.of(repair),
         new GarbageHold(),
         opened.time());
   }

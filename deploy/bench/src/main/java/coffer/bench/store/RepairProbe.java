@@ -4,6 +4,7 @@ import coffer.bench.turn.Spread;
 import coffer.node.config.DataFolder;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
@@ -140,8 +141,9 @@ final class RepairProbe {
             local,
             ChunkCalls.over(other),
             other,
+            ClusterView.hashed(other),
             list,
-            new Quarantine(local, list, clock),
+            Optional.of(new Quarantine(local, list, clock)),
             new LocalCopies(local, Optional.empty()),
             Throttle.NONE),
         HealingSettings.usual(Duration.ofHours(1)),

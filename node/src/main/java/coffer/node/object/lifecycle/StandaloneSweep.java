@@ -1,6 +1,5 @@
 package coffer.node.object.lifecycle;
 
-import coffer.node.peer.partition.Differences;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
 import java.time.Duration;
@@ -68,7 +67,7 @@ final class StandaloneSweep {
     failed = true;
     lookedAt = nanoTime.getAsLong();
     pause = RETRY;
-    var found = Differences.of(list, catalogue);
+    var found = quarantine.compare();
     long blobs = Math.min(blobsAtStart, catalogue.totals().blobs());
     quarantine.sweep(found, (partition, unnamed) -> earlier(unnamed), blobs, held);
     if (!held.getAsBoolean()) {

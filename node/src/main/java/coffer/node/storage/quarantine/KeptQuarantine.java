@@ -2,6 +2,7 @@ package coffer.node.storage.quarantine;
 
 import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.BlobList;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.mark.RequestFile;
 import coffer.node.storage.disk.LocalBlobs;
@@ -10,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -40,13 +42,19 @@ public final class KeptQuarantine implements AutoCloseable {
   /**
    * Reads the list of a locked data folder, and starts to take requests.
    *
+   * @param view empty for a node that should hold one copy of each blob
    * @param period how long a blob stays, in running time of the node
    * @param steady a clock that never jumps
    */
   public KeptQuarantine(
-      Path folder, LocalBlobs local, BlobList index, Duration period, InstantSource steady) {
+      Path folder,
+      LocalBlobs local,
+      BlobList index,
+      Optional<ClusterView> view,
+      Duration period,
+      InstantSource steady) {
     this.folder = folder;
-    quarantine = new Quarantine(local, index, period, steady, read(folder), this::keep);
+    quarantine = new Quarantine(local, index, view, period, steady, read(folder), this::keep);
     // A request from before the start was meant for other blobs.
     takeRequest();
     repeat("resuming the sweep", this::resumeIfAsked, REQUEST_INTERVAL);

@@ -2,6 +2,9 @@ package coffer.node.storage.quarantine;
 
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Differences;
+import coffer.node.peer.partition.Digest;
+import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.Count;
 import coffer.node.storage.disk.LocalBlobs;
@@ -42,6 +45,7 @@ public final class Quarantine {
 
   private final LocalBlobs local;
   private final BlobList index;
+  private final Optional<ClusterView> view;
   private final Duration period;
   private final InstantSource steady;
   private final Consumer<QuarantineList> keep;
@@ -64,18 +68,20 @@ public final class Quarantine {
    * @param steady a clock that never jumps
    */
   public Quarantine(LocalBlobs local, BlobList index, InstantSource steady) {
-    this(local, index, USUAL_PERIOD, steady, QuarantineList.EMPTY, changed -> {});
+    this(local, index, Optional.empty(), USUAL_PERIOD, steady, QuarantineList.EMPTY, changed -> {});
   }
 
   Quarantine(
       LocalBlobs local,
       BlobList index,
+      Optional<ClusterView> view,
       Duration period,
       InstantSource steady,
       QuarantineList list,
       Consumer<QuarantineList> keep) {
     this.local = local;
     this.index = index;
+    this.view = view;
     this.period = period;
     this.steady = steady;
     this.keep = keep;
@@ -95,6 +101,12 @@ public final class Quarantine {
     return index;
   }
 
+  /** Compares the node's pieces with the index, for a {@link #sweep}. Blocks. */
+  public Differences compare() {
+    return view.map(own -> Differences.of(index, local.catalogue(), Share.of(own)))
+        .orElseGet(() -> Differences.of(index, local.catalogue()));
+  }
+
   /** Whether a {@link #sweep} would find blobs whose quarantine is over. */
   public synchronized boolean isDue() {
     var current = current();
@@ -105,20 +117,24 @@ public final class Quarantine {
    * Takes in the blobs that no row names, a partition at a time, and deletes those whose quarantine
    * is over. Blocks.
    *
-   * @param blobs number of blobs on the disk
+   * @param pieces number of pieces on the drives
    * @param held whether a backup or restore needs blobs that no row names
    * @return the number of deleted blobs
    */
-  public long sweep(Differences found, LeftBehind rule, long blobs, BooleanSupplier held) {
+  public long sweep(Differences found, LeftBehind rule, long pieces, BooleanSupplier held) {
+    // With several pieces of each blob here, their number would make a loss look small.
+    long blobs = index.digests().stream().mapToLong(Digest::count).sum();
     var review = new Review(list);
     for (int partition = 0; partition < Partitions.COUNT; partition++) {
-      var unnamed = closed(found.unnamed(partition));
+      var all = found.unnamed(partition);
+      blobs += all.size();
+      var unnamed = closed(all);
       if (held.getAsBoolean()) {
         return 0;
       }
       review.add(partition, unnamed, rule.among(partition, unnamed));
     }
-    review(review, blobs);
+    review(review, Math.min(pieces, blobs));
     long deleted = deleteDue(found, held);
     if (deleted > 0) {
       LOG.info("deleted {} after the quarantine period", Count.of(deleted, "unreferenced blob"));
@@ -200,7 +216,7 @@ public final class Quarantine {
           closed(unnamed.subList(from, Math.min(unnamed.size(), from + BATCH))).stream()
               .filter(blob -> index.find(blob).isEmpty())
               .toList();
-      local.delete(batch).toCompletableFuture().join();
+      local.deleteAll(batch).toCompletableFuture().join();
       deleted += batch.size();
     }
     change(current -> current.without(due, partitions));

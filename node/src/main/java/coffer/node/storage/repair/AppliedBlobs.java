@@ -1,9 +1,7 @@
 package coffer.node.storage.repair;
 
 import coffer.node.peer.placement.Scope;
-import coffer.node.storage.repair.Comparison.Blob;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +16,12 @@ final class AppliedBlobs {
 
   private final Map<String, Applied> queue = new LinkedHashMap<>();
 
-  private record Applied(Scope scope, Instant due) {}
+  record Applied(Scope scope, String blobId, Instant due) {}
 
   /** Adds a blob; false when the queue is full. */
   synchronized boolean add(Scope scope, String blobId, Instant due) {
     if (queue.size() < MAX) {
-      queue.putIfAbsent(blobId, new Applied(scope, due));
+      queue.putIfAbsent(blobId, new Applied(scope, blobId, due));
     }
     return queue.containsKey(blobId);
   }
@@ -33,16 +31,10 @@ final class AppliedBlobs {
   }
 
   /** Removes a batch of blobs that are due. */
-  synchronized List<Blob> due(Instant now) {
-    var due = new ArrayList<Blob>();
-    for (var entries = queue.entrySet().iterator(); entries.hasNext() && due.size() < BATCH; ) {
-      var next = entries.next();
-      if (next.getValue().due().isAfter(now)) {
-        break;
-      }
-      due.add(new Blob(next.getValue().scope(), next.getKey(), 0));
-      entries.remove();
-    }
+  synchronized List<Applied> due(Instant now) {
+    var due =
+        queue.values().stream().takeWhile(next -> !next.due().isAfter(now)).limit(BATCH).toList();
+    due.forEach(taken -> queue.remove(taken.blobId()));
     return due;
   }
 }

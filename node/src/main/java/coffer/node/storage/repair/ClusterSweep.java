@@ -1,9 +1,9 @@
 package coffer.node.storage.repair;
 
-import coffer.node.peer.Members;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
 import java.time.Duration;
@@ -24,7 +24,7 @@ final class ClusterSweep {
   private static final int REST = 9;
 
   private final LocalBlobs local;
-  private final Members members;
+  private final ClusterView view;
   private final BlobList list;
   private final Quarantine quarantine;
   private final HealingSettings settings;
@@ -35,11 +35,12 @@ final class ClusterSweep {
   private Instant next = Instant.MIN;
   private Instant earliest = Instant.MIN;
 
-  ClusterSweep(Healing.Parts parts, HealingSettings settings, InstantSource clock) {
+  ClusterSweep(
+      Healing.Parts parts, Quarantine quarantine, HealingSettings settings, InstantSource clock) {
     local = parts.local();
-    members = parts.members();
+    view = parts.view();
     list = parts.list();
-    quarantine = parts.quarantine();
+    this.quarantine = quarantine;
     this.settings = settings;
     this.clock = clock;
     unreferenced = new UnreferencedBlobs(settings.grace(), clock);
@@ -68,7 +69,7 @@ final class ClusterSweep {
     requested.set(false);
     next = begun;
     try {
-      var found = Differences.of(list, catalogue, new Share(members.self(), members.all()));
+      var found = Differences.of(list, catalogue, Share.of(view));
       deleted.addAndGet(quarantine.sweep(found, unreferenced, catalogue.totals().blobs(), held));
       if (!held.getAsBoolean()) {
         var afterGrace = settings.grace().plus(SOON);

@@ -4,7 +4,6 @@ import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.placement.Partitions;
-import coffer.node.peer.placement.Scope;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -22,24 +21,28 @@ final class Comparison {
   private final BitSet unexplained = new BitSet();
   private final BitSet postponed = new BitSet();
 
+  private final WaitingPieces waiting = new WaitingPieces();
+  private final Predicate<Difference> needsNoWork;
+
   /**
-   * A blob with the scope of its placement.
-   *
-   * @param storedBytes its length; 0 if unknown
+   * @param needsNoWork tells the differences to pass over once they have been seen
    */
-  record Blob(Scope scope, String blobId, long storedBytes) {
-    static Blob of(Difference difference) {
-      var listed = difference.listed().orElseThrow();
-      return new Blob(listed.scope(), listed.blobId(), listed.storedBytes());
-    }
+  Comparison(Predicate<Difference> needsNoWork) {
+    this.needsNoWork = needsNoWork;
+  }
+
+  /** The missing pieces that it passes over. */
+  WaitingPieces waiting() {
+    return waiting;
   }
 
   /** Forgets which differences need no work, since their blobs' rows may have changed. */
   void forget() {
     idle.clear();
+    waiting.forget();
   }
 
-  /** Number of blobs that are missing, as far as digests show it: surplus ones hide as many. */
+  /** Number of pieces that are missing, as far as digests show it: surplus ones hide as many. */
   long missing(Differences found, int partition) {
     return Math.max(0, rest(found, partition).count());
   }
@@ -48,22 +51,28 @@ final class Comparison {
    * The differences in a partition that may need work.
    *
    * @param routine whether nothing is known to be missing
-   * @param needsNoWork tells the differences to pass over from now on
    */
-  List<Difference> in(
-      Differences found, int partition, boolean routine, Predicate<Difference> needsNoWork) {
+  List<Difference> in(Differences found, int partition, boolean routine) {
     boolean again = unexplained.get(partition);
     unexplained.clear(partition);
     postponed.clear(partition);
     var rest = rest(found, partition);
     if (found.digest(partition).equals(Digest.EMPTY)) {
       idle.remove(partition);
+      waiting.forget(partition);
       return List.of();
     }
     if (rest.equals(Digest.EMPTY)) {
       return List.of();
     }
-    var single = found.single(partition, rest);
+    // It may be one that has waited, which only a merge can tell.
+    var single =
+        found
+            .single(partition, rest)
+            .filter(
+                one ->
+                    (rest.count() > 0 && one.kind() == Difference.Kind.MISSING)
+                        || waiting.in(partition).count() == 0);
     if (single.isPresent()) {
       return List.of(single.get());
     }
@@ -73,6 +82,7 @@ final class Comparison {
       return List.of();
     }
     var all = found.in(partition);
+    waiting.forget(partition);
     idle.put(
         partition,
         all.stream()
@@ -92,6 +102,9 @@ final class Comparison {
   }
 
   private Digest rest(Differences found, int partition) {
-    return found.digest(partition).minus(idle.getOrDefault(partition, Digest.EMPTY));
+    return found
+        .digest(partition)
+        .minus(idle.getOrDefault(partition, Digest.EMPTY))
+        .minus(waiting.in(partition));
   }
 }

@@ -1,6 +1,7 @@
 package coffer.node.storage.repair;
 
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,8 +10,8 @@ import java.util.Optional;
 
 /**
  * The schedule of comparisons between the blobs that a node has and should have: at start, when the
- * members have changed, periodically, and earlier on request from any thread. A single thread runs
- * the comparisons.
+ * map or the drives have changed, periodically, and earlier on request from any thread. A single
+ * thread runs the comparisons.
  */
 final class ComparisonSchedule {
   private static final Duration AGAIN = Duration.ofSeconds(15);
@@ -30,7 +31,7 @@ final class ComparisonSchedule {
   /** Before this time only a comparison that is wanted at once begins. */
   private Instant restUntil = Instant.MIN;
 
-  private List<Place> places = List.of();
+  private ClusterMap map = ClusterMap.hashed(List.of());
   private Instant changedAt = Instant.MIN;
 
   /** The properties of a member that placement depends on. */
@@ -38,7 +39,7 @@ final class ComparisonSchedule {
 
   /**
    * @param interval between two comparisons
-   * @param quiet how long the members must be unchanged to count as settled
+   * @param quiet how long the map and the drives must be unchanged to count as settled
    */
   ComparisonSchedule(Duration interval, Duration quiet, InstantSource clock) {
     this.interval = interval;
@@ -75,18 +76,32 @@ final class ComparisonSchedule {
     next = latest.isBefore(next) ? latest : next;
   }
 
-  /** Updates the members. */
-  synchronized void membersAre(List<Member> members, Instant now) {
-    var found =
-        members.stream()
-            .map(member -> new Place(member.nodeId(), member.zone(), member.state()))
-            .toList();
-    if (!found.equals(places)) {
-      places = found;
-      changedAt = now;
-      doubtful = true;
-      atOnce();
+  /** Updates the map. */
+  synchronized void mapIs(ClusterMap current, Instant now) {
+    if (!placesAlike(current, map)) {
+      changed(now);
     }
+    map = current;
+  }
+
+  /** Notes that pieces belong elsewhere from now on, or may have gone or come with a drive. */
+  synchronized void changed(Instant now) {
+    changedAt = now;
+    doubtful = true;
+    atOnce();
+  }
+
+  private static boolean placesAlike(ClusterMap one, ClusterMap other) {
+    return one.equals(other)
+        || (one.out().equals(other.out())
+            && one.layouts().equals(other.layouts())
+            && places(one).equals(places(other)));
+  }
+
+  private static List<Place> places(ClusterMap map) {
+    return map.members().stream()
+        .map(member -> new Place(member.nodeId(), member.zone(), member.state()))
+        .toList();
   }
 
   /** Whether a comparison is wanted at once, so that one that is running is out of date. */
@@ -94,14 +109,9 @@ final class ComparisonSchedule {
     return next.equals(Instant.MIN);
   }
 
-  /** Whether the members have been unchanged for long enough. */
-  synchronized boolean settled(Instant now) {
-    return !now.isBefore(changedAt.plus(quiet));
-  }
-
-  /** Requests a comparison for the time when the members are settled. */
-  synchronized void onceSettled() {
-    by(changedAt.plus(quiet));
+  /** Whether this is the map, and nothing has changed for long enough. */
+  synchronized boolean settled(ClusterMap meant, Instant now) {
+    return placesAlike(meant, map) && !now.isBefore(changedAt.plus(quiet));
   }
 
   synchronized boolean due(Instant now) {

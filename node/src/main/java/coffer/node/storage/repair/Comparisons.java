@@ -3,14 +3,15 @@ package coffer.node.storage.repair;
 import coffer.node.peer.Member;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Catalogue;
-import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -27,10 +28,14 @@ final class Comparisons {
   private final Healing.Parts node;
   private final RepairPass.Parts work;
   private final BlobList list;
+  private final RepairCalls calls;
   private final ComparisonSchedule schedule;
   private final Duration thoroughEvery;
   private Instant thoroughAt = Instant.MIN;
   private boolean incomplete;
+
+  /** Whether pieces that waited have been forgotten, and not been counted again. */
+  private boolean recounting;
 
   /**
    * @param thoroughEvery how often the disk is audited, and nothing is taken from memory
@@ -38,10 +43,12 @@ final class Comparisons {
   Comparisons(
       Healing.Parts node,
       RepairPass.Parts work,
+      RepairCalls calls,
       ComparisonSchedule schedule,
       Duration thoroughEvery) {
     this.node = node;
     this.work = work;
+    this.calls = calls;
     list = node.list();
     this.schedule = schedule;
     this.thoroughEvery = thoroughEvery;
@@ -69,6 +76,7 @@ final class Comparisons {
       } else {
         if (thorough) {
           catalogue.audit();
+          recounting |= !work.comparison().waiting().isEmpty();
           work.comparison().forget();
           thoroughAt = begun.plus(thoroughEvery);
         }
@@ -93,26 +101,32 @@ final class Comparisons {
   }
 
   private long progress() {
-    return work.shortfall().healed() + work.deletions().count();
+    return work.shortfall().healed();
   }
 
   private void compare(Catalogue catalogue, boolean urgent, Instant begun)
       throws InterruptedException {
-    var share = new Share(node.members().self(), node.members().all());
-    var found = Differences.of(list, catalogue, share);
+    var waiting = work.comparison().waiting();
+    if (!waiting.isEmpty() && !waiting.holdsFor(calls.drives())) {
+      recounting = true;
+      waiting.forget();
+      work.deletions().soon();
+    }
+    var found = Differences.of(list, catalogue, Share.of(node.view()));
     var answering = others().stream().filter(node.calls()::usable).toList();
     work.shortfall().comparisonBegins();
-    var pass =
-        new RepairPass(
-            work, found, !urgent && !schedule.resolving(), one -> needsNoWork(one, share.node()));
+
+    boolean routine = !urgent && !schedule.resolving() && !recounting;
+    var pass = new RepairPass(work, found, routine);
     try {
       if (!pass.survey(schedule::isUrgent)) {
         return;
       }
+      recounting = false;
       node.copies().damaged().stream().filter(this::isUnneeded).forEach(node.copies()::forget);
       retry(node.copies().damaged());
       schedule.ended(begun);
-      if (!pass.copyRest(outdated(answering, begun))) {
+      if (!pass.buildRest(outdated(answering, begun))) {
         schedule.soon();
         return;
       }
@@ -121,7 +135,7 @@ final class Comparisons {
     }
     // The repair of a copy that a reader suspected may have failed.
     work.shortfall().comparisonEnded(this::staysCounted).forEach(node.copies()::recheck);
-    if (work.comparison().anyPostponed()) {
+    if (work.comparison().anyPostponed() || !waiting.isEmpty()) {
       schedule.soon();
     }
   }
@@ -136,16 +150,8 @@ final class Comparisons {
                 && !answering.stream().allMatch(node.calls()::usable));
   }
 
-  private boolean needsNoWork(Difference difference, Member self) {
-    return switch (difference.kind()) {
-      case MISSING -> false;
-      case SURPLUS -> self.state() == Member.State.LEAVING;
-      case UNNAMED, HARMLESS -> !node.local().isOpen(difference.blobId());
-    };
-  }
-
-  private boolean isUnneeded(String blobId) {
-    return list.find(blobId).map(ListedBlob::garbage).orElse(true);
+  private boolean isUnneeded(String pieceId) {
+    return list.find(PieceId.blobOf(pieceId)).map(ListedBlob::garbage).orElse(true);
   }
 
   private boolean staysCounted(String blobId) {
@@ -154,15 +160,15 @@ final class Comparisons {
         || node.copies().damaged().contains(blobId);
   }
 
-  private void retry(Iterable<String> blobIds) throws InterruptedException {
-    var sources = others();
-    for (var blobId : blobIds) {
-      work.repairs().addOnceThereIsRoom(blobId, sources);
+  private void retry(Iterable<String> pieceIds) throws InterruptedException {
+    var share = Share.of(node.view());
+    for (var pieceId : pieceIds) {
+      work.repairs().addOnceThereIsRoom(Tasks.Report.of(pieceId, share, Optional.empty()));
     }
   }
 
-  List<Member> others() {
-    var self = node.members().self();
-    return node.members().all().stream().filter(member -> !Placement.same(member, self)).toList();
+  private List<Member> others() {
+    var self = node.view().self();
+    return node.view().all().stream().filter(member -> !Placement.same(member, self)).toList();
   }
 }

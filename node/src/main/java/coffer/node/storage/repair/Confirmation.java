@@ -1,68 +1,110 @@
 package coffer.node.storage.repair;
 
-import coffer.node.peer.Member;
-import coffer.node.peer.placement.Placement;
-import coffer.node.storage.repair.Comparison.Blob;
-import coffer.node.storage.replica.ChunkCalls;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Slot;
+import coffer.node.storage.ShardSums;
+import coffer.node.storage.rebuild.Surplus;
+import coffer.node.storage.repair.Holders.Located;
+import coffer.node.storage.repair.RepairHandler.Question;
+import coffer.node.storage.repair.RepairHandler.Word;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The confirmation by other nodes that they hold the blobs that belong there. Blocks. */
+/** The confirmation by the nodes of a blob's slots that they hold their pieces. Blocks. */
 final class Confirmation {
-  private static final int BATCH = 4096;
+  private static final Logger LOG = LoggerFactory.getLogger(Confirmation.class);
 
-  private final ChunkCalls calls;
+  private final Holders holders;
+  private final RepairCalls calls;
+  private final AtomicBoolean warned = new AtomicBoolean();
 
-  Confirmation(ChunkCalls calls) {
+  /**
+   * What is known of a blob with surplus pieces here.
+   *
+   * @param confirmed none unless the shards among them have equal sums
+   */
+  record Evidence(Located found, List<Slot> slots, Set<Slot> confirmed) {
+
+    List<PieceId> surplus() {
+      return found.blob().pieces();
+    }
+
+    /** Whether nothing would be lost with the piece. */
+    boolean isHandedOn(PieceId piece) {
+      return Surplus.isReplaced(slots, confirmed) || Surplus.hasArrived(piece, confirmed);
+    }
+  }
+
+  Confirmation(Holders holders, RepairCalls calls) {
+    this.holders = holders;
     this.calls = calls;
   }
 
-  /**
-   * The blobs that all of their target nodes hold completely; a node that does not answer confirms
-   * none.
-   */
-  List<Blob> confirmed(List<Blob> blobs, List<Member> members) {
-    var confirmed = new ArrayList<Blob>();
-    for (int from = 0; from < blobs.size(); from += BATCH) {
-      confirmed.addAll(batch(blobs.subList(from, Math.min(blobs.size(), from + BATCH)), members));
-    }
-    return confirmed;
-  }
-
-  private List<Blob> batch(List<Blob> blobs, List<Member> members) {
-    var asked = new HashMap<String, List<Blob>>();
-    var byId = new HashMap<String, Member>();
-    for (var blob : blobs) {
-      for (var target : Placement.targets(blob.scope(), blob.blobId(), members)) {
-        byId.put(target.nodeId(), target);
-        asked.computeIfAbsent(target.nodeId(), id -> new ArrayList<>()).add(blob);
+  /** The evidence for a page of blobs; a node that does not answer confirms nothing. */
+  List<Evidence> of(List<BlobPieces> surplus, ClusterMap map) {
+    var located =
+        holders.locate(surplus, any -> false).stream().map(found -> filled(found, map)).toList();
+    var questions = new HashMap<String, List<Question>>();
+    for (var blob : located) {
+      // Confirming reads the footer of each shard, so it waits until it can decide something.
+      if (blob.surplus().stream().anyMatch(blob::isHandedOn)) {
+        for (var slot : blob.confirmed()) {
+          questions
+              .computeIfAbsent(slot.nodeId(), _ -> new ArrayList<>())
+              .add(new Question(blob.found().blob().scope(), slot.piece()));
+        }
       }
     }
-    var lacking = new HashSet<Blob>();
-    asked.forEach((id, its) -> lacking.addAll(lacking(byId, id, its)));
-    return blobs.stream().filter(blob -> !lacking.contains(blob)).toList();
+    var asked = new HashMap<String, CompletableFuture<List<Word>>>();
+    questions.forEach(
+        (id, its) -> map.member(id).ifPresent(node -> asked.put(id, calls.confirm(node, its))));
+    var words = new HashMap<Slot, Word>();
+    asked.forEach(
+        (id, its) ->
+            its.join()
+                .forEach(word -> words.put(new Slot(PieceId.parse(word.pieceId()), id), word)));
+    return located.stream().map(blob -> confirmed(blob, words)).toList();
   }
 
-  private Set<Blob> lacking(Map<String, Member> byId, String id, List<Blob> blobs) {
-    int[] held;
-    try {
-      var ids = blobs.stream().map(Blob::blobId).toList();
-      held = calls.held(Objects.requireNonNull(byId.get(id)), ids).toCompletableFuture().join();
-    } catch (CompletionException unanswered) {
-      return Set.copyOf(blobs);
+  /** The best that the nodes can confirm. */
+  private static Evidence filled(Located found, ClusterMap map) {
+    var slots = map.slots(found.blob().scope(), found.blob().blobId());
+    return new Evidence(
+        found,
+        slots,
+        slots.stream().filter(found.stock().held()::contains).collect(Collectors.toSet()));
+  }
+
+  private Evidence confirmed(Evidence filled, Map<Slot, Word> words) {
+    var blob = filled.found().blob();
+    var confirmed =
+        filled.confirmed().stream().filter(words::containsKey).collect(Collectors.toSet());
+    var sums =
+        confirmed.stream()
+            .filter(slot -> slot.piece() instanceof PieceId.Shard)
+            .map(slot -> Objects.requireNonNull(words.get(slot)).sums())
+            .distinct()
+            .toList();
+    boolean agree =
+        sums.size() <= 1
+            && sums.stream()
+                .allMatch(its -> its.map(ShardSums::blobBytes).orElse(-1L) == blob.storedBytes());
+    if (!agree && warned.compareAndSet(false, true)) {
+      LOG.error(
+          "the shards of blob {} disagree on their checksums or length, so its other pieces are"
+              + " kept",
+          blob.blobId());
     }
-    var lacking = new HashSet<Blob>();
-    for (int index = 0; index < held.length; index++) {
-      if (held[index] == 0) {
-        lacking.add(blobs.get(index));
-      }
-    }
-    return lacking;
+    return new Evidence(filled.found(), filled.slots(), agree ? confirmed : Set.of());
   }
 }

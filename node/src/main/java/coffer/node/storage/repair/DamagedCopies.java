@@ -2,6 +2,8 @@ package coffer.node.storage.repair;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.storage.BlobId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,18 +16,17 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The blobs whose copy on this node is known to be damaged, each with a chunk that is. A file keeps
- * them over restarts, as lines of {@code <blob id> <chunk>}. Safe for use by several threads.
+ * The pieces on this node that are known to be damaged, each with a chunk that is. A file keeps
+ * them over restarts, as lines of {@code <piece id> <chunk>}. Safe for use by several threads.
  */
 final class DamagedCopies {
   private static final Logger LOG = LoggerFactory.getLogger(DamagedCopies.class);
-  private static final Pattern LINE = Pattern.compile("(0[1-3][0-9a-f]{30}) ([0-9]{1,9})");
+  private static final Pattern LINE = Pattern.compile("(" + PieceId.FORM + ") ([0-9]{1,9})");
 
   /** A disk with more is beyond counting; repairs make room for the rest. */
   static final int COPIES_MAX = 100_000;
@@ -44,11 +45,20 @@ final class DamagedCopies {
     try (var lines = Files.lines(from, StandardCharsets.ISO_8859_1)) {
       lines
           .map(LINE::matcher)
-          .filter(Matcher::matches)
+          .filter(line -> line.matches() && isPiece(line.group(1)))
           .limit(COPIES_MAX)
           .forEach(line -> chunks.put(line.group(1), Integer.valueOf(line.group(2))));
     } catch (IOException | UncheckedIOException failed) {
       LOG.warn("cannot read the list of damaged blobs in {}: {}", from, Reason.of(failed));
+    }
+  }
+
+  /** Whether a text is the id of a piece. */
+  static boolean isPiece(String text) {
+    try {
+      return BlobId.parse(text).hex().equals(text);
+    } catch (IllegalArgumentException malformed) {
+      return false;
     }
   }
 

@@ -1,69 +1,171 @@
 package coffer.node.storage.repair;
 
 import coffer.node.peer.Member;
-import coffer.node.peer.Members;
-import coffer.node.peer.placement.Placement;
+import coffer.node.peer.partition.Difference;
+import coffer.node.peer.partition.Differences;
+import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.Count;
-import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.repair.Comparison.Blob;
+import coffer.node.storage.rebuild.Surplus;
+import coffer.node.storage.repair.Confirmation.Evidence;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The deletion of local blobs that belong on other nodes, once that is safe; until then it requests
- * further comparisons. Blocks.
+ * The deletion of pieces that this node should not hold, once that is safe. It has a thread of its
+ * own, so that it follows a conversion or a move that takes days, instead of waiting for its end.
  */
 final class Deletions {
   private static final Logger LOG = LoggerFactory.getLogger(Deletions.class);
+  private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
+  private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
 
-  private final LocalBlobs local;
-  private final Members members;
+  /** After a round, the next waits so many times as long as that one took. */
+  private static final int REST = 2;
+
+  private static final int REST_IN_VAIN = 20;
+
+  private final Healing.Parts node;
   private final Confirmation confirmation;
+  private final RepairHandler own;
   private final ComparisonSchedule schedule;
+  private final InstantSource clock;
+
+  /** The partitions that have surplus pieces. */
+  private final NavigableSet<Integer> partitions = new ConcurrentSkipListSet<>();
+
   private final AtomicLong deleted = new AtomicLong();
+  private final AtomicBoolean hopeful = new AtomicBoolean();
+  private Duration pause = PAUSE_MIN;
+  private Instant earliest = Instant.MIN;
+  private Instant next = Instant.MIN;
 
   Deletions(
-      LocalBlobs local, Members members, Confirmation confirmation, ComparisonSchedule schedule) {
-    this.local = local;
-    this.members = members;
+      Healing.Parts node,
+      Confirmation confirmation,
+      RepairHandler own,
+      ComparisonSchedule schedule,
+      InstantSource clock) {
+    this.node = node;
     this.confirmation = confirmation;
+    this.own = own;
     this.schedule = schedule;
+    this.clock = clock;
   }
 
-  /** Deletes blobs that belong on other nodes, once these hold them and the members are settled. */
-  void deleteSurplus(List<Blob> surplus, Instant now) {
-    if (surplus.isEmpty() || members.self().state() == Member.State.LEAVING) {
+  /** Notes that a partition has surplus pieces; from any thread. */
+  void noticed(int partition) {
+    partitions.add(partition);
+  }
+
+  /** Ends a long pause, since more may be in place by now; from any thread. */
+  void soon() {
+    hopeful.set(true);
+  }
+
+  /** Looks at all surplus pieces, if it is time to. Blocks. */
+  void run() {
+    var begun = clock.instant();
+    var share = Share.of(node.view());
+    if (partitions.isEmpty()
+        || begun.isBefore(hopeful.get() ? earliest : next)
+        || !mayDelete(share)
+        || !node.list().complete()
+        || !node.local().catalogue().complete()) {
       return;
     }
-    var all = members.all();
-    schedule.membersAre(all, now);
-    if (!schedule.settled(now)) {
-      schedule.onceSettled();
-      return;
-    }
-    var elsewhere = surplus.stream().filter(blob -> belongsElsewhere(blob, all)).toList();
-    var kept = confirmation.confirmed(elsewhere, all);
-    if (kept.size() < surplus.size()) {
-      schedule.soon();
-    }
-    if (!kept.isEmpty()) {
-      local.delete(kept.stream().map(Blob::blobId).toList()).toCompletableFuture().join();
-      deleted.addAndGet(kept.size());
-      LOG.info("deleted {} that other nodes hold", Count.of(kept.size(), "blob"));
+    hopeful.set(false);
+    long before = count();
+    try {
+      walk(Differences.of(node.list(), node.local().catalogue(), share), share);
+    } finally {
+      long more = count() - before;
+      if (more > 0) {
+        LOG.info("deleted {} whose blobs are in place", Count.of(more, "surplus piece"));
+      }
+      rest(begun, more > 0);
     }
   }
 
-  /**
-   * The members may have changed since the comparison: this node must not confirm its own copy, nor
-   * take it for confirmed because there is nobody to ask.
-   */
-  private boolean belongsElsewhere(Blob blob, List<Member> all) {
-    var targets = Placement.targets(blob.scope(), blob.blobId(), all);
-    return !targets.isEmpty()
-        && targets.stream().noneMatch(target -> Placement.same(target, members.self()));
+  private void rest(Instant begun, boolean progressed) {
+    var now = clock.instant();
+    var took = Duration.between(begun, now);
+    pause = progressed ? PAUSE_MIN : Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX));
+    earliest = now.plus(Collections.max(List.of(PAUSE_MIN, took.multipliedBy(REST))));
+    next =
+        progressed
+            ? earliest
+            : now.plus(Collections.max(List.of(pause, took.multipliedBy(REST_IN_VAIN))));
+  }
+
+  /** A leaving node goes on serving all that it has. */
+  private boolean mayDelete(Share share) {
+    var now = clock.instant();
+    schedule.mapIs(node.view().map(), now);
+    return schedule.settled(share.map(), now) && share.node().state() != Member.State.LEAVING;
+  }
+
+  private void walk(Differences found, Share share) {
+    var page = new ArrayList<BlobPieces>();
+    for (int partition : List.copyOf(partitions)) {
+      for (var blob : surplus(found, partition)) {
+        page.add(blob);
+        if (page.size() == Holders.PAGE && !delete(page, share)) {
+          return;
+        }
+      }
+    }
+    delete(page, share);
+  }
+
+  /** A partition stays noted until it is found clean. */
+  private List<BlobPieces> surplus(Differences found, int partition) {
+    partitions.remove(partition);
+    boolean clean = false;
+    try {
+      var surplus = BlobPieces.of(found.in(partition), Difference.Kind.SURPLUS);
+      clean = surplus.isEmpty();
+      return surplus;
+    } finally {
+      if (!clean) {
+        partitions.add(partition);
+      }
+    }
+  }
+
+  /** Deletes what may go, and empties the page; false if the round is out of date. */
+  private boolean delete(List<BlobPieces> page, Share share) {
+    var blobs = page.stream().filter(blob -> !node.local().isOpen(blob.blobId())).toList();
+    page.clear();
+    own.withdrawing(
+        blobs.stream().flatMap(blob -> blob.texts().stream()).toList(),
+        () -> {
+          var going =
+              confirmation.of(blobs, share.map()).stream().flatMap(Deletions::going).toList();
+          if (!going.isEmpty() && mayDelete(share)) {
+            node.local().delete(going).toCompletableFuture().join();
+            going.forEach(node.copies()::forget);
+            deleted.addAndGet(going.size());
+          }
+        });
+    return mayDelete(share);
+  }
+
+  private static Stream<String> going(Evidence blob) {
+    return blob.surplus().stream()
+        .filter(piece -> Surplus.mayGo(piece, blob.slots(), blob.confirmed(), blob.found().stock()))
+        .map(PieceId::text);
   }
 
   /** Number of deletions since the start. */

@@ -1,20 +1,24 @@
 package coffer.node.storage.repair;
 
-import coffer.node.peer.Members;
-import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Partitions;
-import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.repair.Comparison.Blob;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.rebuild.Rebuilder;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
- * The count of a node's blobs that belong on other nodes and are not there yet. It is asked again
+ * The count of a node's pieces that belong on other nodes and are not there yet. It is asked again
  * and again while the node leaves, so it goes on from the first partition that had not moved. The
  * answer 0 always comes from one walk over all partitions.
  */
@@ -22,10 +26,10 @@ final class Departure {
   /** After so many unmoved blobs, those of the later partitions are taken to be unmoved, too. */
   static final int COUNTED_MAX = 4096;
 
-  private final LocalBlobs local;
-  private final Members members;
-  private final BlobList list;
+  private final Healing.Parts node;
   private final Confirmation confirmation;
+  private final RepairCalls calls;
+  private final Rebuilder rebuilder;
   private final Executor executor;
 
   /** The last count that was asked for; each begins when the one before has ended. */
@@ -35,16 +39,16 @@ final class Departure {
   private int from;
 
   Departure(
-      LocalBlobs local,
-      Members members,
-      BlobList list,
+      Healing.Parts node,
       Confirmation confirmation,
+      RepairCalls calls,
+      Rebuilder rebuilder,
       Executor executor) {
-    this.executor = executor;
-    this.local = local;
-    this.members = members;
-    this.list = list;
+    this.node = node;
     this.confirmation = confirmation;
+    this.calls = calls;
+    this.rebuilder = rebuilder;
+    this.executor = executor;
   }
 
   /** A count that begins after this call; callers share one that still waits. */
@@ -64,30 +68,42 @@ final class Departure {
   }
 
   private long count() {
-    var catalogue = local.catalogue();
-    if (!list.complete() || !catalogue.complete()) {
+    var catalogue = node.local().catalogue();
+    var share = Share.of(node.view());
+    if (!node.list().complete() || !catalogue.complete() || hasSlots(share)) {
       return Math.max(1, catalogue.totals().blobs());
     }
     boolean whole = from == 0;
-    var share = new Share(members.self(), members.all());
-    long unmoved = count(Differences.of(list, catalogue, share), share);
+    long unmoved = count(Differences.of(node.list(), catalogue, share), share.map());
     return unmoved > 0 || whole ? unmoved : count();
   }
 
-  private long count(Differences found, Share share) {
-    var page = new ArrayList<Blob>();
+  /** The layouts follow a moment after the node has begun to leave. */
+  private static boolean hasSlots(Share share) {
+    return share.map().layouts().values().stream()
+        .flatMap(
+            layout ->
+                Stream.concat(
+                    Stream.of(layout.copies()), layout.shards().map(Layout.Shards::table).stream()))
+        .anyMatch(table -> table.nodes().contains(share.node().nodeId()));
+  }
+
+  private long count(Differences found, ClusterMap map) {
+    var page = new ArrayList<BlobPieces>();
     long unmoved = 0;
     int partition = from;
     from = 0;
     for (int first = partition; partition < Partitions.COUNT && unmoved < COUNTED_MAX; ) {
       if (found.held(partition) > 0) {
-        found.in(partition).stream()
-            .filter(difference -> difference.kind() == Difference.Kind.SURPLUS)
-            .forEach(difference -> page.add(Blob.of(difference)));
+        page.addAll(BlobPieces.of(found.in(partition), Difference.Kind.SURPLUS));
       }
       partition++;
       if (page.size() >= Holders.PAGE || partition == Partitions.COUNT) {
-        int lacking = page.size() - confirmation.confirmed(page, share.members()).size();
+        long lacking =
+            page.stream()
+                .gather(Gatherers.windowFixed(Holders.PAGE))
+                .mapToLong(some -> unmoved(some, map))
+                .sum();
         from = unmoved == 0 && lacking > 0 ? first : from;
         unmoved += lacking;
         first = partition;
@@ -98,5 +114,41 @@ final class Departure {
       unmoved += found.held(partition);
     }
     return unmoved;
+  }
+
+  private long unmoved(List<BlobPieces> page, ClusterMap map) {
+    long unmoved = 0;
+    var lost = new ArrayList<Scope>();
+    for (var blob : confirmation.of(page, map)) {
+      for (var piece : blob.surplus()) {
+        if (blob.isHandedOn(piece)) {
+          continue;
+        }
+        if (cannotMove(piece, blob)) {
+          lost.add(blob.found().blob().scope());
+        } else {
+          unmoved++;
+        }
+      }
+    }
+    if (!lost.isEmpty()) {
+      // With a drive that is away, what the blob lacks may return.
+      var drives = calls.drives();
+      unmoved += lost.stream().filter(scope -> drives.anyAway(scope.among(map.members()))).count();
+    }
+    return unmoved;
+  }
+
+  /**
+   * Whether it is what is left of a lost blob, and either damaged or of a code that has no slots.
+   */
+  private boolean cannotMove(PieceId piece, Confirmation.Evidence blob) {
+    var found = blob.found();
+    boolean hasSlot = blob.slots().stream().anyMatch(slot -> slot.piece().equals(piece));
+    return found.allAnswered()
+        && found.stock().has(piece)
+        && ((!found.stock().readable() && !hasSlot)
+            || node.copies().damagedChunk(piece.text()).stream()
+                .anyMatch(chunk -> rebuilder.isBeyondRepair(piece, chunk, found.sources())));
   }
 }

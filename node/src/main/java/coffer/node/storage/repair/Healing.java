@@ -1,21 +1,27 @@
 package coffer.node.storage.repair;
 
-import coffer.node.peer.Members;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerHandler;
 import coffer.node.peer.partition.BlobList;
+import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
-import coffer.node.storage.repair.Comparison.Blob;
+import coffer.node.storage.rebuild.Rebuilder;
+import coffer.node.storage.repair.Tasks.Report;
 import coffer.node.storage.replica.ChunkCalls;
+import coffer.node.storage.replica.Pieces;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -29,23 +35,24 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The repair of a node's blobs. It checks that newly committed blobs have arrived, compares the
- * index with the local blobs at start, when the members change and every minute, and fetches
- * missing or damaged blobs from other nodes. It deletes blobs that belong on other nodes once these
- * hold them, and quarantines blobs that no row refers to.
+ * The repair of a node's pieces. It checks that those of newly committed blobs have arrived,
+ * compares the index with the catalogue at start, when the map or the drives change and every
+ * minute, and builds missing or damaged pieces from any others. That also moves data to a new
+ * layout, and converts it between copies and codes. It deletes surplus pieces once the wanted ones
+ * are in place, and quarantines blobs that no row refers to.
  */
 public final class Healing implements DamageReports, AutoCloseable {
   private static final Duration ROUTINE = Duration.ofMinutes(1);
 
   private final Parts parts;
-  private final Members members;
+  private final ClusterView view;
   private final HealingSettings settings;
   private final Clock clock;
 
-  /** One each for new blobs, comparisons and the sweep, since the last two can take hours. */
+  /** One each for new blobs, comparisons, deletions and the sweep; most can take hours. */
   private final ScheduledExecutorService threads =
       Executors.newScheduledThreadPool(
-          3, Thread.ofPlatform().name("coffer-healing-", 0).daemon().factory());
+          4, Thread.ofPlatform().name("coffer-healing-", 0).daemon().factory());
 
   private final Executor workers;
   private final ComparisonSchedule schedule;
@@ -53,7 +60,8 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final MissingBlobs missing;
   private final Deletions deletions;
   private final Comparisons comparisons;
-  private final ClusterSweep sweep;
+  private final RepairHandler handler;
+  private final Optional<ClusterSweep> sweep;
   private final Departure departure;
   private final AppliedBlobs applied = new AppliedBlobs();
   private final Shortfall shortfall = new Shortfall();
@@ -66,24 +74,26 @@ public final class Healing implements DamageReports, AutoCloseable {
    * What the repair works with.
    *
    * @param list its only view of the index
+   * @param quarantine empty on a standalone node, which has a sweep of its own
    * @param copies is started and closed with the repair
    * @param throttle of the copying
    */
   public record Parts(
       LocalBlobs local,
       ChunkCalls calls,
-      Members members,
+      PeerCalls peers,
+      ClusterView view,
       BlobList list,
-      Quarantine quarantine,
+      Optional<Quarantine> quarantine,
       LocalCopies copies,
       Throttle throttle) {}
 
   /**
    * The progress of the repair.
    *
-   * @param missing blobs that are missing or damaged here, or are still being written
-   * @param lost further such blobs, which no other node has
-   * @param healed blobs copied since the start
+   * @param missing pieces that are missing or damaged here, or are still being written
+   * @param lost blobs of which too little is left to build further such pieces
+   * @param healed pieces built since the start
    * @param bytes copied since the start
    * @param damaged replicas found damaged since the start
    * @param deleted surplus and unreferenced blobs deleted since the start
@@ -119,26 +129,35 @@ public final class Healing implements DamageReports, AutoCloseable {
    */
   Healing(Parts parts, HealingSettings settings, Clock clock, Duration routine, Executor workers) {
     this.parts = parts;
-    members = parts.members();
+    view = parts.view();
     this.settings = settings;
     this.clock = clock;
     this.workers = workers;
     var local = parts.local();
     schedule = new ComparisonSchedule(routine, settings.quiet(), clock);
-    var holders = new Holders(parts.calls());
-    var copier = new BlobCopier(local, parts.calls(), parts.throttle());
-    repairs = new Repairs(holders, copier, workers, settings.parallel(), schedule, shortfall);
-    missing = new MissingBlobs(local, members, repairs, shortfall, this::stillOpen);
-    var confirmation = new Confirmation(parts.calls());
-    deletions = new Deletions(local, members, confirmation, schedule);
+    var pieces = new Pieces(local, parts.calls(), view);
+    var holders = new Holders(pieces, view);
+    handler = new RepairHandler(local, view, parts.copies());
+    var calls = new RepairCalls(parts.peers(), pieces, view, handler);
+    var confirmation = new Confirmation(holders, calls);
+    deletions = new Deletions(parts, confirmation, handler, schedule, clock);
+    var tasks = new Tasks(parts, holders, calls);
+    var rebuilder = new Rebuilder(local, pieces, parts.throttle(), workers, calls::doubt);
+    var outcomes = new Outcomes(shortfall, schedule, clock, this::built);
+    repairs =
+        new Repairs(
+            new Repairs.Parts(local, tasks, rebuilder, shortfall, outcomes),
+            workers,
+            settings.parallel());
+    missing = new MissingBlobs(local, repairs, shortfall, this::stillOpen);
+    var comparison = new Comparison(this::needsNoWork);
     var work =
         new RepairPass.Parts(
-            new Comparison(), applied, missing, holders, repairs, shortfall, deletions, clock);
-    comparisons = new Comparisons(parts, work, schedule, settings.interval());
-    sweep = new ClusterSweep(parts, settings, clock);
-    departure = new Departure(local, members, parts.list(), confirmation, workers);
+            comparison, applied, missing, tasks, repairs, shortfall, deletions, clock);
+    comparisons = new Comparisons(parts, work, calls, schedule, settings.interval());
+    sweep = parts.quarantine().map(its -> new ClusterSweep(parts, its, settings, clock));
+    departure = new Departure(parts, confirmation, calls, rebuilder, workers);
     parts.copies().reportTo(new RepairOfFindings());
-    repairs.onCopied(parts.copies()::forget);
   }
 
   /** Their number is limited by those who use them, and an idle node has none. */
@@ -155,6 +174,11 @@ public final class Healing implements DamageReports, AutoCloseable {
     leftOpen = listener;
   }
 
+  /** The answers to the repair of other nodes, by the path to register them for. */
+  public Map<String, PeerHandler> handlers() {
+    return Map.of(RepairHandler.PATH, handler);
+  }
+
   /** Deletes no blob that nothing refers to while the condition holds, as during a restore. */
   public void keepGarbage(BooleanSupplier needed) {
     garbageIsNeeded = needed;
@@ -168,9 +192,11 @@ public final class Healing implements DamageReports, AutoCloseable {
   /** Starts the repair, with a comparison. */
   public void start() {
     parts.local().catalogue().onCorrection(blobId -> schedule.again());
+    parts.local().onServiceChange(this::drivesChanged);
     repeat("checking new blobs", this::followUp);
     repeat("healing", this::compare);
-    repeat("the sweep", () -> sweep.run(garbageIsNeeded));
+    repeat("deleting surplus pieces", deletions::run);
+    repeat("the sweep", this::sweep);
     parts.copies().start();
   }
 
@@ -184,7 +210,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   private void check(Scope scope, String blobId, Instant due) {
-    if (share().contains(scope, blobId) && !applied.add(scope, blobId, due)) {
+    if (!Share.of(view).pieces(scope, blobId).isEmpty() && !applied.add(scope, blobId, due)) {
       schedule.again();
     }
   }
@@ -192,7 +218,12 @@ public final class Healing implements DamageReports, AutoCloseable {
   /** Requests a full comparison now. */
   public void requestComparison() {
     schedule.atOnce();
-    sweep.request();
+    deletions.soon();
+    sweep.ifPresent(ClusterSweep::request);
+  }
+
+  void drivesChanged() {
+    schedule.changed(clock.instant());
   }
 
   /**
@@ -205,16 +236,14 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   @Override
-  public void suspect(String blobId, String goodNodeId) {
-    // A replica that its writer is still sending is checked once its row is applied.
-    if (!parts.local().isOpen(blobId) && !goodNodeId.equals(members.self().nodeId())) {
-      var sources =
-          comparisons.others().stream()
-              .sorted(Comparator.comparing(member -> !member.nodeId().equals(goodNodeId)))
-              .toList();
-      if (repairs.add(blobId, sources)) {
-        suspected.incrementAndGet();
-      }
+  public void suspect(String pieceId, String goodNodeId) {
+    var share = Share.of(view);
+    boolean ownWord = goodNodeId.equals(share.node().nodeId()) && share.map().layouts().isEmpty();
+    // A piece that its writer is still sending is checked once its row is applied.
+    if (!parts.local().isOpen(pieceId)
+        && !ownWord
+        && repairs.add(Report.of(pieceId, share, Optional.of(goodNodeId)))) {
+      suspected.incrementAndGet();
     }
   }
 
@@ -224,6 +253,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   public Progress progress() {
+    schedule.mapIs(view.map(), clock.instant());
     // First, since the counts are there before a comparison is.
     var compared = schedule.last().filter(last -> parts.list().complete());
     return new Progress(
@@ -232,7 +262,7 @@ public final class Healing implements DamageReports, AutoCloseable {
         shortfall.healed(),
         shortfall.healedBytes(),
         suspected.get() + parts.copies().found(),
-        deletions.count() + sweep.deleted(),
+        deletions.count() + sweep.map(ClusterSweep::deleted).orElse(0L),
         compared,
         scrubbed.get());
   }
@@ -242,8 +272,8 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   /**
-   * Number of local blobs that belong on other nodes and are not there yet, an estimate if they are
-   * many; 0 when this node can be removed.
+   * Number of local pieces that belong on other nodes and are not there yet, an estimate if they
+   * are many; 0 when this node can be removed.
    */
   public CompletionStage<Integer> unmoved() {
     return departure.unmoved().thenApply(blobs -> Math.clamp(blobs, 0, Integer.MAX_VALUE));
@@ -253,15 +283,30 @@ public final class Healing implements DamageReports, AutoCloseable {
   void tick() {
     followUp();
     compare();
-    sweep.run(garbageIsNeeded);
+    deletions.run();
+    sweep();
+  }
+
+  private void sweep() {
+    sweep.ifPresent(its -> its.run(garbageIsNeeded));
   }
 
   private void followUp() {
     var now = clock.instant();
-    schedule.membersAre(members.all(), now);
+    schedule.mapIs(view.map(), now);
     try {
       for (var due = applied.due(now); !due.isEmpty(); due = applied.due(now)) {
-        missing.among(due, this::isNeeded).forEach(repairs::add);
+        var share = Share.of(view);
+        var blobs =
+            due.stream()
+                .map(
+                    one ->
+                        new BlobPieces(
+                            one.scope(), one.blobId(), 0, share.pieces(one.scope(), one.blobId())))
+                .toList();
+        missing
+            .among(blobs, this::isNeeded)
+            .forEach(blob -> repairs.add(new Report(blob, Optional.empty())));
       }
     } catch (RuntimeException failed) {
       // The individual checks are lost, so a comparison replaces them.
@@ -271,14 +316,22 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   /** A node that was away for a while misses mostly blobs of objects that were overwritten. */
-  private boolean isNeeded(Blob blob) {
-    return share().contains(blob.scope(), blob.blobId())
-        && (!parts.list().complete()
-            || parts.list().find(blob.blobId()).filter(ListedBlob::garbage).isEmpty());
+  private boolean isNeeded(BlobPieces blob) {
+    return !parts.list().complete()
+        || parts.list().find(blob.blobId()).filter(ListedBlob::garbage).isEmpty();
+  }
+
+  /** Surplus pieces are left to the deletions. */
+  private boolean needsNoWork(Difference difference) {
+    return switch (difference.kind()) {
+      case MISSING -> false;
+      case SURPLUS -> true;
+      case UNNAMED, HARMLESS -> !parts.local().isOpen(difference.blobId());
+    };
   }
 
   private void compare() {
-    schedule.membersAre(members.all(), clock.instant());
+    schedule.mapIs(view.map(), clock.instant());
     try {
       comparisons.run();
     } catch (InterruptedException closing) {
@@ -286,19 +339,20 @@ public final class Healing implements DamageReports, AutoCloseable {
     }
   }
 
-  private Share share() {
-    return new Share(members.self(), members.all());
+  private void built(String pieceId) {
+    parts.copies().forget(pieceId);
+    deletions.soon();
   }
 
-  private void stillOpen(Blob blob) {
-    leftOpen.accept(blob.blobId());
-    applied(blob.scope(), blob.blobId());
+  private void stillOpen(Scope scope, PieceId piece) {
+    leftOpen.accept(piece.text());
+    applied(scope, piece.blobId());
   }
 
   private final class RepairOfFindings implements LocalCopies.Listener {
     @Override
     public void damaged(String blobId) {
-      repairs.add(blobId, comparisons.others());
+      repairs.add(Report.of(blobId, Share.of(view), Optional.empty()));
     }
 
     @Override
@@ -311,7 +365,7 @@ public final class Healing implements DamageReports, AutoCloseable {
 
     @Override
     public void absent(Scope scope, String blobId) {
-      check(scope, blobId, clock.instant());
+      check(scope, PieceId.blobOf(blobId), clock.instant());
     }
   }
 

@@ -5,11 +5,11 @@ import java.time.Duration;
 /**
  * The limits and intervals of the repair.
  *
- * @param parallel number of threads that copy
+ * @param parallel least number of threads that build pieces
  * @param scrubPause the least between two scrubs
  * @param settle how long a new blob may take to arrive by itself
  * @param interval between two comparisons
- * @param quiet how long the members must be unchanged before surplus blobs are deleted
+ * @param quiet how long the map and the drives must be unchanged before surplus pieces are deleted
  * @param grace how long an unreferenced blob may still be committed
  */
 public record HealingSettings(
@@ -20,14 +20,14 @@ public record HealingSettings(
     Duration quiet,
     Duration grace) {
 
-  /** The defaults, with the grace of garbage; a system property shortens the scrub for tests. */
+  /** The defaults, with the grace of garbage; system properties shorten the waits for tests. */
   public static HealingSettings usual(Duration grace) {
     return new HealingSettings(
         4,
         Duration.ofMillis(Long.getLong("coffer.scrub.pause.ms", 600_000)),
         Duration.ofSeconds(5),
         Duration.ofHours(1),
-        Duration.ofMinutes(2),
+        Duration.ofMillis(Long.getLong("coffer.repair.quiet.ms", 120_000)),
         grace);
   }
 }

@@ -1,95 +1,122 @@
 package coffer.node.storage.repair;
 
 import coffer.node.peer.Member;
-import coffer.node.storage.BlobStore;
-import coffer.node.storage.replica.ChunkCalls;
+import coffer.node.peer.Members;
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.placement.Partitions;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.storage.rebuild.Source;
+import coffer.node.storage.rebuild.Stock;
+import coffer.node.storage.replica.Pieces;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The search for the nodes that hold blobs, with one call to each for a page of them. Blocks. */
+/** The search for the pieces of blobs, with one call to each node for a page of them. Blocks. */
 final class Holders {
   /** The most blobs in one search. */
   static final int PAGE = 512;
 
-  private final ChunkCalls calls;
+  private final Pieces pieces;
+  private final Members members;
 
   /**
-   * A blob to be copied.
+   * A blob with all its pieces that were found.
    *
-   * @param storedBytes its length; 0 if unknown
-   * @param sources other nodes, the best first
+   * @param sources the nearest first
+   * @param allAnswered whether no other node can have any
    */
-  record Wanted(String blobId, long storedBytes, List<Member> sources) {}
-
-  /**
-   * A blob with the nodes that have a complete copy, the best first.
-   *
-   * @param bytes its length; if that is unknown, the least that it can be
-   * @param allAnswered whether no other node can have it
-   */
-  record Located(
-      String blobId, long bytes, int chunks, List<Member> holders, boolean allAnswered) {}
-
-  Holders(ChunkCalls calls) {
-    this.calls = calls;
+  record Located(BlobPieces blob, List<Source> sources, boolean allAnswered) {
+    Stock stock() {
+      return Stock.of(sources);
+    }
   }
 
-  /** Where the blobs are, those with the fewest copies first. */
-  List<Located> locate(List<Wanted> page) {
-    var answers = new HashMap<String, Map<String, Integer>>();
-    ask(page, calls::usable, answers);
-    // A node that hangs would delay every page, so it is asked only for what nobody else has.
-    var rare = page.stream().filter(blob -> located(blob, answers).holders().isEmpty()).toList();
-    ask(rare, node -> !answers.containsKey(node.nodeId()), answers);
-    return page.stream()
-        .map(blob -> located(blob, answers))
-        .sorted(Comparator.comparingInt(blob -> blob.holders().size()))
-        .toList();
+  /** By blob, the pieces of a node that has answered. */
+  private record Answer(Set<String> asked, Map<String, List<HeldBlob>> held) {}
+
+  Holders(Pieces pieces, Members members) {
+    this.pieces = pieces;
+    this.members = members;
   }
 
   /**
-   * @param answers gets, by node, the numbers of chunks by blob; none from a node that is silent
+   * Locates the blobs, and keeps their order.
+   *
+   * @param rare tells those for which to ask also the nodes that seem to hang, which would
+   *     otherwise delay every page
    */
-  private void ask(
-      List<Wanted> blobs, Predicate<Member> whom, Map<String, Map<String, Integer>> answers) {
-    var questions = new HashMap<Member, List<String>>();
-    for (var blob : blobs) {
-      for (var source : blob.sources()) {
-        questions.computeIfAbsent(source, node -> new ArrayList<>()).add(blob.blobId());
+  List<Located> locate(List<BlobPieces> page, Predicate<Located> rare) {
+    var nodes = members.all();
+    var usable = nodes.stream().collect(Collectors.partitioningBy(pieces::usable));
+    var answers = ask(page, usable.getOrDefault(true, List.of()));
+    var others = usable.getOrDefault(false, List.of());
+    if (!others.isEmpty()) {
+      var again = page.stream().filter(blob -> rare.test(located(blob, nodes, answers))).toList();
+      answers.putAll(ask(again, others));
+    }
+    return page.stream().map(blob -> located(blob, nodes, answers)).toList();
+  }
+
+  private Map<Member, Answer> ask(List<BlobPieces> blobs, List<Member> nodes) {
+    var asked = new HashMap<Member, CompletableFuture<Answer>>();
+    for (var node : nodes) {
+      var ids =
+          blobs.stream()
+              .filter(blob -> mayHold(node, blob))
+              .map(BlobPieces::blobId)
+              .distinct()
+              .toList();
+      if (!ids.isEmpty()) {
+        asked.put(
+            node, pieces.at(node, ids).thenApply(held -> answer(ids, held)).toCompletableFuture());
       }
     }
-    questions.keySet().removeIf(whom.negate());
-    var asked = new HashMap<Member, CompletableFuture<int[]>>();
-    questions.forEach((node, ids) -> asked.put(node, calls.held(node, ids).toCompletableFuture()));
+    var answers = new HashMap<Member, Answer>();
     asked.forEach(
-        (node, answer) -> {
-          var held = answer.exceptionally(silent -> new int[0]).join();
-          var ids = questions.getOrDefault(node, List.of());
-          var chunks = answers.computeIfAbsent(node.nodeId(), id -> new HashMap<>());
-          for (int at = 0; at < held.length; at++) {
-            chunks.put(ids.get(at), held[at]);
-          }
-        });
+        (node, answer) ->
+            answers.put(node, answer.exceptionally(silent -> answer(List.of(), List.of())).join()));
+    return answers;
   }
 
-  private static Located located(Wanted blob, Map<String, Map<String, Integer>> answers) {
-    var holders = new ArrayList<Member>();
-    int chunks = 0;
+  private static Answer answer(List<String> asked, List<HeldBlob> held) {
+    return new Answer(
+        Set.copyOf(asked),
+        held.stream().collect(Collectors.groupingBy(piece -> PieceId.blobOf(piece.blobId()))));
+  }
+
+  /** The scope of a blob without an entry is only a guess. */
+  private static boolean mayHold(Member node, BlobPieces blob) {
+    return !blob.isListed() || blob.scope().contains(node);
+  }
+
+  private Located located(BlobPieces blob, List<Member> nodes, Map<Member, Answer> answers) {
+    var sources = new ArrayList<Source>();
     boolean all = true;
-    for (var source : blob.sources()) {
-      int held = answers.getOrDefault(source.nodeId(), Map.of()).getOrDefault(blob.blobId(), -1);
-      all &= held >= 0;
-      if (held > 0 && (chunks == 0 || chunks == held)) {
-        holders.add(source);
-        chunks = held;
+    for (var node : nodes) {
+      var answer = answers.get(node);
+      if (answer != null && answer.asked().contains(blob.blobId())) {
+        answer
+            .held()
+            .getOrDefault(blob.blobId(), List.of())
+            .forEach(held -> sources.add(new Source(node, held)));
+      } else {
+        all &= !mayHold(node, blob);
       }
     }
-    long bytes = Math.max(blob.storedBytes(), (chunks - 1L) * BlobStore.CHUNK_BYTES);
-    return new Located(blob.blobId(), bytes, chunks, List.copyOf(holders), all);
+    // Each blob begins at another source, which spreads the reads over nodes and drives.
+    Collections.rotate(sources, Partitions.of(blob.blobId()));
+    var zone = members.self().zone();
+    sources.sort(
+        Comparator.comparing((Source source) -> !pieces.isSelf(source.node()))
+            .thenComparing(source -> !source.node().zone().equals(zone)));
+    return new Located(blob, List.copyOf(sources), all);
   }
 }

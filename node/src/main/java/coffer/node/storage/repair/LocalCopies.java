@@ -11,19 +11,21 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node knows of damage to its own copies. The scrub and failed reads tell it; only a
- * wrong checksum on this disk counts as damage. Safe for use by several threads; no method but
- * {@link #close} blocks.
+ * What this node knows of damage to its own pieces, which the ids here stand for. The scrub and
+ * failed reads tell it; only a wrong checksum on this disk counts as damage. Safe for use by
+ * several threads; no method but {@link #close} blocks.
  */
 public final class LocalCopies implements AutoCloseable {
   /** The name of the list in the data folder. */
@@ -45,7 +47,8 @@ public final class LocalCopies implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("coffer-damage").daemon().factory());
   private final AtomicLong found = new AtomicLong();
-  private volatile Listener listener = new Listener() {};
+  private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean started = new AtomicBoolean();
 
   /** The receiver of findings. Must not block. */
   public interface Listener {
@@ -71,13 +74,17 @@ public final class LocalCopies implements AutoCloseable {
     damaged = new DamagedCopies(folder.map(data -> data.resolve(FILE)));
   }
 
-  /** Sets the listener; before {@link #start}. */
+  /** Adds a listener. */
   public void reportTo(Listener listener) {
-    this.listener = listener;
+    listeners.add(listener);
   }
 
-  /** Starts with the damage known from before, which counts until it proves to be gone. */
+  /** Starts, once, with the damage known from before, which counts until it proves to be gone. */
   public void start() {
+    if (started.getAndSet(true)) {
+      return;
+    }
+    local.onDamage(this::recheck);
     damaged.blobIds().forEach(this::recheck);
     repeat("saving the list of damaged blobs", damaged::save, SAVE_MS);
     repeat("forgetting deleted damaged blobs", this::forgetDeleted, FORGET_MS);
@@ -105,7 +112,7 @@ public final class LocalCopies implements AutoCloseable {
 
   /** Has the copy of a blob read soon, since somebody could not. */
   public void doubt(Scope scope, String blobId) {
-    inspect(blobId, () -> listener.absent(scope, blobId));
+    inspect(blobId, () -> listeners.forEach(listener -> listener.absent(scope, blobId)));
   }
 
   /** Whether copies wait to be read. */
@@ -155,7 +162,7 @@ public final class LocalCopies implements AutoCloseable {
           found.incrementAndGet();
           LOG.warn("the local replica of blob {} is damaged", blobId);
         }
-        listener.damaged(blobId);
+        listeners.forEach(listener -> listener.damaged(blobId));
       }
       case CopyVerdict.Sound sound -> forget(blobId);
       case CopyVerdict.Absent absent -> forget(blobId, true);
@@ -169,7 +176,7 @@ public final class LocalCopies implements AutoCloseable {
 
   private void forget(String blobId, boolean gone) {
     if (damaged.remove(blobId)) {
-      listener.mended(blobId, gone);
+      listeners.forEach(listener -> listener.mended(blobId, gone));
     }
   }
 

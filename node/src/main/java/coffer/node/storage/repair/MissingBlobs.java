@@ -1,76 +1,74 @@
 package coffer.node.storage.repair;
 
-import coffer.node.peer.Members;
-import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Scope;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.repair.Comparison.Blob;
-import coffer.node.storage.repair.Holders.Wanted;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * The last check of blobs that seem to be missing. A blob that is still being written here is left
+ * The last check of pieces that seem to be missing. One that is still being written here is left
  * alone, and counts as missing until it is complete.
  */
 final class MissingBlobs {
   private final LocalBlobs local;
-  private final Members members;
   private final Repairs repairs;
   private final Shortfall shortfall;
-  private final Consumer<Blob> leftOpen;
+  private final BiConsumer<Scope, PieceId> leftOpen;
 
   /**
-   * @param leftOpen receives the blobs that are still being written here, at each check
+   * @param leftOpen receives the pieces that are still being written here, at each check
    */
   MissingBlobs(
-      LocalBlobs local,
-      Members members,
-      Repairs repairs,
-      Shortfall shortfall,
-      Consumer<Blob> leftOpen) {
+      LocalBlobs local, Repairs repairs, Shortfall shortfall, BiConsumer<Scope, PieceId> leftOpen) {
     this.local = local;
-    this.members = members;
     this.repairs = repairs;
     this.shortfall = shortfall;
     this.leftOpen = leftOpen;
   }
 
   /**
-   * Those of the blobs that have to be copied. Blocks.
+   * Those of the pieces that have to be built. Blocks.
    *
-   * @param needed asked only about blobs that are not here
+   * @param needed asked only about blobs with a piece that is not here
    */
-  List<Wanted> among(List<Blob> blobs, Predicate<Blob> needed) {
-    var held = local.held(blobs.stream().map(Blob::blobId).toList()).toCompletableFuture().join();
-    var wanted = new ArrayList<Wanted>();
-    for (int at = 0; at < held.length; at++) {
-      var blob = blobs.get(at);
-      if (repairs.isBusy(blob.blobId())) {
-        shortfall.stillLacks(blob.blobId());
-      } else if (held[at] > 0) {
-        shortfall.arrived(blob.blobId());
-      } else if (!needed.test(blob)) {
-        shortfall.forget(blob.blobId());
-      } else if (local.isOpen(blob.blobId())) {
-        shortfall.isArriving(blob.blobId());
-        leftOpen.accept(blob);
-      } else {
-        shortfall.stillLacks(blob.blobId());
-        wanted.add(withSources(blob));
+  List<BlobPieces> among(List<BlobPieces> blobs, Predicate<BlobPieces> needed) {
+    var texts = blobs.stream().flatMap(blob -> blob.texts().stream()).toList();
+    var held = Arrays.stream(local.held(texts).toCompletableFuture().join()).iterator();
+    var wanted = new ArrayList<BlobPieces>();
+    for (var blob : blobs) {
+      var absent = new ArrayList<PieceId>();
+      for (var piece : blob.pieces()) {
+        if (isToBeBuilt(blob, piece, held.nextInt() > 0, needed)) {
+          absent.add(piece);
+        }
+      }
+      if (!absent.isEmpty()) {
+        wanted.add(blob.with(absent));
       }
     }
     return wanted;
   }
 
-  private Wanted withSources(Blob blob) {
-    var self = members.self();
-    return new Wanted(
-        blob.blobId(),
-        blob.storedBytes(),
-        Placement.readOrder(blob.scope(), blob.blobId(), members.all(), self).stream()
-            .filter(member -> !Placement.same(member, self))
-            .toList());
+  private boolean isToBeBuilt(
+      BlobPieces blob, PieceId piece, boolean held, Predicate<BlobPieces> needed) {
+    var text = piece.text();
+    if (repairs.isBusy(text)) {
+      shortfall.stillLacks(text);
+    } else if (held) {
+      shortfall.arrived(text);
+    } else if (!needed.test(blob)) {
+      shortfall.forget(text);
+    } else if (local.isOpen(text)) {
+      shortfall.isArriving(text);
+      leftOpen.accept(blob.scope(), piece);
+    } else {
+      shortfall.stillLacks(text);
+      return true;
+    }
+    return false;
   }
 }

@@ -4,40 +4,49 @@ import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.Count;
-import coffer.node.storage.repair.Comparison.Blob;
-import coffer.node.storage.repair.Holders.Located;
+import coffer.node.storage.repair.Tasks.Task;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work on what one comparison finds, a page at a time. A survey of all partitions copies the
- * blobs that have one copy left, and counts the others; these follow, from memory if they are few,
- * otherwise in a second walk. Nothing is saved: after a restart the digests show what is left.
+ * The work on what one comparison finds, a page at a time. A survey of all partitions builds the
+ * pieces of blobs that have none to spare, and counts the others. These follow by the number of
+ * their spare pieces: from memory if they are few, otherwise in a further walk for each number.
+ * Nothing is saved: after a restart the digests show what is left.
  */
 final class RepairPass {
   private static final Logger LOG = LoggerFactory.getLogger(RepairPass.class);
   static final int DEFERRED_MAX = 4096;
 
+  /** More spare pieces than so many are not worth a walk of their own. */
+  private static final int SPARE_MAX = 3;
+
   private final Parts parts;
   private final Differences found;
   private final boolean routine;
-  private final Predicate<Difference> needsNoWork;
-  private final List<Located> deferred = new ArrayList<>();
-  private long deferredCount;
+  private final List<Task> deferred = new ArrayList<>();
+  private final NavigableSet<Integer> deferredSpares = new TreeSet<>();
+  private long deferredBlobs;
+  private long deferredPieces;
   private long expected;
-  private boolean surveyed;
+
+  /** The running walk builds for blobs with at most so many spare pieces; 0 in the survey. */
+  private int spareMax;
 
   /** What lasts from one pass to the next. */
   record Parts(
       Comparison comparison,
       AppliedBlobs applied,
       MissingBlobs missing,
-      Holders holders,
+      Tasks tasks,
       Repairs repairs,
       Shortfall shortfall,
       Deletions deletions,
@@ -46,15 +55,14 @@ final class RepairPass {
   /**
    * @param routine whether nothing is known to be missing
    */
-  RepairPass(Parts parts, Differences found, boolean routine, Predicate<Difference> needsNoWork) {
+  RepairPass(Parts parts, Differences found, boolean routine) {
     this.parts = parts;
     this.found = found;
     this.routine = routine;
-    this.needsNoWork = needsNoWork;
   }
 
   /**
-   * Counts what is missing, and deletes what is surplus. Blocks.
+   * Counts what is missing, and notes what is surplus. Blocks.
    *
    * @param outdated whether to give up, since another comparison is needed
    * @return false if it gave up
@@ -67,85 +75,112 @@ final class RepairPass {
       return false;
     }
     parts.repairs().await();
-    parts.shortfall().ahead(deferredCount);
-    surveyed = true;
+    parts.shortfall().ahead(deferredPieces);
     return true;
   }
 
-  /** Copies what the survey has left, and gives up as that does. Blocks. */
-  boolean copyRest(BooleanSupplier outdated) throws InterruptedException {
-    if (deferredCount > 0) {
-      LOG.info("fetching {}", Count.of(deferredCount, "missing blob"));
+  /** Builds what the survey has left, and gives up as that does. Blocks. */
+  boolean buildRest(BooleanSupplier outdated) throws InterruptedException {
+    if (deferredPieces > 0) {
+      LOG.info("fetching {}", Count.of(deferredPieces, "missing piece"));
     }
-    if (deferredCount > DEFERRED_MAX) {
-      deferred.clear();
+    if (deferredBlobs <= DEFERRED_MAX) {
+      deferred.sort(Comparator.comparingInt(Task::spare));
+      return runDeferred(outdated);
+    }
+    deferred.clear();
+    for (int spare : deferredSpares) {
+      // The last walk also takes those that have gained pieces since the survey.
+      spareMax = spare == deferredSpares.last() ? SPARE_MAX : spare;
+      parts.repairs().await();
       parts.shortfall().recount();
-      return walk(outdated);
+      if (!walk(outdated)) {
+        return false;
+      }
     }
-    parts.repairs().copy(deferred);
+    return true;
+  }
+
+  /** A few at a time, since each may take minutes. */
+  private boolean runDeferred(BooleanSupplier outdated) throws InterruptedException {
+    for (var some : deferred.stream().gather(Gatherers.windowFixed(Holders.PAGE)).toList()) {
+      if (outdated.getAsBoolean()) {
+        return false;
+      }
+      parts.repairs().run(some);
+    }
     return true;
   }
 
   private boolean walk(BooleanSupplier outdated) throws InterruptedException {
-    var missing = new ArrayList<Blob>();
-    var surplus = new ArrayList<Blob>();
+    var page = new ArrayList<BlobPieces>();
     for (int partition = 0; partition < Partitions.COUNT; partition++) {
-      for (var difference : parts.comparison().in(found, partition, routine, needsNoWork)) {
-        switch (difference.kind()) {
-          case MISSING -> missing.add(Blob.of(difference));
-          case SURPLUS -> surplus.add(Blob.of(difference));
-          case UNNAMED, HARMLESS -> {}
-        }
-        if (missing.size() + surplus.size() == Holders.PAGE) {
-          work(missing, surplus);
+      var differences = parts.comparison().in(found, partition, routine);
+      if (differences.stream().anyMatch(one -> one.kind() == Difference.Kind.SURPLUS)) {
+        parts.deletions().noticed(partition);
+      }
+      for (var blob : BlobPieces.of(differences, Difference.Kind.MISSING)) {
+        page.add(blob);
+        if (page.size() == Holders.PAGE) {
+          work(page);
           if (outdated.getAsBoolean()) {
             return false;
           }
         }
       }
     }
-    work(missing, surplus);
+    work(page);
+    parts.shortfall().waiting(parts.comparison().waiting().count());
     return true;
   }
 
-  /** Empties both pages. */
-  private void work(List<Blob> missing, List<Blob> surplus) throws InterruptedException {
+  /** Empties the page. */
+  private void work(List<BlobPieces> page) throws InterruptedException {
     // A write that was just committed is most likely still arriving, and is checked anyway.
-    missing.removeIf(blob -> routine && isSettling(blob));
-    if (!missing.isEmpty()) {
-      fetch(parts.holders().locate(parts.missing().among(missing, blob -> true)));
+    page.removeIf(blob -> routine && isSettling(blob));
+    if (!page.isEmpty()) {
+      run(parts.tasks().of(parts.missing().among(page, blob -> true)));
     }
-    if (!surveyed) {
-      parts.deletions().deleteSurplus(surplus, parts.clock().instant());
-    }
-    missing.clear();
-    surplus.clear();
+    page.clear();
   }
 
-  private boolean isSettling(Blob blob) {
-    parts.shortfall().stillLacks(blob.blobId());
+  private boolean isSettling(BlobPieces blob) {
+    blob.texts().forEach(parts.shortfall()::stillLacks);
     return parts.applied().contains(blob.blobId());
   }
 
-  private void fetch(List<Located> page) throws InterruptedException {
-    if (surveyed) {
-      parts.repairs().copy(page);
-      return;
-    }
+  private void run(List<Task> page) throws InterruptedException {
     if (expected >= 0 && !page.isEmpty()) {
-      // Not before a blob has proved missing: the digests count writes in flight, too.
+      // Not before a piece has proved missing: the digests count writes in flight, too.
       parts.shortfall().ahead(Math.max(expected, page.size()));
       expected = -1;
     }
-    var scarce = new ArrayList<Located>();
-    for (var blob : page) {
-      parts.shortfall().sized(blob.bytes());
-      if (blob.holders().size() <= 1) {
-        scarce.add(blob);
-      } else if (++deferredCount <= DEFERRED_MAX) {
-        deferred.add(blob);
+    var due = new ArrayList<Task>();
+    for (var task : page) {
+      boolean now = Math.min(task.spare(), SPARE_MAX) <= spareMax;
+      // The copies of a blob that waits are not among the differences, and no later walk finds
+      // them.
+      if (now || !task.waiting().isEmpty()) {
+        due.add(task);
+      } else if (spareMax == 0) {
+        defer(task);
+      }
+      for (var piece : task.waiting()) {
+        parts.comparison().waiting().add(piece, task.drives().get());
+        parts.shortfall().passed(piece.text());
+      }
+      if (spareMax == 0) {
+        task.job().pieces().forEach(piece -> parts.shortfall().sized(task.job().pieceBytes()));
       }
     }
-    parts.repairs().copy(scarce);
+    parts.repairs().run(due);
+  }
+
+  private void defer(Task task) {
+    deferredSpares.add(Math.min(task.spare(), SPARE_MAX));
+    deferredPieces += task.job().pieces().size();
+    if (++deferredBlobs <= DEFERRED_MAX) {
+      deferred.add(task);
+    }
   }
 }

@@ -1,120 +1,109 @@
 package coffer.node.storage.repair;
 
-import coffer.kms.stage.Reason;
-import coffer.node.peer.Member;
-import coffer.node.runtime.Count;
-import coffer.node.storage.repair.BlobCopier.Copied;
-import coffer.node.storage.repair.BlobCopier.Later;
-import coffer.node.storage.repair.BlobCopier.Nowhere;
-import coffer.node.storage.repair.BlobCopier.Outcome;
-import coffer.node.storage.repair.Holders.Located;
-import coffer.node.storage.repair.Holders.Wanted;
-import java.time.Duration;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.rebuild.Rebuilder;
+import coffer.node.storage.repair.Tasks.Report;
+import coffer.node.storage.repair.Tasks.Task;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * The workers that copy blobs from other nodes, each blob at most once at a time. Single blobs that
- * are reported wait in a bounded queue, which has a worker of its own, so that a refill does not
- * hold them up. A comparison hands over pages, and waits for a free worker.
+ * The workers that build pieces, each piece at most once at a time. Those that are reported wait in
+ * a bounded queue, which has a worker of its own, so that a refill does not hold them up. A
+ * comparison hands over pages, and waits for a free worker.
  */
 final class Repairs {
-  private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);
-  private static final Duration LOST_AGAIN = Duration.ofMinutes(1);
-
   /** A worker takes blobs until they have so many bytes, so that all get a part of a page. */
   private static final long JOB_BYTES = 16L << 20;
 
   private static final int JOB_BLOBS = 128;
+  private static final int WORKERS_MAX = 16;
 
-  private final Holders holders;
-  private final BlobCopier copier;
-  private final Executor executor;
-  private final int workers;
-  private final Semaphore free;
-  private final ComparisonSchedule schedule;
+  private final Parts parts;
   private final Shortfall shortfall;
-  private final BlockingQueue<Wanted> reported = new LinkedBlockingQueue<>(Shortfall.NAMED_MAX);
+  private final Executor executor;
+  private final int workersMin;
+  private final BlockingQueue<Report> reported = new LinkedBlockingQueue<>(Shortfall.NAMED_MAX);
   private final AtomicBoolean draining = new AtomicBoolean();
 
-  /** The blobs in the queue or with a worker. */
+  /** The pieces in the queue or with a worker. */
   private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
-  private final AtomicReference<String> lastWhy = new AtomicReference<>("");
-  private volatile Consumer<String> onCopied = blobId -> {};
+  /** Guarded by this. */
+  private int working;
+
+  record Parts(
+      LocalBlobs local, Tasks tasks, Rebuilder rebuilder, Shortfall shortfall, Outcomes outcomes) {}
 
   /**
    * @param executor has a thread for each task
-   * @param workers number of those for a comparison
-   * @param schedule is asked for a comparison when a blob could not be copied
+   * @param workersMin number of those for a comparison; a node with many drives has one for each
    */
-  Repairs(
-      Holders holders,
-      BlobCopier copier,
-      Executor executor,
-      int workers,
-      ComparisonSchedule schedule,
-      Shortfall shortfall) {
-    this.holders = holders;
-    this.copier = copier;
+  Repairs(Parts parts, Executor executor, int workersMin) {
+    this.parts = parts;
+    shortfall = parts.shortfall();
     this.executor = executor;
-    this.workers = workers;
-    free = new Semaphore(workers);
-    this.schedule = schedule;
-    this.shortfall = shortfall;
-  }
-
-  /** Sets the receiver of the blobs that have been copied. */
-  void onCopied(Consumer<String> listener) {
-    onCopied = listener;
+    this.workersMin = workersMin;
   }
 
   /**
-   * Queues the blob, unless it is queued already. Never blocks: what finds no room is left to a
+   * Queues the pieces that are not queued already. Never blocks: what finds no room is left to a
    * comparison.
    *
-   * @return whether it was not known to be lacking
+   * @return whether any was not known to be lacking
    */
-  boolean add(String blobId, List<Member> sources) {
-    return add(new Wanted(blobId, 0, sources));
-  }
-
-  boolean add(Wanted blob) {
-    boolean news = shortfall.lacks(blob.blobId());
-    if (busy.add(blob.blobId())) {
-      if (!reported.offer(blob)) {
-        busy.remove(blob.blobId());
-        schedule.again();
-      }
-      drainSoon();
+  boolean add(Report report) {
+    boolean news = false;
+    for (var pieceId : report.blob().texts()) {
+      news |= shortfall.lacks(pieceId);
     }
+    var claimed = claimed(report);
+    if (claimed.isPresent() && !reported.offer(claimed.get())) {
+      claimed.get().blob().texts().forEach(busy::remove);
+      parts.outcomes().dropped();
+    }
+    drainSoon();
     return news;
   }
 
   /** As {@link #add}, but blocks while the queue is full. */
-  void addOnceThereIsRoom(String blobId, List<Member> sources) throws InterruptedException {
-    shortfall.lacks(blobId);
-    if (busy.add(blobId)) {
-      reported.put(new Wanted(blobId, 0, sources));
+  void addOnceThereIsRoom(Report report) throws InterruptedException {
+    report.blob().texts().forEach(shortfall::lacks);
+    var claimed = claimed(report);
+    if (claimed.isPresent()) {
+      reported.put(claimed.get());
       drainSoon();
     }
   }
 
-  /** Whether the blob is queued, or being copied. */
-  boolean isBusy(String blobId) {
-    return busy.contains(blobId);
+  private Optional<Report> claimed(Report report) {
+    return Optional.of(claim(report.blob().pieces()))
+        .filter(pieces -> !pieces.isEmpty())
+        .map(pieces -> new Report(report.blob().with(pieces), report.goodNodeId()));
+  }
+
+  private List<PieceId> claim(List<PieceId> pieces) {
+    return pieces.stream().filter(piece -> busy.add(piece.text())).toList();
+  }
+
+  /** Whether the piece is queued, or being built. */
+  boolean isBusy(String pieceId) {
+    return busy.contains(pieceId);
   }
 
   private void drainSoon() {
@@ -124,48 +113,113 @@ final class Repairs {
   }
 
   private void drainPage() {
-    var page = new ArrayList<Wanted>();
+    var page = new ArrayList<Report>();
     reported.drainTo(page, Holders.PAGE);
-    work(
-        page.stream().map(Wanted::blobId).toList(),
-        () -> copier.copy(holders.locate(page), this::record));
+    var claimed = new HashSet<String>();
+    page.forEach(report -> claimed.addAll(report.blob().texts()));
+    work(claimed, () -> build(ofReports(page, claimed)));
     draining.set(false);
     if (!Thread.currentThread().isInterrupted()) {
       drainSoon();
     }
   }
 
-  /** Hands blobs to the workers in their order; blocks while all are at work. */
-  void copy(List<Located> blobs) throws InterruptedException {
-    for (int from = 0, to = 0; from < blobs.size(); from = to) {
-      for (long bytes = 0; to < blobs.size() && bytes < JOB_BYTES && to - from < JOB_BLOBS; to++) {
-        bytes += blobs.get(to).bytes();
+  /** A task may build other pieces than those reported: copies, while its shards wait. */
+  private List<Task> ofReports(List<Report> page, Set<String> claimed) {
+    var tasks = new ArrayList<Task>();
+    var taken = new HashSet<PieceId>();
+    for (var task : parts.tasks().ofReports(page, shortfall::forget)) {
+      task.waiting().forEach(parts.outcomes()::waiting);
+      var pieces = task.job().pieces();
+      claim(pieces).forEach(piece -> claimed.add(piece.text()));
+      tasks.add(
+          task.building(
+              pieces.stream()
+                  .filter(piece -> claimed.contains(piece.text()) && taken.add(piece))
+                  .toList()));
+    }
+    return tasks;
+  }
+
+  /** Hands tasks to the workers in their order; blocks while all are at work. */
+  void run(List<Task> tasks) throws InterruptedException {
+    for (int from = 0, to = 0; from < tasks.size(); from = to) {
+      for (long bytes = 0; to < tasks.size() && bytes < JOB_BYTES && to - from < JOB_BLOBS; to++) {
+        bytes += tasks.get(to).bytes();
       }
-      free.acquire();
-      var job = blobs.subList(from, to).stream().filter(blob -> busy.add(blob.blobId())).toList();
+      begin();
+      var job =
+          tasks.subList(from, to).stream()
+              .map(task -> task.building(claim(task.job().pieces())))
+              .toList();
       try {
-        executor.execute(() -> copyJob(job));
+        executor.execute(() -> runJob(job));
       } catch (RejectedExecutionException closing) {
-        free.release();
+        end();
         throw closing;
       }
     }
   }
 
-  private void copyJob(List<Located> job) {
+  private void runJob(List<Task> job) {
+    var pieceIds =
+        job.stream().flatMap(task -> task.job().pieces().stream()).map(PieceId::text).toList();
     try {
-      work(
-          job.stream().map(Located::blobId).toList(),
-          () -> copier.copy(copier.stillAbsent(job, shortfall::forget), this::record));
+      work(pieceIds, () -> build(stillAbsent(job, pieceIds)));
     } finally {
-      free.release();
+      end();
     }
   }
 
-  /** Blocks until the workers have ended what {@link #copy} gave them. */
-  void await() throws InterruptedException {
-    free.acquire(workers);
-    free.release(workers);
+  /** The tasks without the pieces that have arrived while they waited for a worker. */
+  private List<Task> stillAbsent(List<Task> job, List<String> pieceIds) {
+    var held = parts.local().held(pieceIds).toCompletableFuture().join();
+    var arrived =
+        IntStream.range(0, held.length)
+            .filter(at -> held[at] > 0)
+            .mapToObj(pieceIds::get)
+            .collect(Collectors.toSet());
+    arrived.forEach(shortfall::forget);
+    return job.stream()
+        .map(
+            task ->
+                task.building(
+                    task.job().pieces().stream()
+                        .filter(piece -> !arrived.contains(piece.text()))
+                        .toList()))
+        .toList();
+  }
+
+  private void build(List<Task> tasks) throws InterruptedException {
+    tasks.forEach(parts.outcomes()::sourceless);
+    var byPiece = new HashMap<PieceId, Task>();
+    tasks.forEach(task -> task.job().pieces().forEach(piece -> byPiece.put(piece, task)));
+    parts
+        .rebuilder()
+        .build(
+            tasks.stream().map(Task::job).filter(job -> !job.pieces().isEmpty()).toList(),
+            (piece, outcome) ->
+                parts.outcomes().ended(Objects.requireNonNull(byPiece.get(piece)), piece, outcome));
+  }
+
+  private synchronized void begin() throws InterruptedException {
+    while (working
+        >= Math.clamp(parts.local().drives(), workersMin, Math.max(workersMin, WORKERS_MAX))) {
+      wait();
+    }
+    working++;
+  }
+
+  private synchronized void end() {
+    working--;
+    notifyAll();
+  }
+
+  /** Blocks until the workers have ended what {@link #run} gave them. */
+  synchronized void await() throws InterruptedException {
+    while (working > 0) {
+      wait();
+    }
   }
 
   @FunctionalInterface
@@ -173,42 +227,15 @@ final class Repairs {
     void run() throws InterruptedException;
   }
 
-  private void work(List<String> blobIds, Work work) {
+  private void work(Collection<String> claimed, Work work) {
     try {
       work.run();
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException failed) {
-      LOG.warn("cannot copy {}: {}", Count.of(blobIds.size(), "blob"), Reason.of(failed));
-      blobIds.forEach(blobId -> shortfall.failed(blobId, false));
-      schedule.again();
+      parts.outcomes().failed(List.copyOf(claimed), failed);
     } finally {
-      blobIds.forEach(busy::remove);
-    }
-  }
-
-  private void record(String blobId, Outcome outcome) {
-    switch (outcome) {
-      case Copied(var bytes) -> {
-        LOG.debug("copied blob {}", blobId);
-        onCopied.accept(blobId);
-        shortfall.copied(blobId, bytes);
-      }
-      case Nowhere _ -> {
-        // Either deleted just now or lost; the next comparison shows which.
-        if (shortfall.failed(blobId, true)) {
-          LOG.warn("no node has a complete replica of blob {}", blobId);
-        }
-        schedule.within(LOST_AGAIN);
-      }
-      case Later(var why) -> {
-        shortfall.failed(blobId, false);
-        // Log a repeated reason once: a full disk would fail thousands of blobs.
-        if (!why.equals(lastWhy.getAndSet(why))) {
-          LOG.info("cannot copy blob {} yet: {}", blobId, why);
-        }
-        schedule.soon();
-      }
+      claimed.forEach(busy::remove);
     }
   }
 }

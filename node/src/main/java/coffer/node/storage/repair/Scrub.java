@@ -73,8 +73,8 @@ public final class Scrub implements AutoCloseable {
     while (!page.isEmpty()) {
       for (var blob : page) {
         blob.verify(Throttle.NONE);
+        count += ((ScrubbedBlobs.Row) blob).pieces().size();
       }
-      count += page.size();
       page = blobs.next(Optional.of(page.getLast().name()));
     }
     return count;

@@ -8,9 +8,13 @@ import coffer.node.storage.disk.LocalBlobs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 
 /**
  * A node's copies, as its scrub reads them.
@@ -22,22 +26,35 @@ record ScrubbedBlobs(
     implements Scrubbed {
   static final int PAGE = 256;
 
-  private static final Pattern BLOB_ID = Pattern.compile("0[1-3][0-9a-f]{30}");
+  /** The most pieces that are read at once. */
+  private static final int WIDTH_MAX = 32;
 
   @Override
   public Optional<Size> size() {
     return Optional.of(catalogue.get())
         .filter(Catalogue::complete)
         .map(Catalogue::totals)
-        .map(totals -> new Size(totals.blobs(), totals.storedBytes()));
+        .map(
+            totals ->
+                new Size(
+                    Math.ceilDiv(totals.blobs(), width(totals.blobs())), totals.storedBytes()));
   }
 
   @Override
   public List<Item> next(Optional<String> after) {
     // A damaged position must not stop the scrub for good.
-    return catalogue.get().inDiskOrder(after.filter(BLOB_ID.asMatchPredicate()), PAGE).stream()
-        .<Item>map(blob -> new Copy(this, blob))
+    var page = catalogue.get().inDiskOrder(after.filter(DamagedCopies::isPiece), PAGE);
+    return page.stream()
+        .gather(Gatherers.windowFixed(width(page.size())))
+        .<Item>map(pieces -> new Row(this, pieces))
         .toList();
+  }
+
+  /**
+   * The order of the catalogue takes turns between the drives. A store without pieces stays closed.
+   */
+  private int width(long pieces) {
+    return pieces == 0 ? 1 : Math.clamp(local.drives(), 1, WIDTH_MAX);
   }
 
   private void verify(HeldBlob blob, Throttle throttle) throws InterruptedException {
@@ -50,25 +67,49 @@ record ScrubbedBlobs(
     }
   }
 
-  private record Copy(ScrubbedBlobs all, HeldBlob blob) implements Item {
+  /** Pieces that are read side by side. */
+  record Row(ScrubbedBlobs all, List<HeldBlob> pieces) implements Item {
     @Override
     public String name() {
-      return blob.blobId();
+      return pieces.getLast().blobId();
     }
 
     @Override
     public long bytes() {
-      return blob.storedBytes();
+      return pieces.stream().mapToLong(HeldBlob::storedBytes).sum();
     }
 
     @Override
     public Instant written() {
-      return Instant.ofEpochMilli(LocalBlobs.millisOf(blob.blobId()));
+      return Instant.ofEpochMilli(
+          pieces.stream()
+              .map(HeldBlob::blobId)
+              .mapToLong(LocalBlobs::millisOf)
+              .min()
+              .orElseThrow());
     }
 
     @Override
     public void verify(Throttle throttle) throws InterruptedException {
-      all.verify(blob, throttle);
+      if (pieces.size() == 1) {
+        all.verify(pieces.getFirst(), throttle);
+        return;
+      }
+      var reads = pieces.stream().map(piece -> read(piece, throttle)).toList();
+      try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        for (var read : threads.invokeAll(reads)) {
+          if (read.state() == Future.State.FAILED) {
+            throw new CompletionException(read.exceptionNow());
+          }
+        }
+      }
+    }
+
+    private Callable<HeldBlob> read(HeldBlob piece, Throttle throttle) {
+      return () -> {
+        all.verify(piece, throttle);
+        return piece;
+      };
     }
   }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The count of blobs that a node lacks. Each counts once, however often it is tried; beyond {@link
+ * The count of pieces that a node lacks. Each counts once, however often it is tried; beyond {@link
  * #NAMED_MAX} they are only counted, anew in each comparison. Safe for use by several threads.
  */
 final class Shortfall {
@@ -24,6 +24,9 @@ final class Shortfall {
 
   /** Blobs that the running comparison has yet to copy; an estimate until it has seen them all. */
   private long ahead;
+
+  /** Pieces that wait for a node or a drive; neither named nor ahead. */
+  private long waiting;
 
   private long sized;
   private double sizedBytes;
@@ -101,6 +104,17 @@ final class Shortfall {
     passOne();
     healed++;
     healedBytes += bytes;
+  }
+
+  /** Stops counting a piece that is counted in another way from now on. */
+  synchronized void passed(String pieceId) {
+    forget(pieceId);
+    passOne();
+  }
+
+  /** Sets the number of pieces that wait for a node or a drive. */
+  synchronized void waiting(long pieces) {
+    waiting = pieces;
   }
 
   /** Stops counting a blob that is here, or is no longer needed. */
@@ -181,7 +195,7 @@ final class Shortfall {
 
   /** Number of blobs that are yet to be copied, without {@link #lost}. */
   synchronized long missing() {
-    return Math.max(0, left() - lost());
+    return Math.max(0, left() - lost()) + waiting;
   }
 
   /** Number of blobs that no other node has. */
@@ -198,8 +212,9 @@ final class Shortfall {
   }
 
   synchronized Healing.Backlog backlog() {
-    long bytesLeft = sized == 0 ? 0 : Math.round(sizedBytes / (double) sized * (double) missing());
+    long left = missing() - waiting;
+    long bytesLeft = sized == 0 ? 0 : Math.round(sizedBytes / (double) sized * (double) left);
     return new Healing.Backlog(
-        healed - healedBefore, healedBytes - healedBytesBefore, missing(), bytesLeft);
+        healed - healedBefore, healedBytes - healedBytesBefore, left, bytesLeft);
   }
 }

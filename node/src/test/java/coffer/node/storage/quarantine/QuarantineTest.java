@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -51,7 +52,7 @@ final class QuarantineTest {
 
   @BeforeEach
   void start() {
-    kept = new KeptQuarantine(folder, diskWithRoom(), index, DAY, () -> now);
+    kept = new KeptQuarantine(folder, diskWithRoom(), index, Optional.empty(), DAY, () -> now);
   }
 
   @AfterEach

@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Layout;
+import coffer.node.peer.placement.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +24,7 @@ final class ComparisonScheduleTest {
   private static final Duration QUIET = Duration.ofMinutes(2);
 
   private Instant now = START;
+  private ClusterMap map = ClusterMap.hashed(List.of());
   private final ComparisonSchedule schedule = new ComparisonSchedule(HOUR, QUIET, () -> now);
 
   private static Member member(String host, Member.State state) {
@@ -26,7 +32,8 @@ final class ComparisonScheduleTest {
   }
 
   private void members(Member... members) {
-    schedule.membersAre(List.of(members), now);
+    map = ClusterMap.hashed(List.of(members));
+    schedule.mapIs(map, now);
   }
 
   @BeforeEach
@@ -75,20 +82,35 @@ final class ComparisonScheduleTest {
     now = now.plus(QUIET);
     members(member("b", Member.State.ACTIVE));
     assertFalse(schedule.due(now), "an address places nothing");
-    assertTrue(schedule.settled(now));
+    assertTrue(schedule.settled(map, now));
 
     members(member("b", Member.State.LEAVING));
 
     assertTrue(schedule.due(now));
-    assertFalse(schedule.settled(now));
+    assertFalse(schedule.settled(map, now));
   }
 
   @Test
-  void deferredComparisonRunsWhenMembersAreSettled() {
-    assertFalse(schedule.settled(START.plus(QUIET).minusMillis(1)));
-    schedule.onceSettled();
+  void layoutsNodesThatAreOutAndDrivesBeginTheQuietPeriodAgain() {
+    var layouts =
+        Map.<Scope, Layout>of(new Scope.Region(), Layout.alone(1, "n1", 2, Optional.empty()));
+    var out = new ClusterMap(map.members(), Set.of("n1"), Map.of());
+    var laidOut = new ClusterMap(map.members(), Set.of("n1"), layouts);
 
-    assertDueAfter(QUIET);
-    assertTrue(schedule.settled(START.plus(QUIET)));
+    assertUnsettles(() -> schedule.mapIs(out, now), out);
+    assertUnsettles(() -> schedule.mapIs(laidOut, now), laidOut);
+    assertUnsettles(() -> schedule.changed(now), laidOut);
+    assertFalse(schedule.settled(out, now), "it is the map no longer");
+  }
+
+  private void assertUnsettles(Runnable change, ClusterMap after) {
+    schedule.begun(now);
+    schedule.ended(now);
+    change.run();
+    assertTrue(schedule.due(now));
+    assertEquals(Optional.empty(), schedule.last());
+    assertFalse(schedule.settled(after, now.plus(QUIET).minusMillis(1)));
+    now = now.plus(QUIET);
+    assertTrue(schedule.settled(after, now));
   }
 }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the repair reads, asks and reports when there are many blobs. */
@@ -50,7 +51,7 @@ final class ComparisonTest {
     healing().compareAndRepair();
     assertEquals(MANY, node.disk.blobs.size());
     assertEquals(100, cluster.list.entriesRead);
-    assertEquals(2, cluster.calls("held"));
+    assertEquals(2, cluster.calls("pieces"));
   }
 
   @Test
@@ -87,17 +88,17 @@ final class ComparisonTest {
     var reads = cluster.memory.paths.stream().filter(path -> path.startsWith("/chunks/read"));
     assertEquals(
         scarce, reads.limit(50).map(path -> path.split("/", -1)[3]).collect(Collectors.toSet()));
-    assertTrue(cluster.calls("held") < MANY / 100);
+    assertTrue(cluster.calls("pieces") < MANY / 100);
   }
 
   @Test
   void blobsOfUnknownLengthArePacedByWhatTheyHave() {
     var paid = new ArrayList<Long>();
     cluster.throttle = paid::add;
-    cluster
-        .store(3)
+    Stream.generate(cluster::write)
+        .limit(3)
         .forEach(blob -> healing().suspect(blob, cluster.nodes.getLast().member.nodeId()));
-    assertEquals(List.of(1L, LENGTH + 1L, LENGTH + 1L), paid);
+    assertEquals(List.of(100L, 100L, 100L), paid);
   }
 
   @Test

@@ -5,14 +5,12 @@ import static coffer.node.storage.repair.RepairedCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.Member;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
-import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.replica.MemoryCluster.Node;
 import java.time.Duration;
@@ -264,7 +262,7 @@ final class HealingTest {
             InstantSource.system());
     scrub.pass();
     assertEquals(Set.of(blob), copies.damaged());
-    assertEquals(new BlobCopier.Copied(100), copy(node, blob, holder(blob, 1)));
+    healing(node).suspect(blob, holder(blob, 1).member.nodeId());
     scrub.pass();
     assertEquals(Set.of(), copies.damaged());
   }
@@ -291,26 +289,16 @@ final class HealingTest {
   }
 
   @Test
-  void blobWithoutCompleteReplicaIsKept() throws InterruptedException {
+  void blobWithoutSoundReplicaIsKept() {
     var blob = write(100);
     var node = holder(blob, 0);
-    var other = holder(blob, 1);
-    other.disk.damaged.add(blob);
-    assertInstanceOf(BlobCopier.Later.class, copy(node, blob, other));
-    assertTrue(node.disk.blobs.containsKey(blob));
-    assertEquals(new BlobCopier.Nowhere(), copy(node, blob, notHolding(blob)));
-    other.down = true;
-    assertInstanceOf(BlobCopier.Later.class, copy(node, blob, other));
-    assertTrue(node.disk.blobs.containsKey(blob));
-  }
+    holders(blob).forEach(holder -> holder.disk.damaged.add(blob));
 
-  private static BlobCopier.Outcome copy(Node node, String blob, Node source)
-      throws InterruptedException {
-    var outcomes = new ArrayList<BlobCopier.Outcome>();
-    var wanted = new Holders.Wanted(blob, 0, List.of(source.member));
-    new BlobCopier(node.disk, node.calls, Throttle.NONE)
-        .copy(new Holders(node.calls).locate(List.of(wanted)), (_, end) -> outcomes.add(end));
-    return outcomes.getFirst();
+    healing(node).suspect(blob, holder(blob, 1).member.nodeId());
+
+    assertTrue(node.disk.blobs.containsKey(blob));
+    assertEquals(0, healing(node).progress().healed());
+    assertEquals(1, healing(node).progress().missing());
   }
 
   private void tick() {

@@ -3,6 +3,7 @@ package coffer.node.storage.repair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import coffer.node.peer.placement.ClusterMap;
 import coffer.node.storage.replica.MemoryCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,7 +105,7 @@ final class RepairCountsTest {
     var schedule = new ComparisonSchedule(Duration.ofHours(1), Duration.ZERO, () -> now);
     schedule.begun(now);
     schedule.ended(now);
-    schedule.membersAre(List.of(node.member), now);
+    schedule.mapIs(ClusterMap.hashed(List.of(node.member)), now);
     schedule.begun(now);
     assertEquals(Optional.empty(), schedule.last(), "the last one was of other members");
     schedule.ended(now);

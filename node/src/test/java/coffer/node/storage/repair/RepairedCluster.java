@@ -1,8 +1,16 @@
 package coffer.node.storage.repair;
 
+import coffer.node.peer.FakePeerCalls;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerHandler;
 import coffer.node.peer.partition.ListedBlob;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.tls.NodeName;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.quarantine.CountingBlobList;
 import coffer.node.storage.quarantine.Quarantine;
@@ -21,6 +29,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** A cluster in memory with a repair on each node, which works only when it is told to tick. */
@@ -37,6 +48,17 @@ final class RepairedCluster {
   final List<Node> nodes;
   Throttle throttle = Throttle.NONE;
 
+  /** The layout of all nodes that have none in {@link #stale}. */
+  Optional<Layout> layout = Optional.empty();
+
+  final Map<Node, Layout> stale = new HashMap<>();
+
+  /** The lengths of the blobs that are not {@link #LENGTH} long. */
+  final Map<String, Long> lengths = new HashMap<>();
+
+  /** Gets the node and the path of each call between repairs, after its answer has been made. */
+  BiConsumer<Node, String> answered = (node, path) -> {};
+
   private Instant now = Instant.parse("2026-01-01T00:00:00Z");
   private final InstantSource time = () -> now;
   private final Map<Node, Healing> healing = new HashMap<>();
@@ -50,7 +72,13 @@ final class RepairedCluster {
   private Collection<ListedBlob> listed() {
     beforeRowsAreRead.run();
     return Stream.concat(rows.stream(), garbage.stream())
-        .map(blob -> new ListedBlob(REGION, blob, LENGTH, garbage.contains(blob)))
+        .map(
+            blob ->
+                new ListedBlob(
+                    REGION,
+                    blob,
+                    lengths.getOrDefault(blob, (long) LENGTH),
+                    garbage.contains(blob)))
         .toList();
   }
 
@@ -62,15 +90,43 @@ final class RepairedCluster {
                 new Healing.Parts(
                     node.disk,
                     node.calls,
-                    node,
+                    (FakePeerCalls) this::call,
+                    ClusterView.of(node, () -> map(node)),
                     list,
-                    quarantine(node),
+                    Optional.of(quarantine(node)),
                     new LocalCopies(node.disk, Optional.empty()),
                     bytes -> throttle.take(bytes)),
                 HealingSettings.usual(GRACE),
                 time.withZone(ZoneOffset.UTC),
                 Duration.ofMinutes(1),
                 Runnable::run));
+  }
+
+  ClusterMap map(Node node) {
+    var its = Optional.ofNullable(stale.get(node)).or(() -> layout);
+    return new ClusterMap(
+        node.all(), Set.of(), its.map(one -> Map.of(REGION, one)).orElse(Map.of()));
+  }
+
+  private CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
+    var node = memory.node(to.nodeId());
+    if (node.down || node.earlierRelease) {
+      return CompletableFuture.failedFuture(
+          node.down
+              ? new PeerException(PeerException.Kind.UNREACHED, 0, "down")
+              : new PeerException(PeerException.Kind.REFUSED, 503, "no such call"));
+    }
+    var name = path.substring(RepairHandler.PATH.length());
+    var answer =
+        healing(node)
+            .handlers()
+            .values()
+            .iterator()
+            .next()
+            .handle(new PeerHandler.Call(new NodeName("c", "z", "n"), name, body))
+            .thenApply(whole -> ((PeerHandler.Answer.Whole) whole).body());
+    answered.accept(node, name);
+    return answer;
   }
 
   Quarantine quarantine(Node node) {

@@ -1,0 +1,93 @@
+package coffer.node.start;
+
+import coffer.node.index.GroupBlobLists;
+import coffer.node.index.GroupRows;
+import coffer.node.index.IndexNode;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.placement.Scope;
+import coffer.node.runtime.clock.SteadyClock;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.node.runtime.pace.Work;
+import coffer.node.storage.disk.DamageReports;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.repair.Healing;
+import coffer.node.storage.repair.HealingSettings;
+import coffer.node.storage.repair.LocalCopies;
+import coffer.node.storage.replica.ChunkCalls;
+import java.util.Optional;
+
+/**
+ * The repair of a standalone node. It starts once the node has a layout, and so several drives,
+ * which may be while it runs. Until then it only knows of damage.
+ */
+final class StandaloneHealing implements DamageReports, AutoCloseable {
+  private final OpenedFolder opened;
+  private final IndexNode index;
+  private final LocalBlobs disk;
+  private final LocalCopies copies;
+  private volatile Optional<Healing> healing = Optional.empty();
+  private boolean closed;
+
+  StandaloneHealing(OpenedFolder opened, IndexNode index, LocalBlobs disk) {
+    this.opened = opened;
+    this.index = index;
+    this.disk = disk;
+    copies = new LocalCopies(disk, Optional.of(opened.settings().data()));
+    index
+        .events()
+        .onMap(
+            () ->
+                StartupFutures.ASIDE.execute(
+                    new RepeatedTask("starting the repair", this::startIfLaidOut)));
+    startIfLaidOut();
+  }
+
+  private synchronized void startIfLaidOut() {
+    if (closed || healing.isPresent() || index.view().map().layouts().isEmpty() || !storesBlobs()) {
+      return;
+    }
+    var started =
+        new Healing(
+            new Healing.Parts(
+                disk,
+                ChunkCalls.none(),
+                PeerCalls.NONE,
+                index.view(),
+                GroupBlobLists.of(index),
+                Optional.empty(),
+                copies,
+                opened.pacing().throttle(Work.REPAIR)),
+            HealingSettings.usual(opened.settings().lifecycle().garbageGrace()),
+            SteadyClock.from(opened.clock()));
+    index.events().onBlob((group, blob) -> started.applied(Scope.parse(group), blob));
+    index.events().onReload(started::requestComparison);
+    started.start();
+    healing = Optional.of(started);
+  }
+
+  /** A node without S3 opens its chunk store only if a restore has brought objects. */
+  private boolean storesBlobs() {
+    return opened.settings().s3() || GroupRows.of(index).stream().anyMatch(GroupRows::hasBuckets);
+  }
+
+  /** What the node knows of damage to its pieces. */
+  LocalCopies copies() {
+    return copies;
+  }
+
+  /** Empty while the node has no layout. */
+  Optional<Healing> healing() {
+    return healing;
+  }
+
+  @Override
+  public void suspect(String pieceId, String goodNodeId) {
+    healing.ifPresent(running -> running.suspect(pieceId, goodNodeId));
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    healing.ifPresentOrElse(Healing::close, copies::close);
+  }
+}

@@ -1,0 +1,288 @@
+package coffer.node.storage.rebuild;
+
+import coffer.kms.stage.StageFailure;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.runtime.pace.Throttle;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.BlobWriter;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ShardSums;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.erasure.Stripes;
+import coffer.node.storage.replica.Pieces;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * The building of pieces on this node's drives. One thread keeps many steps in flight, so that
+ * small blobs share flushes and large ones wait neither for the network nor for the drives. Safe
+ * for use by several threads, which together take an eighth of the heap at most.
+ */
+public final class Rebuilder {
+  private static final int CHUNK = BlobStore.CHUNK_BYTES;
+  private static final Duration WAIT = Duration.ofMillis(10);
+  private static final int WAITS_MAX = 100;
+
+  private final LocalBlobs local;
+  private final Pieces pieces;
+  private final Throttle throttle;
+  private final Executor coders;
+  private final Consumer<Source> damaged;
+  private final Window.Memory memory = new Window.Memory(Runtime.getRuntime().maxMemory() / 8);
+
+  /**
+   * Bytes beyond those expected, of blobs whose length was unknown; the next step pays for them.
+   */
+  private final AtomicLong unpaid = new AtomicLong();
+
+  /**
+   * Pieces of one blob to be built in one pass. They replace any that are here.
+   *
+   * @param pieces copies, or shards of one code
+   * @param storedBytes the blob's length; 0 if unknown
+   * @param sources the best first
+   * @param surplus the texts of pieces here that need not keep the new ones off their drives
+   */
+  public record Job(
+      List<PieceId> pieces, long storedBytes, List<Source> sources, Set<String> surplus) {
+
+    /** The length of each piece, as far as it is known before anything is read. */
+    public long pieceBytes() {
+      var first = pieces.getFirst();
+      if (storedBytes > 0) {
+        return first instanceof PieceId.Shard shard
+            ? new Stripes(shard.code(), storedBytes).shardBytes()
+            : storedBytes;
+      }
+      return sources.stream()
+          .filter(source -> source.piece().equals(first) || source.piece().isSiblingOf(first))
+          .mapToLong(source -> Math.max(source.bytes(), (source.chunks() - 1L) * CHUNK))
+          .findFirst()
+          .orElse(0);
+    }
+  }
+
+  /** The result for one piece. */
+  public sealed interface Outcome {}
+
+  /** It is here, whole, verified and durable. */
+  public record Built(long bytes) implements Outcome {}
+
+  /**
+   * It was not stored.
+   *
+   * @param beyondRepair whether that was for damage to the sources alone
+   */
+  public record Failed(Throwable cause, boolean beyondRepair) implements Outcome {}
+
+  /**
+   * @param throttle counts the bytes that are written
+   * @param coders for the arithmetic of codes
+   * @param damaged gets the sources with a wrong checksum; must not block
+   */
+  public Rebuilder(
+      LocalBlobs local,
+      Pieces pieces,
+      Throttle throttle,
+      Executor coders,
+      Consumer<Source> damaged) {
+    this.local = local;
+    this.pieces = pieces;
+    this.throttle = throttle;
+    this.coders = coders;
+    this.damaged = damaged;
+  }
+
+  /**
+   * Builds the pieces. Blocks.
+   *
+   * @param outcomes gets that of each piece, on any thread
+   */
+  public void build(List<Job> jobs, BiConsumer<PieceId, Outcome> outcomes)
+      throws InterruptedException {
+    var window = new Window(memory);
+    var retries = new ConcurrentLinkedQueue<Attempt>();
+    for (var job : jobs) {
+      var reads = new SourceReads(pieces, damaged);
+      // The length of a packed blob matters to nothing.
+      long length = PieceId.isCodable(job.pieces().getFirst().blobId()) ? lengthOf(job) : 0;
+      var blob = BlobChunks.open(reads, job.sources(), length, coders).join();
+      new Attempt(job, reads, Recipe.of(job.pieces(), blob, coders), outcomes, retries)
+          .start(window);
+    }
+    for (window.drain(); !retries.isEmpty(); window.drain()) {
+      var retry = retries.remove();
+      awaitClosed(retry.job.pieces());
+      retry.start(window);
+    }
+  }
+
+  /** A writer is abandoned in the background, and until then the next is refused. */
+  private void awaitClosed(List<PieceId> abandoned) throws InterruptedException {
+    for (int waits = 0;
+        waits < WAITS_MAX && abandoned.stream().map(PieceId::text).anyMatch(local::isOpen);
+        waits++) {
+      Thread.sleep(WAIT);
+    }
+  }
+
+  /**
+   * Whether a damaged chunk or cell of a piece can be had from no source, for damage alone. Blocks.
+   *
+   * @param sources all pieces of the blob
+   */
+  public boolean isBeyondRepair(PieceId piece, int chunk, List<Source> sources) {
+    var reads = new SourceReads(pieces, damaged);
+    var blob = BlobChunks.open(reads, sources, 0, coders).join();
+    Optional<CompletableFuture<?>> read =
+        switch (piece) {
+          case PieceId.Copy _ -> Optional.of(blob.chunk(chunk).toCompletableFuture());
+          case PieceId.Shard(var _, var code, int number) ->
+              blob.shards(code)
+                  .filter(any -> !blob.hasMoreThan(code))
+                  .map(shards -> shards.cells(chunk, List.of(number)));
+        };
+    return read.map(its -> its.handle((bytes, failed) -> failed != null).join()).orElse(false)
+        && reads.foundOnlyDamage();
+  }
+
+  private static long lengthOf(Job job) {
+    return job.storedBytes() > 0
+        ? job.storedBytes()
+        : job.sources().stream()
+            .filter(source -> source.piece() instanceof PieceId.Copy)
+            .mapToLong(Source::bytes)
+            .findFirst()
+            .orElse(0);
+  }
+
+  /**
+   * The work on a job by the first of some recipes: reads overlap, and appends follow each other.
+   */
+  private final class Attempt {
+    private final Job job;
+    private final SourceReads reads;
+    private final List<Supplier<Recipe>> recipes;
+    private final BiConsumer<PieceId, Outcome> outcomes;
+    private final Queue<Attempt> retries;
+    private final List<BlobWriter> writers = new ArrayList<>();
+
+    Attempt(
+        Job job,
+        SourceReads reads,
+        List<Supplier<Recipe>> recipes,
+        BiConsumer<PieceId, Outcome> outcomes,
+        Queue<Attempt> retries) {
+      this.job = job;
+      this.reads = reads;
+      this.recipes = recipes;
+      this.outcomes = outcomes;
+      this.retries = retries;
+    }
+
+    void start(Window window) throws InterruptedException {
+      if (recipes.isEmpty()) {
+        fail(new IllegalStateException("too few pieces can be read"));
+        return;
+      }
+      var recipe = recipes.getFirst().get();
+      var written = CompletableFuture.completedFuture(0L);
+      try {
+        local.requireRoom(job.pieceBytes());
+        var length = OptionalLong.of(recipe.pieceBytes());
+        job.pieces()
+            .forEach(piece -> writers.add(local.replace(piece.text(), length, job.surplus())));
+        for (int step = 0; step < recipe.steps() && !written.isCompletedExceptionally(); step++) {
+          written = start(recipe, step, written, window);
+        }
+      } catch (ChunkStoreException refused) {
+        written = written.thenCompose(total -> CompletableFuture.failedFuture(refused));
+      } catch (InterruptedException | RuntimeException stopped) {
+        var _ = written.whenComplete((total, failed) -> writers.forEach(BlobWriter::abandon));
+        throw stopped;
+      }
+      window.add(
+          written
+              .thenCompose(total -> finish(recipe.verify(), total))
+              .exceptionally(
+                  failed -> {
+                    fail(failed);
+                    return null;
+                  }));
+    }
+
+    private CompletableFuture<Long> start(
+        Recipe recipe, int step, CompletableFuture<Long> before, Window window)
+        throws InterruptedException {
+      long known = job.pieceBytes();
+      long length = Math.clamp(known - (long) step * CHUNK, 1, CHUNK);
+      throttle.take(length * writers.size() + unpaid.getAndSet(0));
+      return window.start(
+          (known == 0 ? CHUNK : length) * recipe.cellsInMemory(),
+          () -> {
+            var read = recipe.read(step);
+            return before.thenCompose(total -> read.thenCompose(cells -> append(cells, total)));
+          });
+    }
+
+    private CompletableFuture<Long> append(Recipe.Step step, long total) {
+      step.count().run();
+      int length = step.length();
+      return forEach(at -> writers.get(at).append(step.cells()[at], length))
+          .thenApply(stored -> total + length);
+    }
+
+    private CompletableFuture<Void> finish(Optional<ShardSums> sums, long total) {
+      unpaid.addAndGet(Math.max(0, total - job.pieceBytes()) * writers.size());
+      return forEach(
+          at -> {
+            var writer = writers.get(at);
+            return sums.map(writer::finish)
+                .orElseGet(writer::finish)
+                .<Outcome>thenApply(durable -> new Built(total))
+                .exceptionally(
+                    failed -> {
+                      writer.abandon();
+                      return new Failed(StageFailure.cause(failed), false);
+                    })
+                .thenAccept(outcome -> outcomes.accept(job.pieces().get(at), outcome));
+          });
+    }
+
+    private CompletableFuture<Void> forEach(IntFunction<CompletionStage<Void>> ofWriter) {
+      return CompletableFuture.allOf(
+          IntStream.range(0, writers.size())
+              .mapToObj(at -> ofWriter.apply(at).toCompletableFuture())
+              .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void fail(Throwable failed) {
+      writers.forEach(BlobWriter::abandon);
+      var cause = StageFailure.cause(failed);
+      boolean ofSources = cause instanceof WrongRebuildException || reads.anyFailed();
+      if (ofSources && recipes.size() > 1) {
+        retries.add(new Attempt(job, reads, recipes.subList(1, recipes.size()), outcomes, retries));
+      } else {
+        var outcome =
+            new Failed(
+                cause, reads.foundOnlyDamage() && (recipes.isEmpty() || Pieces.isDamaged(cause)));
+        job.pieces().forEach(piece -> outcomes.accept(piece, outcome));
+      }
+    }
+  }
+}

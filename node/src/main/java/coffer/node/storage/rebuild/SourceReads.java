@@ -1,0 +1,101 @@
+package coffer.node.storage.rebuild;
+
+import coffer.node.storage.ShardSums;
+import coffer.node.storage.replica.Pieces;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+
+/**
+ * The checked reads of one blob's pieces, and what they have shown. Safe for use by several
+ * threads.
+ */
+final class SourceReads {
+  private final Pieces pieces;
+  private final Consumer<Source> damaged;
+
+  /** Those that have failed for another reason than damage, which concerns one chunk only. */
+  private final Set<Source> failing = ConcurrentHashMap.newKeySet();
+
+  private final Set<Source> reported = ConcurrentHashMap.newKeySet();
+  private volatile boolean mayPass;
+
+  /**
+   * @param damaged gets each source with a wrong checksum once, on any thread
+   */
+  SourceReads(Pieces pieces, Consumer<Source> damaged) {
+    this.pieces = pieces;
+    this.damaged = damaged;
+  }
+
+  /**
+   * Reads a chunk or cell from the first source that has it undamaged.
+   *
+   * @param sources at least one
+   * @param length tells the lengths that it can have
+   */
+  CompletableFuture<byte[]> read(List<Source> sources, int chunk, IntPredicate length) {
+    var source =
+        sources.stream().filter(one -> !isFailing(one)).findFirst().orElse(sources.getFirst());
+    var others = sources.stream().filter(other -> !other.equals(source)).toList();
+    var read =
+        pieces
+            .readChecked(source.node(), source.piece().text(), chunk)
+            .thenApply(
+                bytes -> {
+                  if (!length.test(bytes.length)) {
+                    throw new IllegalStateException("a chunk of the wrong length");
+                  }
+                  return bytes;
+                });
+    return noted(source, read)
+        .exceptionallyCompose(
+            failed ->
+                others.isEmpty()
+                    ? CompletableFuture.failedFuture(failed)
+                    : read(others, chunk, length));
+  }
+
+  /** The sums in a shard's footer; empty if they cannot be read. */
+  CompletableFuture<Optional<ShardSums>> sums(Source shard) {
+    return noted(shard, pieces.sums(shard.node(), shard.piece().text()))
+        .handle((sums, failed) -> Optional.ofNullable(sums));
+  }
+
+  private <T> CompletableFuture<T> noted(Source source, CompletionStage<T> read) {
+    return read.toCompletableFuture()
+        .whenComplete(
+            (result, failed) -> {
+              if (failed != null) {
+                note(source, failed);
+              }
+            });
+  }
+
+  private void note(Source source, Throwable failed) {
+    if (!Pieces.isDamaged(failed)) {
+      failing.add(source);
+      mayPass = true;
+    } else if (reported.add(source)) {
+      damaged.accept(source);
+    }
+  }
+
+  boolean isFailing(Source source) {
+    return failing.contains(source);
+  }
+
+  boolean anyFailed() {
+    return mayPass || !reported.isEmpty();
+  }
+
+  /** Whether reads have failed, and all for damage. */
+  boolean foundOnlyDamage() {
+    return !mayPass && !reported.isEmpty();
+  }
+}

@@ -1,0 +1,211 @@
+package coffer.node.storage.repair;
+
+import coffer.node.peer.partition.BlobList;
+import coffer.node.peer.partition.Share;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Slot;
+import coffer.node.storage.rebuild.Plan;
+import coffer.node.storage.rebuild.Rebuilder;
+import coffer.node.storage.rebuild.Source;
+import coffer.node.storage.rebuild.Stock;
+import coffer.node.storage.repair.Holders.Located;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The search for the sources of pieces that this node lacks, and a {@link Plan} for each blob.
+ * Blocks.
+ */
+final class Tasks {
+  private final Healing.Parts node;
+  private final Holders holders;
+  private final RepairCalls calls;
+
+  /**
+   * The work on one blob.
+   *
+   * @param job may have no pieces
+   * @param waiting pieces that can be built only once the drives differ from {@code drives}
+   * @param sourceless pieces that nothing was found for
+   * @param spare as {@link Stock#spare}, without the pieces that are damaged here
+   * @param allAnswered whether no other piece can be anywhere
+   * @param drives asks the nodes at its first use
+   */
+  record Task(
+      Rebuilder.Job job,
+      List<PieceId> waiting,
+      List<PieceId> sourceless,
+      int spare,
+      boolean allAnswered,
+      Supplier<DriveCounts> drives) {
+
+    Task building(List<PieceId> pieces) {
+      var less = new Rebuilder.Job(pieces, job.storedBytes(), job.sources(), job.surplus());
+      return new Task(less, waiting, sourceless, spare, allAnswered, drives);
+    }
+
+    /** Number of bytes to be written. */
+    long bytes() {
+      return job.pieces().isEmpty() ? 0 : job.pieces().size() * job.pieceBytes();
+    }
+  }
+
+  /**
+   * Pieces that somebody has found missing or damaged.
+   *
+   * @param blob its scope is a guess unless it is listed or was just applied
+   * @param goodNodeId a node whose copy has proved to be good
+   */
+  record Report(BlobPieces blob, Optional<String> goodNodeId) {
+
+    static Report of(String pieceId, Share share, Optional<String> goodNodeId) {
+      var piece = PieceId.parse(pieceId);
+      Scope region = new Scope.Region();
+      var scope = share.contains(region, pieceId) ? region : new Scope.Zone(share.node().zone());
+      return new Report(new BlobPieces(scope, piece.blobId(), 0, List.of(piece)), goodNodeId);
+    }
+  }
+
+  Tasks(Healing.Parts node, Holders holders, RepairCalls calls) {
+    this.node = node;
+    this.holders = holders;
+    this.calls = calls;
+  }
+
+  /** The tasks for a page of a comparison, those with the fewest spare pieces first. */
+  List<Task> of(List<BlobPieces> page) {
+    var drives = new Once();
+    return holders.locate(page, this::lacksSources).stream()
+        .map(found -> task(found, Optional.empty(), drives))
+        .sorted(Comparator.comparingInt(Task::spare))
+        .toList();
+  }
+
+  /**
+   * As {@link #of}, for reports.
+   *
+   * @param unneeded gets the pieces that neither are here nor should be
+   */
+  List<Task> ofReports(List<Report> page, Consumer<String> unneeded) {
+    var share = Share.of(node.view());
+    var drives = new Once();
+    var located =
+        holders.locate(
+            page.stream().map(report -> listed(report.blob())).toList(), this::lacksSources);
+    var tasks = new ArrayList<Task>();
+    for (int at = 0; at < page.size(); at++) {
+      var found = located.get(at);
+      var needed =
+          found.blob().pieces().stream().filter(piece -> isNeeded(piece, found, share)).toList();
+      found.blob().pieces().stream()
+          .filter(piece -> !needed.contains(piece))
+          .map(PieceId::text)
+          .forEach(unneeded);
+      if (!needed.isEmpty()) {
+        var rest = new Located(found.blob().with(needed), found.sources(), found.allAnswered());
+        tasks.add(task(rest, page.get(at).goodNodeId(), drives));
+      }
+    }
+    tasks.sort(Comparator.comparingInt(Task::spare));
+    return tasks;
+  }
+
+  private BlobPieces listed(BlobPieces blob) {
+    return Optional.of(node.list())
+        .filter(BlobList::complete)
+        .flatMap(list -> list.find(blob.blobId()))
+        .map(entry -> BlobPieces.of(entry, blob.pieces()))
+        .orElse(blob);
+  }
+
+  private boolean isNeeded(PieceId piece, Located found, Share share) {
+    return share.contains(found.blob().scope(), piece.text())
+        || found.stock().held().contains(here(piece))
+        || node.copies().damaged().contains(piece.text());
+  }
+
+  private boolean lacksSources(Located found) {
+    var stock = found.stock();
+    return !found.blob().pieces().stream().allMatch(piece -> stock.yields(here(piece)));
+  }
+
+  private Slot here(PieceId piece) {
+    return new Slot(piece, node.view().self().nodeId());
+  }
+
+  private Task task(Located found, Optional<String> goodNodeId, Supplier<DriveCounts> drives) {
+    var blob = found.blob();
+    var map = node.view().map();
+    var facts =
+        new Plan.Facts(
+            node.view().self().nodeId(),
+            blob.pieces(),
+            map.slots(blob.scope(), blob.blobId()),
+            map.copies(blob.scope(), blob.blobId()),
+            found.stock());
+    Set<String> surplus =
+        blob.isListed()
+            ? facts.surplus().stream().map(PieceId::text).collect(Collectors.toSet())
+            : Set.of();
+    var plan =
+        Plan.of(
+            facts,
+            new Plan.Room(
+                id -> drives.get().writable(id),
+                piece -> node.local().vacancies(piece.text(), surplus)));
+    boolean away =
+        !plan.sourceless().isEmpty()
+            && drives
+                .get()
+                .anyAway(blob.isListed() ? blob.scope().among(map.members()) : map.members());
+    var sound = found.sources().stream().filter(source -> !isSuspect(source, blob)).toList();
+    return new Task(
+        new Rebuilder.Job(plan.build(), blob.storedBytes(), inOrder(found, goodNodeId), surplus),
+        Stream.concat(plan.waiting().stream(), plan.sourceless().stream().filter(any -> away))
+            .toList(),
+        away ? List.of() : plan.sourceless(),
+        Stock.of(sound).spare(),
+        found.allAnswered(),
+        drives);
+  }
+
+  private boolean isSuspect(Source source, BlobPieces blob) {
+    return source.slot().equals(here(source.piece()))
+        && (blob.pieces().contains(source.piece())
+            || node.copies().damaged().contains(source.piece().text()));
+  }
+
+  /** A copy may be wrong in spite of its checksums, and is no source for its only chunk. */
+  private List<Source> inOrder(Located found, Optional<String> goodNodeId) {
+    Predicate<Source> suspect =
+        source -> source.piece() instanceof PieceId.Copy && isSuspect(source, found.blob());
+    return found.sources().stream()
+        .filter(source -> source.chunks() > 1 || !suspect.test(source))
+        .sorted(
+            Comparator.comparing(suspect::test)
+                .thenComparing(source -> !goodNodeId.equals(Optional.of(source.node().nodeId()))))
+        .toList();
+  }
+
+  private final class Once implements Supplier<DriveCounts> {
+    private @Nullable DriveCounts counts;
+
+    @Override
+    public synchronized DriveCounts get() {
+      if (counts == null) {
+        counts = calls.drives();
+      }
+      return counts;
+    }
+  }
+}
