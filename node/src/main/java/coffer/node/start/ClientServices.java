@@ -190,12 +190,14 @@ final class ClientServices {
     if (base.others().isPresent()) {
       return base.others().get().health();
     }
+    var repair = base.repair().orElseThrow();
     var health =
         new StandaloneHealth(
             folder.clusterId(),
             settings,
             base.index(),
             base.disk(),
+            new StandaloneHealth.Repair(repair.copies(), repair::healing),
             quarantine,
             pacing,
             base.time());

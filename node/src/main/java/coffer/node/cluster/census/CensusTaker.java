@@ -86,6 +86,11 @@ public final class CensusTaker implements AutoCloseable {
     }
   }
 
+  /** Counts again without a pause; the last count holds until then. */
+  public void hurry() {
+    wake.release();
+  }
+
   /** The last count; empty while nothing is known. */
   public Optional<Census> latest() {
     return last.filter(counted -> hasTrouble(counted.census) || counted.doubts == doubts.get())

@@ -27,7 +27,6 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Pacing;
-import coffer.node.runtime.pace.Work;
 import coffer.node.storage.SuspectChunks;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
@@ -140,16 +139,6 @@ public final class ClusterHealth implements NodeHealth {
     parts.healing().scrubbedBy(work::scrubbed);
   }
 
-  private void estimateRepair() {
-    var backlog = parts.healing().backlog();
-    repair =
-        estimate.next(
-            new RepairEstimate.Blobs(backlog.blobsDone(), backlog.bytesDone()),
-            new RepairEstimate.Blobs(backlog.blobsLeft(), backlog.bytesLeft()),
-            parts.pacing().speed(Work.REPAIR).actual(),
-            System.nanoTime());
-  }
-
   private void repeat(String name, Runnable work, Duration pause) {
     long millis = pause.toMillis();
     thread.scheduleWithFixedDelay(
@@ -171,7 +160,7 @@ public final class ClusterHealth implements NodeHealth {
               ? CensusDuties.of(own.id(), Scope.parse(taker.group()), reports)
               : Optional.empty());
     }
-    estimateRepair();
+    repair = estimate.next(parts.healing(), parts.pacing());
     local.refresh();
   }
 

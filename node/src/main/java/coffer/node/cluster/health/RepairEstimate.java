@@ -1,7 +1,10 @@
 package coffer.node.cluster.health;
 
 import coffer.node.cluster.status.Activity;
+import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Throttle;
+import coffer.node.runtime.pace.Work;
+import coffer.node.storage.repair.Healing;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -24,8 +27,17 @@ final class RepairEstimate {
 
   private record Sample(long nanos, long done) {}
 
-  /** Called every second or so, by one thread; empty while nothing is left. */
-  Optional<Activity> next(Blobs done, Blobs left, long bytesPerSecond, long nanos) {
+  Optional<Activity> next(Healing healing, Pacing pacing) {
+    var backlog = healing.backlog();
+    return next(
+        new Blobs(backlog.blobsDone(), backlog.bytesDone()),
+        new Blobs(backlog.blobsLeft(), backlog.bytesLeft()),
+        pacing.speed(Work.REPAIR).actual(),
+        System.nanoTime());
+  }
+
+  /** Tells the time left if it was called within the last minute; empty while nothing is left. */
+  synchronized Optional<Activity> next(Blobs done, Blobs left, long bytesPerSecond, long nanos) {
     if (left.count() == 0 || (!samples.isEmpty() && done.weight() < samples.getLast().done())) {
       samples.clear();
     }

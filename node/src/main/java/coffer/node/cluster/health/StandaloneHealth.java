@@ -8,6 +8,7 @@ import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.StoreCheck;
 import coffer.node.cluster.status.Background;
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.DiskRoom;
 import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.NodeStatus;
@@ -23,6 +24,7 @@ import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.SuspectChunks;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
+import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.LocalCopies;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,10 +36,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * The health of a standalone node, in the terms of a cluster of one. It counts its blobs at the
- * start, every hour and when a read fails, and scrubs them at most every day.
+ * start, every hour, when a read fails and when its drives change, and scrubs them at most every
+ * day.
  */
 public final class StandaloneHealth implements NodeHealth {
   private static final String ID = AloneReport.ID;
@@ -62,6 +67,17 @@ public final class StandaloneHealth implements NodeHealth {
   private final StoreCheck check;
   private final BackgroundWork work;
   private final OwnPace pace;
+  private final Pacing pacing;
+  private final Supplier<Optional<Healing>> healing;
+  private final RepairEstimate estimate = new RepairEstimate();
+  private final AtomicBoolean wasRepairing = new AtomicBoolean();
+
+  /**
+   * The node's repair, which closes both.
+   *
+   * @param healing empty while the node has one drive
+   */
+  public record Repair(LocalCopies copies, Supplier<Optional<Healing>> healing) {}
 
   /**
    * Starts watching, in the background.
@@ -73,6 +89,7 @@ public final class StandaloneHealth implements NodeHealth {
       NodeSettings settings,
       IndexNode index,
       LocalBlobs disk,
+      Repair repair,
       Quarantine quarantine,
       Pacing pacing,
       NodeClock time) {
@@ -81,7 +98,9 @@ public final class StandaloneHealth implements NodeHealth {
     this.index = index;
     this.time = time;
     this.disk = disk;
-    copies = new LocalCopies(disk, Optional.of(settings.data()));
+    copies = repair.copies();
+    healing = repair.healing();
+    this.pacing = pacing;
     var own = new OwnCopies(disk, copies, new OwnShare(index));
     local = new LocalHealth(settings, index, own, own, quarantine, RECOUNT);
     check = new StoreCheck(local.groups(), own, index.view(), Optional.empty());
@@ -132,9 +151,14 @@ public final class StandaloneHealth implements NodeHealth {
   private CompletionStage<ClusterStatus> counted(int waits) {
     boolean doubts = copies.hasDoubts();
     var status = statusNow();
-    return waits == 0 || (status.blobs().lost() != null && !doubts)
+    return waits == 0 || (isKnown(status) && !doubts)
         ? CompletableFuture.completedStage(status)
         : CompletableFuture.supplyAsync(() -> waits - 1, AFTER_A_WAIT).thenCompose(this::counted);
+  }
+
+  private static boolean isKnown(ClusterStatus status) {
+    return status.conditions().stream()
+        .noneMatch(one -> one.severity() == Condition.Severity.UNKNOWN);
   }
 
   private ClusterStatus statusNow() {
@@ -148,12 +172,20 @@ public final class StandaloneHealth implements NodeHealth {
     var censuses =
         local.censuses().stream().flatMap(one -> named.of(one, map, absent).stream()).toList();
     var findings = local.findings(map, absent, censuses);
+    var repair = healing.get().map(Healing::progress);
+    // The repair learns of a missed write long before the next count.
+    long lacking = repair.map(progress -> progress.missing() + progress.lost()).orElse(0L);
+    if (wasRepairing.getAndSet(lacking > 0) != (lacking > 0)) {
+      local.takers().forEach(CensusTaker::hurry);
+    }
     return new NodeStatus(
         ID,
-        censuses.stream().mapToLong(one -> one.lacking().getOrDefault(ID, 0L)).sum(),
+        Math.max(
+            lacking, censuses.stream().mapToLong(one -> one.lacking().getOrDefault(ID, 0L)).sum()),
+        repair.map(Healing.Progress::healed).orElse(0L),
         0,
-        0,
-        censuses.stream().filter(one -> !one.estimated()).count() == local.groups().size(),
+        censuses.stream().filter(one -> !one.estimated()).count() == local.groups().size()
+            && repair.map(progress -> progress.lastFullComparison().isPresent()).orElse(true),
         work.scrubbed().map(Instant::toEpochMilli).orElse(0L),
         index.replicas().stream().map(StandaloneHealth::group).toList(),
         time.reading(),
@@ -192,12 +224,13 @@ public final class StandaloneHealth implements NodeHealth {
 
   @Override
   public long damagedCopies() {
-    return copies.found();
+    return healing.get().map(running -> running.progress().damaged()).orElseGet(copies::found);
   }
 
   @Override
   public Background background() {
-    return work.report(Optional.empty(), local.move());
+    return work.report(
+        healing.get().flatMap(running -> estimate.next(running, pacing)), local.move());
   }
 
   @Override
@@ -221,6 +254,5 @@ public final class StandaloneHealth implements NodeHealth {
   public void close() {
     work.close();
     local.close();
-    copies.close();
   }
 }
