@@ -14,6 +14,8 @@ import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -51,6 +53,12 @@ final class RestoreCommand implements Runnable {
   private @Nullable String data;
 
   @Option(
+      names = "--drive",
+      paramLabel = "DIR",
+      description = "an empty folder on a further drive of the new node; can be repeated")
+  private List<String> drives = new ArrayList<>();
+
+  @Option(
       names = "--root-key",
       paramLabel = "FILE",
       description = "copy of the data folder's file root-key or, for a passphrase, root-key.sealed")
@@ -85,6 +93,14 @@ final class RestoreCommand implements Runnable {
       throw new StartException(
           "--keys-only and --zone make a new folder, and --bucket needs a running node");
     }
+    if (!drives.isEmpty()
+        && (keysOnly || Restore.isServed(settings().data()) || request.isPresent())) {
+      throw new StartException(
+          keysOnly
+              ? "--keys-only writes to no drive: give --drive to coffer serve"
+              : "--drive is for a restore into empty folders: a running node uses the drives that"
+                  + " it has");
+    }
     try (var named = Places.of("--from", place)) {
       var chosen = id == null ? newest(named) : id;
       if (request.isPresent()) {
@@ -97,6 +113,7 @@ final class RestoreCommand implements Runnable {
                 OffsetClock.system(),
                 RestoreCommand::tell);
         BucketRestoreOptions.summary(chosen, request.get(), result).forEach(RestoreCommand::tell);
+        tellRedundancy(result.incomplete());
         requireComplete(result.leftOut(), result.refused());
         return;
       }
@@ -113,9 +130,18 @@ final class RestoreCommand implements Runnable {
                   Count.of(restored.buckets(), "bucket"),
                   Count.of(restored.objects(), "object"),
                   Count.of(restored.blobs(), "blob")));
+      tellRedundancy(restored.incomplete());
       requireComplete(restored.leftOut(), restored.refused());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
+    }
+  }
+
+  private static void tellRedundancy(long incomplete) {
+    if (incomplete > 0) {
+      System.err.println(
+          "coffer: warning: %s not yet have all copies or shards in place, because a node or drive was down or full. Running nodes repair this: keep the backup until coffer status reports healthy"
+              .formatted(Count.of(incomplete, "restored blob does", "restored blobs do")));
     }
   }
 
@@ -165,7 +191,7 @@ final class RestoreCommand implements Runnable {
   }
 
   private NodeSettings settings() {
-    return NodeSettings.of(NodeOptions.ofFolder(data, config), System.getenv());
+    return NodeSettings.of(NodeOptions.ofFolder(data, config, drives), System.getenv());
   }
 
   private static void tell(String text) {

@@ -10,6 +10,7 @@ import coffer.node.backup.format.PackedBlob;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.service.NodeCall;
 import coffer.node.backup.service.NodeCall.Chunk;
+import coffer.node.backup.service.NodeCall.Description;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.pace.Heartbeat;
 import coffer.node.runtime.scratch.ScratchTable;
@@ -29,6 +30,7 @@ final class BlobRestore {
   private final Consumer<String> progress;
   private final Heartbeat heartbeat;
   private final ScratchTable told;
+  private final Redundancy redundancy;
   private final List<Chunk> chunks = new ArrayList<>();
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private long count;
@@ -44,6 +46,7 @@ final class BlobRestore {
     this.node = node;
     this.progress = progress;
     heartbeat = new Heartbeat(progress);
+    redundancy = new Redundancy(node, files.scratch());
     told = files.scratch().table();
     reader = new PackReader(files, this::tell);
   }
@@ -86,7 +89,7 @@ final class BlobRestore {
   BlobIds restore(
       String group, BlobIds wanted, UnaryOperator<String> ids, boolean again, OnDamage onDamage)
       throws IOException {
-    var done = again ? present(group, wanted, ids) : new BlobIds(files.scratch());
+    var done = again ? redundancy.whole(group, wanted, ids) : new BlobIds(files.scratch());
     if (done.size() > 0) {
       count += done.size();
       progress.accept(Count.of(done.size(), "blob") + " already restored by an earlier attempt");
@@ -110,25 +113,17 @@ final class BlobRestore {
     return without(wanted, done);
   }
 
-  private BlobIds present(String group, BlobIds wanted, UnaryOperator<String> ids)
+  /**
+   * Number of the restored blobs that lack a copy or a shard; 0 if the node cannot tell.
+   *
+   * @param lost those of the wanted blobs that were not restored
+   */
+  long incomplete(
+      Description about, String group, BlobIds wanted, BlobIds lost, UnaryOperator<String> ids)
       throws IOException {
-    var present = new BlobIds(files.scratch());
-    var asked = new ArrayList<String>();
-    var left = new long[] {wanted.size()};
-    wanted.forEach(
-        (blob, storedBytes) -> {
-          asked.add(blob);
-          if (--left[0] == 0 || asked.size() == NodeCall.CHUNKS_MAX) {
-            var found = node.call(new NodeCall.FindBlobs(group, asked.stream().map(ids).toList()));
-            for (int at = 0; at < asked.size(); at++) {
-              if (found[at] == 1) {
-                present.add(asked.get(at));
-              }
-            }
-            asked.clear();
-          }
-        });
-    return present;
+    return about.findsBlobs()
+        ? redundancy.lacking(group, lost.size() == 0 ? wanted : wanted.without(lost), ids)
+        : 0;
   }
 
   /** Returns false at a damaged pack; the node gives up a blob whose end does not come. */

@@ -96,6 +96,7 @@ public final class BucketRestore {
    * @param unversioned older versions, for a bucket without versioning
    * @param leftOut their data or their key is lacking
    * @param refused rows left out, since they had been changed on the disk before the backup
+   * @param incomplete restored blobs that lack a copy or a shard
    */
   public record Result(
       boolean created,
@@ -105,7 +106,8 @@ public final class BucketRestore {
       long kept,
       long unversioned,
       long leftOut,
-      long refused) {}
+      long refused,
+      long incomplete) {}
 
   private BucketRestore(
       NodeConnection node,
@@ -215,6 +217,7 @@ public final class BucketRestore {
     check.check();
     boolean again = unused.resumed() && about.findsBlobs();
     var lost = blobs.restore(found.group(), wanted, ids::blob, again, check);
+    long incomplete = blobs.incomplete(about, found.group(), wanted, lost, ids::blob);
     held.requireHeld();
     unused.use();
     var bucket = open(about, true);
@@ -235,7 +238,15 @@ public final class BucketRestore {
         });
     held.requireHeld();
     return new Result(
-        bucket.created(), bucket.expiring(), restored, there, kept, unversioned, leftOut, refused);
+        bucket.created(),
+        bucket.expiring(),
+        restored,
+        there,
+        kept,
+        unversioned,
+        leftOut,
+        refused,
+        incomplete);
   }
 
   private FoundBucket open(Description about, boolean create) throws IOException {

@@ -53,6 +53,7 @@ public final class Restore {
   private final List<Source> sources = new ArrayList<>();
 
   private long missing;
+  private long incomplete;
   private long refused;
   private long leftOut;
   private long objectsLeftOut;
@@ -64,9 +65,16 @@ public final class Restore {
    * @param missing blobs that the backup does not have
    * @param leftOut objects, versions and uploads that consist of these, and zones whose index is
    *     lost
+   * @param incomplete restored blobs that lack a copy or a shard
    */
   public record Result(
-      long buckets, long objects, long blobs, long refused, long missing, long leftOut) {}
+      long buckets,
+      long objects,
+      long blobs,
+      long refused,
+      long missing,
+      long leftOut,
+      long incomplete) {}
 
   /** A saved group, and the group that gets its rows. */
   private record Source(String from, String to, SavedIndex index, BlobIds blobs) {}
@@ -236,13 +244,17 @@ public final class Restore {
       if (begun.filter(Progress::dataWritten).isPresent()) {
         leftOut = Math.max(leftOut, begun.get().leftOut());
         refused = begun.get().refused();
+        countIncomplete(about);
       } else {
         for (var source : sources) {
           source.index.forEachBlob(blob -> source.blobs.add(blob.blobId()));
         }
         requireWhole();
         mark(begun.orElse(new Progress(manifest.id(), false)));
-        restoreData(begun, begun.isPresent() && about.findsBlobs());
+        if (about.storage() != null) {
+          progress.accept("storing blobs as " + about.storage());
+        }
+        restoreData(begun, about);
         held.requireHeld();
         mark(new Progress(manifest.id(), true, leftOut, refused, null));
       }
@@ -254,7 +266,16 @@ public final class Restore {
         buckets += source.index.buckets();
         objects += source.index.objects();
       }
-      return new Result(buckets, objects, blobs.count(), refused, missing, leftOut);
+      return new Result(buckets, objects, blobs.count(), refused, missing, leftOut, incomplete);
+    }
+  }
+
+  /** For an attempt that finds the data written. */
+  private void countIncomplete(Description about) throws IOException {
+    for (var source : sources) {
+      source.index.forEachBlob(blob -> source.blobs.add(blob.blobId()));
+      var lost = blobs.lacking(source.blobs);
+      incomplete += blobs.incomplete(about, source.to, source.blobs, lost, id -> id);
     }
   }
 
@@ -302,15 +323,14 @@ public final class Restore {
     node.call(new NodeCall.MarkRestore(reached));
   }
 
-  /**
-   * @param again see {@link BlobRestore#restore}
-   */
-  private void restoreData(Optional<Progress> begun, boolean again) throws IOException {
+  private void restoreData(Optional<Progress> begun, Description about) throws IOException {
+    boolean again = begun.isPresent() && about.findsBlobs();
     var lost = new ArrayList<BlobIds>();
     try {
       for (var source : sources) {
         lost.add(blobs.restore(source.to, source.blobs, id -> id, again, this::requireWhole));
         missing += lost.getLast().size();
+        incomplete += blobs.incomplete(about, source.to, source.blobs, lost.getLast(), id -> id);
       }
     } catch (SavedGroups.DamagedFileException damaged) {
       if (begun.isEmpty()) {

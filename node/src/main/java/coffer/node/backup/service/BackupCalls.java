@@ -8,8 +8,13 @@ import coffer.node.index.ObjectRestore;
 import coffer.node.index.SavedIndex;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
+import coffer.node.runtime.Count;
 import coffer.node.storage.replica.ChunkCalls;
+import coffer.node.storage.replica.Pieces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -30,6 +35,10 @@ import java.util.concurrent.TimeoutException;
 final class BackupCalls {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final byte[] NOTHING = {};
+
+  /** The first byte of blobs that stay copies under a layout. */
+  private static final String UNCODED = "04";
+
   private static final String WAY_OUT =
       "start the nodes that are down, or use coffer recover if they are permanently lost";
   private static final String NOT_WRITTEN = "the rows were not written";
@@ -43,7 +52,7 @@ final class BackupCalls {
   private final NodeSecrets secrets;
   private final RestoreMark mark;
   private final RestoredBuckets buckets;
-  private final ChunkReads chunks;
+  private final PieceSearch search;
 
   /** The node that has the saved files, by job and group. */
   private final Map<String, Member> remote = new ConcurrentHashMap<>();
@@ -55,13 +64,10 @@ final class BackupCalls {
     secrets = new NodeSecrets(node.rootKey());
     mark = new RestoreMark(node.index().keyRing());
     buckets = new RestoredBuckets(node.index());
-    chunks =
-        new ChunkReads(
-            node.disk(),
-            node.others()
-                .map(
-                    others ->
-                        new ChunkReads.Others(others.members(), ChunkCalls.over(others.calls()))));
+    var calls =
+        node.others().map(others -> ChunkCalls.over(others.calls())).orElseGet(ChunkCalls::none);
+    var view = node.index().view();
+    search = new PieceSearch(new Pieces(node.disk(), calls, view), view);
   }
 
   /** Frees the room of backups that ended without a word. */
@@ -70,16 +76,21 @@ final class BackupCalls {
   }
 
   RestoredBlobs restoredBlobs() {
-    return new RestoredBlobs(node.blobs(), node.disk());
+    return new RestoredBlobs(node.blobs(), node.disk(), search.view());
+  }
+
+  ChunkReads chunkReads() {
+    return new ChunkReads(search);
   }
 
   /**
    * Carries out a call and returns the answer.
    *
    * @param restored what the caller is restoring
+   * @param chunks what it is reading
    * @throws IOException with a sentence for the operator
    */
-  byte[] execute(byte[] received, RestoredBlobs restored) throws IOException {
+  byte[] execute(byte[] received, RestoredBlobs restored, ChunkReads chunks) throws IOException {
     var call = NodeCall.Received.of(received);
     return switch (call.call()) {
       case NodeCall.Describe() -> NodeCall.JSON.writeValueAsBytes(describe());
@@ -126,7 +137,7 @@ final class BackupCalls {
       case NodeCall.ReadFile read -> forward(received, read.job(), read.group());
       case NodeCall.IsEmpty(var group) -> forward(received, "", group);
       case NodeCall.ReadChunks(var group, var wanted) -> chunks.read(Scope.parse(group), wanted);
-      case NodeCall.FindBlobs(var group, var blobs) -> chunks.find(Scope.parse(group), blobs);
+      case NodeCall.FindBlobs(var group, var blobs) -> search.find(Scope.parse(group), blobs);
       case NodeCall.FileKey(var stored, var rootKey) -> secrets.of(rootKey).fileKey(stored);
       case NodeCall.Seal(var digest, var rootKey) ->
           NodeCall.JSON.writeValueAsBytes(secrets.of(rootKey).seal(digest));
@@ -156,10 +167,20 @@ final class BackupCalls {
       case NodeCall.WriteObjects(var from, var target, var ids) ->
           refused(objects(from).write(target, ids, call.bytes()));
       case NodeCall.WriteChunks(var group, var written) -> {
+        requireKnown(written);
         restored.write(Scope.parse(group), written, call.data());
         yield NOTHING;
       }
     };
+  }
+
+  private void requireKnown(List<NodeCall.Chunk> chunks) throws IOException {
+    if (!node.index().level().reached(FeatureLevel.PARTITIONS)
+        && chunks.stream().anyMatch(chunk -> chunk.blob().startsWith(UNCODED))) {
+      throw new IOException(
+          "the backup has blobs that nodes of earlier releases cannot store: upgrade all nodes, and"
+              + " repeat the restore");
+    }
   }
 
   private void requireDataTaken() throws IOException {
@@ -197,7 +218,21 @@ final class BackupCalls {
         true,
         secrets.earlier(),
         node.rootKey().rotation().stage() != Rotation.Stage.DONE,
-        true);
+        true,
+        storage(search.view().map()));
+  }
+
+  /** How the blobs of general purpose buckets are stored. */
+  private static String storage(ClusterMap map) {
+    var region = new Scope.Region();
+    int copies =
+        map.layout(region)
+            .map(layout -> layout.copies().width())
+            .orElseGet(() -> Placement.copiesWanted(region, map.members()));
+    var copied = Count.of(copies, "copy", "copies");
+    return map.code(region)
+        .map(code -> "shards of " + code + ", small ones as " + copied)
+        .orElse(copied);
   }
 
   private void awaitIndex() throws IOException {

@@ -178,6 +178,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
         var restored = calls.restoredBlobs();
         var in = new DataInputStream(Channels.newInputStream(connection));
         var out = new DataOutputStream(Channels.newOutputStream(connection))) {
+      var reads = calls.chunkReads();
       while (true) {
         int length = in.readInt();
         if (length == -1) {
@@ -187,7 +188,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
         if (length < 0 || length > CALL_BYTES_MAX) {
           throw new IOException("a call of " + length + " bytes");
         }
-        answer(in.readNBytes(length), restored, out);
+        answer(in.readNBytes(length), restored, reads, out);
       }
     } catch (EOFException ended) {
       LOG.debug("a backup's connection ended");
@@ -198,12 +199,12 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     }
   }
 
-  private void answer(byte[] call, RestoredBlobs restored, DataOutputStream out)
+  private void answer(byte[] call, RestoredBlobs restored, ChunkReads reads, DataOutputStream out)
       throws IOException {
     int status = DONE;
     byte[] answer;
     try {
-      answer = calls.execute(call, restored);
+      answer = calls.execute(call, restored, reads);
     } catch (IOException | RuntimeException failed) {
       status = REFUSED;
       answer = reason(failed).getBytes(StandardCharsets.UTF_8);
@@ -236,7 +237,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
 
   private Answer answerTo(Call call) {
     try (var restored = calls.restoredBlobs()) {
-      return new Answer.Whole(calls.execute(call.body(), restored));
+      return new Answer.Whole(calls.execute(call.body(), restored, calls.chunkReads()));
     } catch (IOException | PeerException failed) {
       LOG.warn("a call of a backup failed: {}", Reason.of(failed));
       return new Answer.Refused(409, reason(failed));

@@ -157,7 +157,7 @@ public sealed interface NodeCall {
    */
   record WriteChunks(String group, List<Chunk> chunks) implements NodeCall {}
 
-  /** Asks for each blob whether all nodes that should have it have it whole: 1 or 0. */
+  /** Asks for each blob whether all its copies or shards are where they belong: 1 or 0. */
   record FindBlobs(String group, List<String> blobs) implements NodeCall {}
 
   /**
@@ -172,6 +172,7 @@ public sealed interface NodeCall {
    * @param earlierRootKeys those that the root key has replaced; absent from earlier releases
    * @param rotating whether rows may still be under one of these
    * @param findsBlobs whether it knows {@link FindBlobs}; absent from earlier releases
+   * @param storage how it stores blobs, for example {@code 3 copies}; absent from earlier releases
    */
   record Description(
       String cluster,
@@ -185,7 +186,8 @@ public sealed interface NodeCall {
       boolean restoresObjects,
       @Nullable List<String> earlierRootKeys,
       boolean rotating,
-      boolean findsBlobs) {
+      boolean findsBlobs,
+      @Nullable String storage) {
     /** Whether the node has that root key, as the present one or an earlier one. */
     public boolean has(String key) {
       return rootKey.equals(key) || (earlierRootKeys != null && earlierRootKeys.contains(key));

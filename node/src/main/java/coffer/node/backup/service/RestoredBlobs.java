@@ -1,18 +1,21 @@
 package coffer.node.backup.service;
 
 import coffer.node.backup.service.NodeCall.Chunk;
+import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Slot;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.disk.ChunkLayout;
 import coffer.node.storage.disk.LocalBlobs;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /**
  * The blobs that one connection restores. Blobs that are here already, from a restore that was
@@ -24,6 +27,7 @@ final class RestoredBlobs implements AutoCloseable {
 
   private final BlobStore blobs;
   private final LocalBlobs disk;
+  private final ClusterView view;
 
   /** The blob whose last chunk has not come. */
   private Optional<BlobWriter> open = Optional.empty();
@@ -31,7 +35,8 @@ final class RestoredBlobs implements AutoCloseable {
   /** The id of a blob that is skipped, since it is here. */
   private String skipped = "";
 
-  RestoredBlobs(BlobStore blobs, LocalBlobs disk) {
+  RestoredBlobs(BlobStore blobs, LocalBlobs disk, ClusterView view) {
+    this.view = view;
     this.blobs = blobs;
     this.disk = disk;
   }
@@ -39,7 +44,7 @@ final class RestoredBlobs implements AutoCloseable {
   /** Returns when all blobs that end with these chunks are durable. */
   void write(Scope scope, List<Chunk> chunks, ByteBuffer data) {
     var finished = new ArrayDeque<CompletableFuture<Void>>();
-    var present = present(chunks);
+    var present = present(scope, chunks);
     for (var chunk : chunks) {
       var bytes = new byte[ChunkReads.lengthOf(chunk)];
       data.get(bytes);
@@ -61,16 +66,21 @@ final class RestoredBlobs implements AutoCloseable {
     finished.forEach(CompletableFuture::join);
   }
 
-  private Set<String> present(List<Chunk> chunks) {
+  /** Under a layout a piece here says little of the others, so all must be here. */
+  private Set<String> present(Scope scope, List<Chunk> chunks) {
     var begun = chunks.stream().filter(chunk -> chunk.number() == 0).map(Chunk::blob).toList();
-    var held = disk.held(begun).toCompletableFuture().join();
-    var present = new HashSet<String>();
-    for (int at = 0; at < held.length; at++) {
-      if (held[at] > 0) {
-        present.add(begun.get(at));
-      }
-    }
-    return present;
+    var held =
+        disk.pieces(begun).toCompletableFuture().join().stream()
+            .map(piece -> new Slot(PieceId.parse(piece.blobId()), view.self().nodeId()))
+            .collect(Collectors.toSet());
+    var layout = view.map().layout(scope);
+    return begun.stream()
+        .filter(
+            blob ->
+                layout.isPresent()
+                    ? held.containsAll(layout.get().slotsOf(blob))
+                    : held.contains(new Slot(new PieceId.Copy(blob, 0), view.self().nodeId())))
+        .collect(Collectors.toSet());
   }
 
   private List<CompletableFuture<Void>> append(BlobWriter writer, Chunk chunk, byte[] bytes) {

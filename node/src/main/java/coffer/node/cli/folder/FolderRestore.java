@@ -26,22 +26,23 @@ import java.util.function.Supplier;
 /**
  * The restore of a backup into an empty data folder: a node serves the folder on loopback while it
  * is filled. The file {@code restoring} is there from the first change to the last; no node starts
- * on a folder that has it. Once the folder is that of a node, the file names backup and zone: the
- * next restore of these goes on, and any other begins anew.
+ * on a folder that has it. Once the folder is that of a node, the file names backup, zone and
+ * drives: the next restore of these goes on, and any other begins anew.
  */
 public final class FolderRestore {
   private static final String MARK = "restoring";
 
   private final Path data;
+  private final RestoredDrives drives;
   private final Manifest manifest;
   private final RootKeySource source;
   private final BackupRootKey key;
 
-  private FolderRestore(
-      Path data, Manifest manifest, RootKeySource source, Optional<Path> rootKeyFile) {
-    this.data = data;
+  private FolderRestore(NodeSettings settings, Manifest manifest, Optional<Path> rootKeyFile) {
+    data = settings.data();
+    drives = new RestoredDrives(data, settings.drives());
     this.manifest = manifest;
-    this.source = source;
+    source = settings.rootKey();
     key = new BackupRootKey(manifest, source, rootKeyFile);
   }
 
@@ -84,11 +85,12 @@ public final class FolderRestore {
     if (Files.exists(data.resolve(MARK)) && DataFolder.inUse(data)) {
       throw new StartException("another command is restoring into " + data);
     }
-    var restore = new FolderRestore(data, Manifest.of(place, id), first.rootKey(), keyFile);
+    var restore = new FolderRestore(first, Manifest.of(place, id), keyFile);
+    restore.drives.requireEmpty();
     restore.key.open().close();
     boolean existed = Files.exists(data);
     var chosenZone = zone.orElse(restore.manifest.zone());
-    var mark = "see coffer restore\n%s\n%s\n".formatted(id, chosenZone);
+    var mark = "see coffer restore\n%s\n%s\n%s".formatted(id, chosenZone, restore.drives.lines());
     boolean resumable = false;
     try {
       var node = restore.resume(mark, settings, clock, progress);
@@ -111,6 +113,12 @@ public final class FolderRestore {
       }
       Files.delete(data.resolve(MARK));
       DurableFile.forceFolder(data);
+      if (!first.drives().isEmpty()) {
+        progress.accept(
+            "the index and the keys are only in "
+                + data
+                + " until coffer serve starts with the same drives and mirrors them");
+      }
       return result;
     } catch (IOException | RuntimeException failed) {
       if (resumable) {
@@ -192,18 +200,20 @@ public final class FolderRestore {
       String id)
       throws IOException {
     requireEmpty(settings.data());
-    var restore =
-        new FolderRestore(settings.data(), Manifest.of(place, id), settings.rootKey(), keyFile);
+    var restore = new FolderRestore(settings, Manifest.of(place, id), keyFile);
     restore.key.open().close();
     DurableFile.createFolders(settings.data());
     restore.prepare(zone.orElse(restore.manifest.zone()));
   }
 
-  /** Deletes everything but the mark. */
+  /**
+   * Deletes everything but the mark; first on the drives, which only the folder tells from others.
+   */
   private void empty() throws IOException {
     if (!Files.isDirectory(data)) {
       return;
     }
+    drives.empty();
     try (var files = Files.newDirectoryStream(data)) {
       for (var file : files) {
         if (!file.endsWith(MARK) && !file.endsWith("lost+found")) {
@@ -236,27 +246,28 @@ public final class FolderRestore {
 
   private static NodeSettings onLoopback(NodeSettings settings) {
     return new NodeSettings(
-        settings.data(),
-        "127.0.0.1",
-        0,
-        settings.zone(),
-        settings.region(),
-        false,
-        settings.domains(),
-        settings.account(),
-        settings.rootCredentials(),
-        settings.rootKey(),
-        true,
-        settings.accounts(),
-        settings.lifecycle(),
-        settings.audit(),
-        Optional.empty(),
-        settings.metricsBuckets(),
-        Map.of(),
-        settings.indexCache(),
-        settings.strictSessions(),
-        settings.newBucketsUnblocked(),
-        settings.newBucketOwnership(),
-        Optional.empty());
+            settings.data(),
+            "127.0.0.1",
+            0,
+            settings.zone(),
+            settings.region(),
+            false,
+            settings.domains(),
+            settings.account(),
+            settings.rootCredentials(),
+            settings.rootKey(),
+            true,
+            settings.accounts(),
+            settings.lifecycle(),
+            settings.audit(),
+            Optional.empty(),
+            settings.metricsBuckets(),
+            Map.of(),
+            settings.indexCache(),
+            settings.strictSessions(),
+            settings.newBucketsUnblocked(),
+            settings.newBucketOwnership(),
+            Optional.empty())
+        .withDrives(settings.drives());
   }
 }
