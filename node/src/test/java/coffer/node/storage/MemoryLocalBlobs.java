@@ -22,6 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class MemoryLocalBlobs implements LocalBlobs {
   public final Map<String, List<byte[]>> blobs = new ConcurrentHashMap<>();
   public final Set<String> damaged = ConcurrentHashMap.newKeySet();
+
+  /** By piece, a single chunk that is damaged. */
+  public final Map<String, Integer> damagedChunks = new ConcurrentHashMap<>();
+
   public final Set<String> open = ConcurrentHashMap.newKeySet();
 
   /** The ids made since the process began; a test clears them for a restart. */
@@ -95,6 +99,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
         open.remove(blobId);
         blobs.put(blobId, chunks);
         damaged.remove(blobId);
+        damagedChunks.remove(blobId);
         return CompletableFuture.completedFuture(null);
       }
 
@@ -156,7 +161,9 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
   @Override
   public CompletionStage<byte[]> readVerified(String blobId, int chunk) {
-    return damaged.contains(blobId) ? failed(Kind.DAMAGED) : read(blobId, chunk);
+    return damaged.contains(blobId) || damagedChunks.getOrDefault(blobId, -1) == chunk
+        ? failed(Kind.DAMAGED)
+        : read(blobId, chunk);
   }
 
   @Override
@@ -200,6 +207,17 @@ public final class MemoryLocalBlobs implements LocalBlobs {
     return blobs.containsKey(shardId)
         ? CompletableFuture.completedFuture(sums.get(shardId))
         : failed(Kind.MISSING);
+  }
+
+  @Override
+  public int vacancies(String pieceId, Set<String> surplus) {
+    var piece = PieceId.parse(pieceId);
+    return drives
+        - (int)
+            blobs.keySet().stream()
+                .filter(held -> held.startsWith(piece.blobId()) && !surplus.contains(held))
+                .filter(held -> PieceId.parse(held).isSiblingOf(piece))
+                .count();
   }
 
   @Override

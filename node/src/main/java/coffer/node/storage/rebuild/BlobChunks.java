@@ -145,6 +145,10 @@ public final class BlobChunks {
     return codes.stream().filter(ShardCells::isDecodable).toList();
   }
 
+  SourceReads reads() {
+    return reads;
+  }
+
   boolean hasCopy() {
     return !copies.isEmpty();
   }

@@ -61,6 +61,11 @@ public final class Rebuilder {
   public record Job(
       List<PieceId> pieces, long storedBytes, List<Source> sources, Set<String> surplus) {
 
+    /** The same job for other pieces. */
+    public Job building(List<PieceId> others) {
+      return new Job(others, storedBytes, sources, surplus);
+    }
+
     /** The length of each piece, as far as it is known before anything is read. */
     public long pieceBytes() {
       var first = pieces.getFirst();
@@ -122,7 +127,7 @@ public final class Rebuilder {
       // The length of a packed blob matters to nothing.
       long length = PieceId.isCodable(job.pieces().getFirst().blobId()) ? lengthOf(job) : 0;
       var blob = BlobChunks.open(reads, job.sources(), length, coders).join();
-      new Attempt(job, reads, Recipe.of(job.pieces(), blob, coders), outcomes, retries)
+      new Attempt(job, blob, Recipe.of(job.pieces(), blob, coders), outcomes, retries)
           .start(window);
     }
     for (window.drain(); !retries.isEmpty(); window.drain()) {
@@ -176,7 +181,7 @@ public final class Rebuilder {
    */
   private final class Attempt {
     private final Job job;
-    private final SourceReads reads;
+    private final BlobChunks blob;
     private final List<Supplier<Recipe>> recipes;
     private final BiConsumer<PieceId, Outcome> outcomes;
     private final Queue<Attempt> retries;
@@ -184,12 +189,12 @@ public final class Rebuilder {
 
     Attempt(
         Job job,
-        SourceReads reads,
+        BlobChunks blob,
         List<Supplier<Recipe>> recipes,
         BiConsumer<PieceId, Outcome> outcomes,
         Queue<Attempt> retries) {
       this.job = job;
-      this.reads = reads;
+      this.blob = blob;
       this.recipes = recipes;
       this.outcomes = outcomes;
       this.retries = retries;
@@ -274,9 +279,19 @@ public final class Rebuilder {
     private void fail(Throwable failed) {
       writers.forEach(BlobWriter::abandon);
       var cause = StageFailure.cause(failed);
+      var reads = blob.reads();
       boolean ofSources = cause instanceof WrongRebuildException || reads.anyFailed();
       if (ofSources && recipes.size() > 1) {
-        retries.add(new Attempt(job, reads, recipes.subList(1, recipes.size()), outcomes, retries));
+        retries.add(new Attempt(job, blob, recipes.subList(1, recipes.size()), outcomes, retries));
+      } else if (Pieces.isDamaged(cause)
+          && job.pieces().size() > 1
+          && job.pieces().getFirst() instanceof PieceId.Shard) {
+        // A shard that is beyond repair must not keep the sound ones from being copied.
+        for (var piece : job.pieces()) {
+          var alone = job.building(List.of(piece));
+          retries.add(
+              new Attempt(alone, blob, Recipe.of(alone.pieces(), blob, coders), outcomes, retries));
+        }
       } else {
         var outcome =
             new Failed(

@@ -8,21 +8,29 @@ import java.util.Set;
 /** The rule by which a node deletes a piece that it should not hold. Pure. */
 public final class Surplus {
 
+  /** What a blob must still have to spare if a shard goes while a slot is empty. */
+  private static final int SPARE_MIN = 2;
+
   private Surplus() {}
 
   /**
-   * Whether the piece may be deleted.
+   * Whether the piece may be deleted: when the blob is all that it should be. So that one failed
+   * drive does not keep a move from making room, a shard may also go once it has arrived and a
+   * single slot is empty, which an acknowledged write may leave, too.
    *
    * @param slots the blob's; none if its scope has no node
    * @param confirmed the slots whose nodes have confirmed their piece, shards with equal sums
    * @param stock what all nodes hold of the blob; matters only if the piece {@link #hasArrived}
    */
   public static boolean mayGo(PieceId piece, List<Slot> slots, Set<Slot> confirmed, Stock stock) {
-    // While shards swap places, a node may have more than its part, and this one must stay.
-    return isReplaced(slots, confirmed)
-        || (hasArrived(piece, confirmed)
-            && piece instanceof PieceId.Shard shard
-            && stock.shards(shard.code()).stream().allMatch(one -> hasArrived(one, confirmed)));
+    if (isReplaced(slots, confirmed)) {
+      return true;
+    }
+    // While a shard is elsewhere, its node may have more than its part, and take too many along.
+    return piece instanceof PieceId.Shard(var _, var code, var _)
+        && hasArrived(piece, confirmed)
+        && confirmed.size() >= Math.max(code.width() - 1, code.data() + SPARE_MIN)
+        && stock.shards(code).stream().allMatch(shard -> hasArrived(shard, confirmed));
   }
 
   /** Whether the blob is all that it should be. */

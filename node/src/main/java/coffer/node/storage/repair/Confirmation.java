@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,10 @@ final class Confirmation {
       return found.blob().pieces();
     }
 
+    boolean mayGo(PieceId piece) {
+      return Surplus.mayGo(piece, slots, confirmed, found.stock());
+    }
+
     /** Whether nothing would be lost with the piece. */
     boolean isHandedOn(PieceId piece) {
       return Surplus.isReplaced(slots, confirmed) || Surplus.hasArrived(piece, confirmed);
@@ -50,14 +55,18 @@ final class Confirmation {
     this.calls = calls;
   }
 
-  /** The evidence for a page of blobs; a node that does not answer confirms nothing. */
-  List<Evidence> of(List<BlobPieces> surplus, ClusterMap map) {
+  /**
+   * The evidence for a page of blobs; a node that does not answer confirms nothing.
+   *
+   * @param rule what it is for. Confirming reads the footer of each shard, so nothing is confirmed
+   *     for a blob whose pieces would fail the rule anyway
+   */
+  List<Evidence> of(List<BlobPieces> surplus, ClusterMap map, BiPredicate<Evidence, PieceId> rule) {
     var located =
         holders.locate(surplus, any -> false).stream().map(found -> filled(found, map)).toList();
     var questions = new HashMap<String, List<Question>>();
     for (var blob : located) {
-      // Confirming reads the footer of each shard, so it waits until it can decide something.
-      if (blob.surplus().stream().anyMatch(blob::isHandedOn)) {
+      if (blob.surplus().stream().anyMatch(piece -> rule.test(blob, piece))) {
         for (var slot : blob.confirmed()) {
           questions
               .computeIfAbsent(slot.nodeId(), _ -> new ArrayList<>())

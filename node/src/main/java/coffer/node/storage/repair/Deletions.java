@@ -6,7 +6,6 @@ import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.Count;
-import coffer.node.storage.rebuild.Surplus;
 import coffer.node.storage.repair.Confirmation.Evidence;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,17 +108,19 @@ final class Deletions {
             : now.plus(Collections.max(List.of(pause, took.multipliedBy(REST_IN_VAIN))));
   }
 
-  /** A leaving node goes on serving all that it has. */
+  /** A leaving node goes on serving all that it has, and one that is out gets its slots back. */
   private boolean mayDelete(Share share) {
     var now = clock.instant();
     schedule.mapIs(node.view().map(), now);
-    return schedule.settled(share.map(), now) && share.node().state() != Member.State.LEAVING;
+    return schedule.settled(share.map(), now)
+        && share.node().state() != Member.State.LEAVING
+        && !share.map().out().contains(share.node().nodeId());
   }
 
   private void walk(Differences found, Share share) {
     var page = new ArrayList<BlobPieces>();
     for (int partition : List.copyOf(partitions)) {
-      for (var blob : surplus(found, partition)) {
+      for (var blob : surplus(found, partition, share)) {
         page.add(blob);
         if (page.size() == Holders.PAGE && !delete(page, share)) {
           return;
@@ -130,12 +131,12 @@ final class Deletions {
   }
 
   /** A partition stays noted until it is found clean. */
-  private List<BlobPieces> surplus(Differences found, int partition) {
+  private List<BlobPieces> surplus(Differences found, int partition, Share share) {
     partitions.remove(partition);
     boolean clean = false;
     try {
       var surplus = BlobPieces.of(found.in(partition), Difference.Kind.SURPLUS);
-      clean = surplus.isEmpty();
+      clean = surplus.isEmpty() && mayDelete(share);
       return surplus;
     } finally {
       if (!clean) {
@@ -152,7 +153,9 @@ final class Deletions {
         blobs.stream().flatMap(blob -> blob.texts().stream()).toList(),
         () -> {
           var going =
-              confirmation.of(blobs, share.map()).stream().flatMap(Deletions::going).toList();
+              confirmation.of(blobs, share.map(), Evidence::mayGo).stream()
+                  .flatMap(Deletions::going)
+                  .toList();
           if (!going.isEmpty() && mayDelete(share)) {
             node.local().delete(going).toCompletableFuture().join();
             going.forEach(node.copies()::forget);
@@ -163,9 +166,7 @@ final class Deletions {
   }
 
   private static Stream<String> going(Evidence blob) {
-    return blob.surplus().stream()
-        .filter(piece -> Surplus.mayGo(piece, blob.slots(), blob.confirmed(), blob.found().stock()))
-        .map(PieceId::text);
+    return blob.surplus().stream().filter(blob::mayGo).map(PieceId::text);
   }
 
   /** Number of deletions since the start. */

@@ -119,7 +119,7 @@ final class Departure {
   private long unmoved(List<BlobPieces> page, ClusterMap map) {
     long unmoved = 0;
     var lost = new ArrayList<Scope>();
-    for (var blob : confirmation.of(page, map)) {
+    for (var blob : confirmation.of(page, map, Confirmation.Evidence::isHandedOn)) {
       for (var piece : blob.surplus()) {
         if (blob.isHandedOn(piece)) {
           continue;

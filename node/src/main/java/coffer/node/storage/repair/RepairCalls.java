@@ -96,10 +96,10 @@ final class RepairCalls {
     var _ = call(source.node(), RepairHandler.DOUBT, Stream.of(source.piece().text()), SHORT);
   }
 
-  /** It has no handler, as if it were starting. No cluster with such a node has a layout. */
+  /** It has no handler for the path. No cluster with such a node has a layout. */
   private boolean isEarlierRelease(Throwable failed) {
     return StageFailure.cause(failed) instanceof PeerException refused
-        && refused.status() == 503
+        && (refused.status() == 404 || refused.status() == 503)
         && view.map().layouts().isEmpty();
   }
 

@@ -50,8 +50,7 @@ final class Tasks {
       Supplier<DriveCounts> drives) {
 
     Task building(List<PieceId> pieces) {
-      var less = new Rebuilder.Job(pieces, job.storedBytes(), job.sources(), job.surplus());
-      return new Task(less, waiting, sourceless, spare, allAnswered, drives);
+      return new Task(job.building(pieces), waiting, sourceless, spare, allAnswered, drives);
     }
 
     /** Number of bytes to be written. */

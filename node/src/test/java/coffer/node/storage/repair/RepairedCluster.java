@@ -1,5 +1,7 @@
 package coffer.node.storage.repair;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
@@ -7,13 +9,18 @@ import coffer.node.peer.PeerHandler;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Slot;
+import coffer.node.peer.placement.SlotTable;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.quarantine.CountingBlobList;
 import coffer.node.storage.quarantine.Quarantine;
+import coffer.node.storage.rebuild.SampleBlob;
 import coffer.node.storage.replica.MemoryCluster;
 import coffer.node.storage.replica.MemoryCluster.Node;
 import java.time.Duration;
@@ -32,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A cluster in memory with a repair on each node, which works only when it is told to tick. */
@@ -52,6 +60,7 @@ final class RepairedCluster {
   Optional<Layout> layout = Optional.empty();
 
   final Map<Node, Layout> stale = new HashMap<>();
+  final Set<String> out = new HashSet<>();
 
   /** The lengths of the blobs that are not {@link #LENGTH} long. */
   final Map<String, Long> lengths = new HashMap<>();
@@ -104,8 +113,7 @@ final class RepairedCluster {
 
   ClusterMap map(Node node) {
     var its = Optional.ofNullable(stale.get(node)).or(() -> layout);
-    return new ClusterMap(
-        node.all(), Set.of(), its.map(one -> Map.of(REGION, one)).orElse(Map.of()));
+    return new ClusterMap(node.all(), out, its.map(one -> Map.of(REGION, one)).orElse(Map.of()));
   }
 
   private CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
@@ -173,6 +181,67 @@ final class RepairedCluster {
   Node holder(String blob, int number) {
     var target = Placement.targets(REGION, blob, nodes.getFirst().all()).get(number);
     return memory.node(target.nodeId());
+  }
+
+  /**
+   * Sets the next layout, the same in all partitions.
+   *
+   * @param code empty for none
+   * @param shards the position of each shard's node, as a digit; likewise {@code copies}
+   */
+  Layout layOut(String copies, String code, String shards) {
+    var next =
+        new Layout(
+            layout.map(Layout::version).orElse(0L) + 1,
+            table(copies),
+            code.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Layout.Shards(Code.parse(code), table(shards))));
+    layout = Optional.of(next);
+    return next;
+  }
+
+  private SlotTable table(String digits) {
+    return SlotTable.of(
+        digits.length(), (_, slot) -> nodes.get(digits.charAt(slot) - '0').member.nodeId());
+  }
+
+  /** Writes a codable blob with a row, as the layout wants it or as copies. */
+  SampleBlob store(int length, boolean asCopies) {
+    var blob = new SampleBlob(rows.size(), length);
+    var map = map(nodes.getFirst());
+    for (var slot : asCopies ? map.copies(REGION, blob.id) : map.slots(REGION, blob.id)) {
+      blob.put(memory.node(slot.nodeId()).disk, slot.piece());
+    }
+    rows.add(blob.id);
+    lengths.put(blob.id, (long) length);
+    return blob;
+  }
+
+  /** What the nodes hold of a blob. */
+  Set<Slot> held(SampleBlob blob) {
+    return nodes.stream()
+        .flatMap(
+            node ->
+                node.disk.blobs.keySet().stream()
+                    .filter(piece -> piece.startsWith(blob.id))
+                    .map(piece -> new Slot(PieceId.parse(piece), node.member.nodeId())))
+        .collect(Collectors.toSet());
+  }
+
+  /** Lets the nodes that are up work for longer than the quiet period. */
+  void settle() {
+    for (int round = 0; round < 4; round++) {
+      nodes.stream().filter(node -> !node.down).forEach(node -> healing(node).tick());
+      pass(Duration.ofSeconds(61));
+    }
+  }
+
+  /** Asserts that the blob has just the pieces of the layout, with the right bytes. */
+  void assertInPlace(SampleBlob blob) {
+    var slots = map(nodes.getFirst()).slots(REGION, blob.id);
+    assertEquals(Set.copyOf(slots), held(blob));
+    slots.forEach(slot -> blob.assertHeld(memory.node(slot.nodeId()).disk, slot.piece()));
   }
 
   long calls(String kind) {

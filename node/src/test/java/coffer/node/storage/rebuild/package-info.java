@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.storage.rebuild;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,353 @@
+package coffer.node.storage.repair;
+
+import static coffer.node.storage.repair.RepairedCluster.REGION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Slot;
+import coffer.node.runtime.pace.PaceLimits;
+import coffer.node.runtime.pace.Pacing;
+import coffer.node.storage.ShardSums;
+import coffer.node.storage.quarantine.Quarantine;
+import coffer.node.storage.rebuild.SampleBlob;
+import coffer.node.storage.replica.MemoryCluster.Node;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests of the repair under layouts: rebuilding, moving, converting, and what is deleted then. */
+final class LayoutRepairTest {
+  private static final int LENGTH = 300_000;
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  private final RepairedCluster cluster = new RepairedCluster(1, 4);
+  private final List<Node> nodes = cluster.nodes;
+
+  @BeforeEach
+  void layOut() {
+    nodes.forEach(node -> node.disk.drives = 2);
+    cluster.layOut("012", "4+2", "001122");
+  }
+
+  private Healing.Progress progress(int node) {
+    return cluster.healing(nodes.get(node)).progress();
+  }
+
+  private int unmoved(int node) {
+    return cluster.healing(nodes.get(node)).unmoved().toCompletableFuture().join();
+  }
+
+  @Test
+  void blobFollowsEveryChangeOfTheLayout() {
+    var blob = cluster.store(LENGTH, true);
+    for (var layout :
+        List.of("012 4+2 001122", "012 4+2 331122", "012 4+2 113322", "123 5+2 1133220", "023  ")) {
+      var fields = layout.split(" ", -1);
+      cluster.layOut(fields[0], fields[1], fields[2]);
+      assertEquals(Optional.empty(), progress(0).lastFullComparison(), "at once");
+      cluster.settle();
+      cluster.assertInPlace(blob);
+      assertEquals(0, progress(0).missing());
+    }
+  }
+
+  @Test
+  void standaloneNodeConvertsRebuildsAndMends() {
+    var alone = new RepairedCluster(1, 1);
+    var node = alone.nodes.getFirst();
+    var blob = alone.store(LENGTH, true);
+    var small = alone.store(1).getFirst();
+    node.disk.drives = 6;
+    alone.layOut("000", "4+2", "000000");
+    alone.settle();
+    alone.assertInPlace(blob);
+    assertEquals(
+        3, node.disk.blobs.keySet().stream().filter(piece -> piece.startsWith(small)).count());
+
+    node.disk.blobs.remove(blob.shard("4+2", 1).text());
+    var damaged = blob.shard("4+2", 5).text();
+    node.disk.damaged.add(damaged);
+    alone.healing(node).copies().record(damaged, new CopyVerdict.Damaged(0));
+    alone.healing(node).drivesChanged();
+    alone.healing(node).tick();
+
+    alone.assertInPlace(blob);
+    assertEquals(Set.of(), node.disk.damaged);
+    assertEquals(Set.of(), alone.healing(node).copies().damaged());
+  }
+
+  @Test
+  void piecesWithoutADriveAreCountedButNotReadForAgainAndAgain() {
+    var blobs = Stream.generate(() -> cluster.store(1000, false)).limit(20).toList();
+    var node = nodes.getFirst();
+    node.disk.drives = 1;
+    blobs.forEach(blob -> node.disk.blobs.remove(blob.shard("4+2", 1).text()));
+    cluster.tickAfter(node, MINUTE);
+    assertEquals(0, cluster.calls("read"));
+
+    cluster.memory.paths.clear();
+    cluster.list.entriesRead = 0;
+    for (int minute = 0; minute < 3; minute++) {
+      cluster.tickAfter(node, MINUTE);
+      assertEquals(20, progress(0).missing());
+    }
+    assertEquals(List.of(), cluster.memory.paths);
+    assertEquals(0, cluster.list.entriesRead);
+    assertEquals(0, cluster.healing(node).backlog().blobsLeft());
+
+    node.disk.drives = 2;
+    cluster.tickAfter(node, Duration.ofSeconds(15));
+    blobs.forEach(cluster::assertInPlace);
+    assertEquals(0, progress(0).missing());
+  }
+
+  @Test
+  void copiesAreKeptAndRegainedWhileANodeIsAwayAndConvertedAfterwards() {
+    var blob = cluster.store(LENGTH, true);
+    nodes.get(2).down = true;
+    nodes.get(2).disk.blobs.clear();
+    nodes.get(1).disk.blobs.clear();
+    cluster.settle();
+    assertEquals(
+        Set.copyOf(cluster.map(nodes.get(0)).copies(REGION, blob.id).subList(0, 2)),
+        cluster.held(blob));
+    assertEquals(2, progress(1).missing());
+
+    nodes.get(2).down = false;
+    cluster.settle();
+    cluster.assertInPlace(blob);
+  }
+
+  @Test
+  void newBlobIsConvertedWithoutAComparison() {
+    cluster.tick();
+    var blob = cluster.store(LENGTH, true);
+    cluster.list.catchUp();
+    nodes.forEach(node -> cluster.healing(node).applied(REGION, blob.id));
+    cluster.pass(Duration.ofSeconds(6));
+    cluster.tick();
+
+    assertTrue(cluster.held(blob).containsAll(cluster.map(nodes.get(0)).slots(REGION, blob.id)));
+  }
+
+  @Test
+  void blobsWithTheFewestSpareShardsGoFirst() {
+    cluster.layOut("012", "2+4", "011223");
+    var blobs = Stream.generate(() -> cluster.store(1000, false)).limit(4).toList();
+    nodes.get(0).disk.blobs.clear();
+    for (int lost = 1; lost < 4; lost++) {
+      for (var blob : blobs.subList(lost, 4)) {
+        nodes.get((lost + 1) / 2).disk.blobs.remove(blob.shard("2+4", lost).text());
+      }
+    }
+    cluster.healing(nodes.get(0)).tick();
+
+    assertEquals(
+        blobs.reversed().stream().map(blob -> blob.id).toList(),
+        cluster.memory.paths.stream()
+            .filter(path -> path.startsWith("/chunks/read"))
+            .map(path -> PieceId.blobOf(path.split("/", -1)[3]))
+            .distinct()
+            .toList());
+  }
+
+  /** Converts a blob within the quiet period, so that it has copies and all shards. */
+  private SampleBlob converted() {
+    var blob = cluster.store(LENGTH, true);
+    cluster.tick();
+    cluster.pass(Duration.ofSeconds(119));
+    cluster.tick();
+    assertEquals(9, cluster.held(blob).size());
+    return blob;
+  }
+
+  @Test
+  void copyStaysWhileAShardIsKnownToBeDamaged() {
+    var blob = converted();
+    var shard = blob.shard("4+2", 5).text();
+    nodes.get(2).disk.full = true;
+    cluster.healing(nodes.get(2)).copies().record(shard, new CopyVerdict.Damaged(0));
+    cluster.settle();
+    assertEquals(9, cluster.held(blob).size());
+
+    nodes.get(2).disk.full = false;
+    cluster.settle();
+    cluster.assertInPlace(blob);
+  }
+
+  @Test
+  void copyStaysWhileShardsDisagreeOnTheirSums() {
+    var blob = converted();
+    nodes.get(2).disk.sums.put(blob.shard("4+2", 5).text(), new ShardSums(LENGTH, new int[6]));
+    cluster.settle();
+
+    assertEquals(9, cluster.held(blob).size());
+  }
+
+  @Test
+  void copyStaysWhileANodeHasAnotherLayout() {
+    var blob = converted();
+    var coded = cluster.layout;
+    cluster.stale.put(nodes.get(2), cluster.layOut("012", "", ""));
+    cluster.layout = coded;
+    cluster.settle();
+
+    assertEquals(9, cluster.held(blob).size());
+  }
+
+  @Test
+  void nodeThatIsOutKeepsWhatItWillGetBack() {
+    var blob = cluster.store(LENGTH, false);
+    cluster.out.add(nodes.get(0).member.nodeId());
+    cluster.layOut("312", "4+2", "331122");
+    cluster.settle();
+
+    assertEquals(8, cluster.held(blob).size());
+  }
+
+  @Test
+  void nodesWithDifferentLayoutsDoNotDeleteOnEachOthersWord() {
+    var first = nodes.get(0);
+    var second = nodes.get(1);
+    var atFirst = cluster.layOut("0", "", "");
+    var blob = cluster.store(LENGTH, true);
+    blob.put(second.disk, blob.copy(0));
+    cluster.layOut("1", "", "");
+    cluster.tick();
+    cluster.pass(MINUTE.multipliedBy(3));
+    var during = new AtomicInteger(-1);
+    // The first has its answer and stands still, while the layout changes back and time passes.
+    cluster.answered =
+        (node, name) -> {
+          cluster.answered = (_, _) -> {};
+          var own = cluster.layout;
+          cluster.layout = Optional.of(atFirst);
+          cluster.tickAfter(second, MINUTE);
+          cluster.tickAfter(second, MINUTE.multipliedBy(3));
+          during.set(cluster.held(blob).size());
+          cluster.layout = own;
+        };
+    cluster.healing(first).tick();
+
+    assertEquals(2, during.get());
+    assertEquals(Set.of(new Slot(blob.copy(0), second.member.nodeId())), cluster.held(blob));
+  }
+
+  @Test
+  void withoutALayoutAnEarlierReleaseConfirmsByWhatItHolds() {
+    cluster.layout = Optional.empty();
+    var blob = cluster.store(LENGTH, true);
+    var surplus =
+        nodes.stream().filter(node -> node.disk.blobs.isEmpty()).findFirst().orElseThrow();
+    nodes.forEach(node -> node.earlierRelease = node != surplus);
+    blob.put(surplus.disk, blob.copy(0));
+    cluster.settle();
+
+    cluster.assertInPlace(blob);
+  }
+
+  @Test
+  void lostBlobsCountOnceAndDoNotKeepANodeFromLeaving() {
+    var remains = cluster.store(LENGTH, false);
+    var damaged = cluster.store(LENGTH, false);
+    nodes.get(1).disk.blobs.clear();
+    nodes.get(2).disk.blobs.clear();
+    var leaving = nodes.getFirst();
+    var shard = damaged.shard("4+2", 0).text();
+    leaving.disk.damaged.add(shard);
+    cluster.healing(leaving).copies().record(shard, new CopyVerdict.Damaged(0));
+    remains.put(leaving.disk, remains.shard("2+1", 0));
+
+    leaving.state(Member.State.LEAVING);
+    assertEquals(5, unmoved(0), "the layout has not followed yet");
+    cluster.layOut("312", "4+2", "331122");
+    assertEquals(3, unmoved(0));
+    cluster.settle();
+
+    assertEquals(0, unmoved(0));
+    remains.assertHeld(nodes.get(3).disk, remains.shard("4+2", 0));
+    damaged.assertHeld(nodes.get(3).disk, damaged.shard("4+2", 1));
+    assertEquals(2, progress(1).lost());
+    assertEquals(0, progress(1).missing());
+
+    nodes.get(1).down = true;
+    assertEquals(2, unmoved(0), "it may have the rest");
+  }
+
+  @Test
+  void quarantineTakesAllPiecesAndCountsBlobs() {
+    var alone = new RepairedCluster(1, 1);
+    var node = alone.nodes.getFirst();
+    node.disk.drives = 11;
+    alone.layOut("0", "8+3", "0".repeat(11));
+    var blobs = Stream.generate(() -> alone.store(100, false)).limit(20).toList();
+    alone.rows.remove(blobs.getFirst().id);
+    Stream.of(20, 20, 25 * 60, 20)
+        .forEach(minutes -> alone.tickAfter(node, Duration.ofMinutes(minutes)));
+    assertEquals(Set.of(), alone.held(blobs.getFirst()));
+
+    alone.rows.clear();
+    Stream.of(61, 20, 25 * 60, 20)
+        .forEach(minutes -> alone.tickAfter(node, Duration.ofMinutes(minutes)));
+    assertEquals(new Quarantine.State(19, true), alone.quarantine(node).state());
+    assertEquals(19 * 11, node.disk.blobs.size());
+  }
+
+  @Test
+  void scrubReadsAllPiecesOfSeveralDrives() throws InterruptedException {
+    var disk = nodes.getFirst().disk;
+    var blobs = Stream.generate(() -> cluster.store(100, false)).limit(150).toList();
+    var damaged =
+        blobs.stream().map(blob -> blob.shard("4+2", 1).text()).collect(Collectors.toSet());
+    disk.damaged.addAll(damaged);
+    var copies = new LocalCopies(disk, Optional.empty());
+    var scrub =
+        new Scrub(
+            disk,
+            disk::catalogue,
+            copies,
+            new Pacing(PaceLimits.USUAL),
+            Optional.empty(),
+            InstantSource.system());
+
+    assertEquals(300, scrub.pass());
+    assertEquals(damaged, copies.damaged());
+  }
+
+  @Test
+  void malformedCallsAreRefused() {
+    var handler =
+        new RepairHandler(
+            nodes.get(0).disk,
+            ClusterView.hashed(nodes.get(0)),
+            cluster.healing(nodes.get(0)).copies());
+    var piece = "03" + "0".repeat(30);
+    for (var body :
+        List.of(
+            "region",
+            piece,
+            "region 03",
+            "nowhere " + piece,
+            ("region " + piece + "\n").repeat(257))) {
+      var answer =
+          handler
+              .handle(RepairHandler.CONFIRM, body.getBytes(StandardCharsets.UTF_8))
+              .toCompletableFuture()
+              .join();
+      assertEquals(400, assertInstanceOf(PeerHandler.Answer.Refused.class, answer).status());
+    }
+  }
+}
