@@ -82,14 +82,16 @@ final class LocalTestBed {
           product.with(
               "-javaagent:%s=flushes:%s".formatted(agent(root), LocalCluster.lastFlush(folder)));
     }
+    var topology = new Topology(options.zones(), options.nodes(), options.drives());
+    product = product.with(DriveFaults.jvmOptions(topology, kinds).toArray(String[]::new));
     var size = Integer.getInteger("rig.disk-mib", 16384);
     return new LocalCluster.Settings(
-        new Topology(options.zones(), options.nodes(), options.drives()),
+        topology,
         folder,
         product,
         before,
         disks && LocalCluster.diskObstacle(folder).isEmpty() ? size : 0,
-        kinds.contains(FaultKind.NODE_OUT) ? DriveFaults.SOON_OUT : Map.of(),
+        Map.of(),
         !System.getProperty("rig.namespaces", "true").equals("false"));
   }
 

@@ -13,7 +13,13 @@ import java.util.zip.ZipEntry;
 public final class AgentJar {
   private static final List<String> CLASSES =
       List.of(
-          "NodeAgent", "NodeAgent$Transformer", "NodeHooks", "NodeHooks$Conditions", "NodeStart");
+          "NodeAgent",
+          "NodeAgent$Transformer",
+          "NodeHooks",
+          "DriveHooks",
+          "NodeAgent$1",
+          "NodeHooks$Conditions",
+          "NodeStart");
 
   private AgentJar() {}
 

@@ -2,6 +2,8 @@ package coffer.lab.agent;
 
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -48,6 +50,8 @@ public final class NodeAgent {
           "coffer/kms/actor/KmsActorClient", "ask",
           "coffer/kms/service/KmsService", "perform");
 
+  private static final String CHUNK_STORE = "coffer/node/storage/disk/ChunkStore";
+
   private static final Map<String, Throwable> FAILED = new ConcurrentHashMap<>();
   private static boolean installed;
 
@@ -78,16 +82,39 @@ public final class NodeAgent {
   }
 
   private static boolean concerns(String type) {
-    return DISK.contains(type) || KEY_SERVICE.containsKey(type);
+    return DISK.contains(type) || KEY_SERVICE.containsKey(type) || type.equals(CHUNK_STORE);
   }
 
   /** Returns the class with its calls and results redirected. */
   static byte[] rewrite(String type, byte[] bytes) {
     var file = ClassFile.of();
+    if (type.equals(CHUNK_STORE)) {
+      return file.transformClass(file.parse(bytes), beforeUse());
+    }
     var method = KEY_SERVICE.get(type);
     var transform =
         method == null ? ClassTransform.transformingMethodBodies(redirect()) : results(method);
     return file.transformClass(file.parse(bytes), transform);
+  }
+
+  private static ClassTransform beforeUse() {
+    return ClassTransform.transformingMethodBodies(
+        method -> isNamed(method, "use"),
+        new CodeTransform() {
+          @Override
+          public void atStart(CodeBuilder code) {
+            code.aload(0)
+                .invokestatic(
+                    ClassDesc.of(DriveHooks.class.getName()),
+                    "using",
+                    MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object));
+          }
+
+          @Override
+          public void accept(CodeBuilder code, CodeElement element) {
+            code.with(element);
+          }
+        });
   }
 
   private static CodeTransform redirect() {

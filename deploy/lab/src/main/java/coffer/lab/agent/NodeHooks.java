@@ -51,6 +51,7 @@ public final class NodeHooks {
         given.setProperty(word.substring(0, equals), word.substring(equals + 1));
       }
     }
+    DriveHooks.set(text);
     boolean wasFull = conditions.diskFull;
     conditions =
         new Conditions(
@@ -74,7 +75,7 @@ public final class NodeHooks {
 
   /** Replaces {@link FileStore#getUsableSpace}. */
   public static long getUsableSpace(FileStore disk) throws IOException {
-    return conditions.diskFull ? 0 : disk.getUsableSpace();
+    return conditions.diskFull || DriveHooks.isFull(disk) ? 0 : disk.getUsableSpace();
   }
 
   /** Receives the answer of the key service, and returns the one that the caller gets. */

@@ -137,7 +137,10 @@ final class RunCommand implements Callable<Integer> {
       var words = folder.control().ask("access").strip().split(" ");
       return Optional.of(
           new Access(
-              new Topology(Integer.parseInt(words[0]), Integer.parseInt(words[1])),
+              new Topology(
+                  Integer.parseInt(words[0]),
+                  Integer.parseInt(words[1]),
+                  words.length > 5 ? Integer.parseInt(words[5]) : 1),
               URI.create(words[2]),
               new Lab.Credentials(words[3], words[4])));
     } catch (IOException none) {

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /**
- * The background process of a lab, which owns its nodes: {@code Supervisor FOLDER ZONES NODES
- * PORT}.
+ * The background process of a lab, which owns its nodes: {@code Supervisor FOLDER ZONES NODES PORT
+ * DRIVES}.
  */
 final class Supervisor {
   private static final String INSTALLATION = "coffer.installation";
@@ -25,7 +25,11 @@ final class Supervisor {
 
   public static void main(String[] arguments) {
     var folder = Path.of(arguments[0]);
-    var topology = new Topology(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
+    var topology =
+        new Topology(
+            Integer.parseInt(arguments[1]),
+            Integer.parseInt(arguments[2]),
+            Integer.parseInt(arguments[4]));
     try {
       var settings =
           new LocalLab.Settings(
@@ -54,13 +58,14 @@ final class Supervisor {
         yield lab.inject(injection).injection() + "\n";
       }
       case "access" ->
-          "%d %d %s %s %s\n"
+          "%d %d %s %s %s %d\n"
               .formatted(
                   lab.topology().zones(),
                   lab.topology().nodesPerZone(),
                   lab.endpoint(),
                   lab.credentials().accessKeyId(),
-                  lab.credentials().secretAccessKey());
+                  lab.credentials().secretAccessKey(),
+                  lab.topology().drives());
       case "heal" -> {
         var ended = lab.faults();
         lab.heal();

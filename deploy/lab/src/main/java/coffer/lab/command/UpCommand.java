@@ -1,6 +1,7 @@
 package coffer.lab.command;
 
 import coffer.lab.cluster.Reason;
+import coffer.lab.cluster.Topology;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +44,12 @@ final class UpCommand implements Callable<Integer> {
   private int nodes = 1;
 
   @Option(
+      names = "--drives",
+      paramLabel = "N",
+      description = "drives in each node, with its data folder (default: 1)")
+  private int drives = 1;
+
+  @Option(
       names = "--port",
       paramLabel = "PORT",
       description = "port of the endpoint for all zones (default: any free port)")
@@ -55,6 +62,9 @@ final class UpCommand implements Callable<Integer> {
     require(zones >= 1 && zones <= COUNT_MAX, "--zones needs a number from 1 to " + COUNT_MAX);
     require(nodes >= 1 && nodes <= COUNT_MAX, "--nodes needs a number from 1 to " + COUNT_MAX);
     require(zones * nodes <= NODES_MAX, "a lab has at most " + NODES_MAX + " nodes");
+    require(
+        drives >= 1 && drives <= Topology.DRIVES_MAX,
+        "--drives needs a number from 1 to " + Topology.DRIVES_MAX);
     require(port >= 0 && port <= PORT_MAX, "--port needs a number from 0 to " + PORT_MAX);
     if (folder.supervised()) {
       throw new IOException(
@@ -120,7 +130,8 @@ final class UpCommand implements Callable<Integer> {
             folder.path().toString(),
             Integer.toString(zones),
             Integer.toString(nodes),
-            Integer.toString(port)));
+            Integer.toString(port),
+            Integer.toString(drives)));
     var process =
         new ProcessBuilder(words)
             .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))

@@ -1,5 +1,6 @@
 package coffer.lab.fault;
 
+import coffer.lab.cluster.DriveId;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.gateway.TrafficRule;
 import java.time.Duration;
@@ -164,6 +165,60 @@ public sealed interface Fault {
     @Override
     public String text() {
       return "clock-jump " + node + " " + (offset.isNegative() ? "" : "+") + TimeText.of(offset);
+    }
+  }
+
+  /** An empty folder takes the place of the drive, which returns at the end. */
+  record DriveGone(DriveId drive) implements Fault {
+    @Override
+    public String text() {
+      return "drive-gone " + drive;
+    }
+  }
+
+  /** The drive loses all it has, and is replaced at the end. */
+  record DriveLost(DriveId drive) implements Fault {
+    @Override
+    public String text() {
+      return "drive-lost " + drive;
+    }
+  }
+
+  /** No call to the drive returns. */
+  record DriveHung(DriveId drive) implements Fault {
+    @Override
+    public String text() {
+      return "drive-hung " + drive;
+    }
+  }
+
+  /** The drive has no space left. */
+  record DriveFull(DriveId drive) implements Fault {
+    @Override
+    public String text() {
+      return "drive-full " + drive;
+    }
+  }
+
+  /** Bits flip in a file on the drive. */
+  record DriveDamaged(DriveId drive) implements Fault {
+    @Override
+    public String text() {
+      return "drive-damaged " + drive;
+    }
+  }
+
+  /** The nodes of two drives restart with each other's, and at the end with their own. */
+  record DrivesSwapped(DriveId one, DriveId other) implements Fault {
+    public DrivesSwapped {
+      if (one.node().equals(other.node())) {
+        throw new IllegalArgumentException("the drives must be of different nodes");
+      }
+    }
+
+    @Override
+    public String text() {
+      return "drives-swapped " + one + " " + other;
     }
   }
 }

@@ -91,6 +91,36 @@ public final class FaultForms {
               "bits flip in objects on the node, which has to detect and repair the damage",
               words -> new Fault.DiskDamaged(words.node())),
           new FaultForm(
+              "drive-gone",
+              "DRIVE",
+              "an empty folder takes the drive's place until the fault ends",
+              words -> new Fault.DriveGone(words.drive())),
+          new FaultForm(
+              "drive-lost",
+              "DRIVE",
+              "the drive loses its data, and is replaced when the fault ends",
+              words -> new Fault.DriveLost(words.drive())),
+          new FaultForm(
+              "drive-hung",
+              "DRIVE",
+              "no call to the drive returns",
+              words -> new Fault.DriveHung(words.drive())),
+          new FaultForm(
+              "drive-full",
+              "DRIVE",
+              "the drive has no space left",
+              words -> new Fault.DriveFull(words.drive())),
+          new FaultForm(
+              "drive-damaged",
+              "DRIVE",
+              "bits flip in a file on the drive",
+              words -> new Fault.DriveDamaged(words.drive())),
+          new FaultForm(
+              "drives-swapped",
+              "DRIVE DRIVE",
+              "two nodes restart with each other's drive",
+              words -> new Fault.DrivesSwapped(words.drive(), words.drive())),
+          new FaultForm(
               "clock-jump",
               "NODE TIME",
               "the node's clock jumps by +TIME or -TIME, and back when the fault ends",

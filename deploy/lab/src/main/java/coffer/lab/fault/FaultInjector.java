@@ -1,17 +1,20 @@
 package coffer.lab.fault;
 
 import coffer.lab.cluster.BitRot;
+import coffer.lab.cluster.DriveId;
 import coffer.lab.cluster.LinkCondition;
 import coffer.lab.cluster.LocalCluster;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.NodeKeeper;
 import coffer.lab.cluster.NodeNetwork.Undo;
+import coffer.lab.cluster.Operator;
 import coffer.lab.cluster.RootClient;
 import coffer.lab.cluster.Steps;
 import coffer.lab.cluster.Steps.Step;
 import coffer.lab.fault.NodeConditions.Condition;
 import coffer.lab.gateway.Traffic;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +88,21 @@ public final class FaultInjector implements AutoCloseable {
       case Fault.DiskSlow(var node, var delay) ->
           Optional.of(conditions.add(node, new Condition.FlushDelay(delay.toMillis())));
       case Fault.DiskFull(var node) -> Optional.of(conditions.add(node, new Condition.DiskFull()));
-      case Fault.DiskDamaged(var node) -> damage(node);
+      case Fault.DiskDamaged(var node) -> damage(node, cluster.data(node));
+      case Fault.DriveGone(var drive) -> Optional.of(cluster.drives().unplug(drive, true));
+      case Fault.DriveLost(var drive) -> {
+        cluster.drives().erase(drive);
+        yield Optional.of(() -> new Operator(cluster).replace(drive));
+      }
+      case Fault.DriveHung(var drive) ->
+          Optional.of(conditions.add(drive.node(), new Condition.DriveHung(folder(drive))));
+      case Fault.DriveFull(var drive) ->
+          Optional.of(conditions.add(drive.node(), new Condition.DriveFull(folder(drive))));
+      case Fault.DriveDamaged(var drive) -> damage(drive, folder(drive).resolve("chunks"));
+      case Fault.DrivesSwapped(var one, var other) -> {
+        swap(one, other);
+        yield Optional.of(() -> swap(one, other));
+      }
       case Fault.ClockJump(var node, var offset) -> Optional.of(jump(node, offset));
       case Fault.OfRequests(var text, var rule) -> Optional.of(traffic.apply(text, rule)::close);
     };
@@ -151,11 +168,28 @@ public final class FaultInjector implements AutoCloseable {
     return Optional.of(Steps.apply(steps));
   }
 
-  private Optional<Undo> damage(NodeId node) throws IOException {
+  private Path folder(DriveId drive) {
+    return cluster.drives().disk(drive).data().toAbsolutePath();
+  }
+
+  private void swap(DriveId one, DriveId other) throws IOException {
+    var down = Steps.apply(List.of(killing(one.node()), killing(other.node())));
+    try {
+      cluster.drives().swap(one, other);
+    } finally {
+      down.undo();
+    }
+  }
+
+  /**
+   * @param owner the node or drive of the folder, for messages
+   */
+  private static Optional<Undo> damage(Object owner, Path folder) throws IOException {
     var damage =
-        damage(node, List.of("sst", "blob", "journal"), DAMAGED_BITS, System.nanoTime())
-            .orElseThrow(() -> new IOException(node + " has stored nothing that could be damaged"));
-    System.out.println("lab: " + node + ": " + damage);
+        flip(folder, List.of("sst", "blob", "journal"), DAMAGED_BITS, System.nanoTime())
+            .orElseThrow(
+                () -> new IOException(owner + " has stored nothing that could be damaged"));
+    System.out.println("lab: " + owner + ": " + damage);
     return Optional.empty();
   }
 
@@ -167,8 +201,13 @@ public final class FaultInjector implements AutoCloseable {
    */
   public Optional<String> damage(NodeId node, List<String> kinds, int bits, long seed)
       throws IOException {
+    return flip(cluster.data(node), kinds, bits, seed);
+  }
+
+  private static Optional<String> flip(Path folder, List<String> kinds, int bits, long seed)
+      throws IOException {
     for (var kind : kinds) {
-      var damage = BitRot.flip(cluster.data(node), kind, bits, seed);
+      var damage = BitRot.flip(folder, kind, bits, seed);
       if (damage.isPresent()) {
         return damage;
       }

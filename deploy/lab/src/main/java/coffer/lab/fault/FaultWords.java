@@ -1,5 +1,6 @@
 package coffer.lab.fault;
 
+import coffer.lab.cluster.DriveId;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.Topology;
 import java.time.Duration;
@@ -48,6 +49,23 @@ public final class FaultWords {
                         + name
                         + Suggestion.of(
                             name, topology.nodes().stream().map(NodeId::name).toList())));
+  }
+
+  /** Takes the name of a drive beside a data folder, for example {@code z1n1d2}. */
+  public DriveId drive() {
+    var name = word("a drive");
+    var drives =
+        topology.nodes().stream()
+            .flatMap(node -> topology.drivesOf(node).stream().skip(1))
+            .toList();
+    var advice =
+        drives.isEmpty()
+            ? ": start the lab with --drives"
+            : Suggestion.of(name, drives.stream().map(DriveId::toString).toList());
+    return drives.stream()
+        .filter(drive -> drive.toString().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("there is no drive " + name + advice));
   }
 
   /** Takes the name of a zone, or {@code all}. */

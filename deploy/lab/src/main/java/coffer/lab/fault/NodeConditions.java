@@ -1,9 +1,11 @@
 package coffer.lab.fault;
 
+import coffer.lab.agent.DriveHooks;
 import coffer.lab.agent.NodeHooks;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.NodeNetwork.Undo;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,10 @@ final class NodeConditions {
     record FlushDelay(long millis) implements Condition {}
 
     record DiskFull() implements Condition {}
+
+    record DriveHung(Path folder) implements Condition {}
+
+    record DriveFull(Path folder) implements Condition {}
 
     record KeysDelay(long millis) implements Condition {}
 
@@ -82,23 +88,29 @@ final class NodeConditions {
     long keys = 0;
     boolean full = false;
     boolean down = false;
+    var drives = new StringBuilder();
     for (var condition : conditions.getOrDefault(node, List.of())) {
       switch (condition) {
         case Condition.FlushDelay(var millis) -> flush += millis;
         case Condition.KeysDelay(var millis) -> keys += millis;
         case Condition.DiskFull() -> full = true;
+        case Condition.DriveHung(var folder) ->
+            drives.append(DriveHooks.setting(DriveHooks.HUNG, folder));
+        case Condition.DriveFull(var folder) ->
+            drives.append(DriveHooks.setting(DriveHooks.FULL, folder));
         case Condition.KeysDown() -> down = true;
       }
     }
     return "%s=%d,%s=%b,%s=%d,%s=%b"
-        .formatted(
-            NodeHooks.FLUSH_MS,
-            flush,
-            NodeHooks.DISK_FULL,
-            full,
-            NodeHooks.KEYS_MS,
-            keys,
-            NodeHooks.KEYS_DOWN,
-            down);
+            .formatted(
+                NodeHooks.FLUSH_MS,
+                flush,
+                NodeHooks.DISK_FULL,
+                full,
+                NodeHooks.KEYS_MS,
+                keys,
+                NodeHooks.KEYS_DOWN,
+                down)
+        + drives;
   }
 }

@@ -37,4 +37,7 @@ public @interface CofferLab {
 
   /** The number of nodes in each zone. */
   int nodes() default 1;
+
+  /** The number of drives in each node, with its data folder. */
+  int drives() default 1;
 }

@@ -40,7 +40,7 @@ final class LabExtension implements BeforeAllCallback, AfterEachCallback, Parame
     var wanted =
         AnnotationSupport.findAnnotation(context.getRequiredTestClass(), CofferLab.class)
             .orElseThrow();
-    var topology = new Topology(wanted.zones(), wanted.nodes());
+    var topology = new Topology(wanted.zones(), wanted.nodes(), wanted.drives());
     // The root's store is closed at the end of the test run.
     return context
         .getRoot()

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.Topology;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,22 @@ final class FaultSyntaxTest {
       })
   void textIsReadBack(String text) {
     assertEquals(text, syntax.parse(text).toString());
+  }
+
+  @Test
+  void drivesAreThoseBesideTheDataFolder() {
+    var withDrives = new FaultSyntax(new Topology(3, 1, 3));
+    for (var text :
+        List.of("drive-gone z1n1d2 for 5s", "drive-hung z3n1d3", "drives-swapped z1n1d2 z2n1d3")) {
+      assertEquals(text, withDrives.parse(text).toString());
+    }
+    for (var text :
+        List.of("drive-lost z1n1d1", "drive-full z1n1d4", "drives-swapped z1n1d2 z1n1d3")) {
+      assertThrows(IllegalArgumentException.class, () -> withDrives.parse(text));
+    }
+    var refusal =
+        assertThrows(IllegalArgumentException.class, () -> syntax.parse("drive-gone z1n1d2"));
+    assertTrue(refusal.toString().contains("--drives"), refusal::toString);
   }
 
   @Test

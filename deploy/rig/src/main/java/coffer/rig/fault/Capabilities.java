@@ -123,7 +123,7 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
       case DRIVE_LOST -> "a folder emptied, then coffer drive replace";
       case DRIVE_HUNG -> "an ext4 image, frozen";
       case DRIVES_SWAPPED -> "two starts with exchanged folders";
-      case RECODE -> "coffer layout code";
+      case RECODE -> "coffer layout apply --code";
       case NODE_OUT -> "SIGKILL, and a restart after the layout has changed";
       case CLOCK_JUMP -> CLOCK;
       case KMS_DISABLE -> "DisableKey and EnableKey";

@@ -9,11 +9,12 @@ import coffer.lab.cluster.NodeNetwork.Undo;
 import coffer.lab.cluster.Operator;
 import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.RootClient;
+import coffer.lab.cluster.Topology;
 import coffer.rig.check.Finding;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -24,8 +25,6 @@ import java.util.stream.Stream;
  * end, so that a crash can hit the rebuild or conversion that it has caused.
  */
 public final class DriveFaults {
-  /** The settings with which a node is out within a run. */
-  public static final Map<String, String> SOON_OUT = Map.of("COFFER_REBUILD_AFTER", "10s");
 
   private static final Duration OUT = Duration.ofSeconds(15);
   private static final long CRASH_MS_MAX = 4000;
@@ -47,6 +46,18 @@ public final class DriveFaults {
     this.drives = cluster.drives();
     this.operator = new Operator(cluster);
     this.log = log;
+  }
+
+  /** Returns JVM options with which nodes do within a run what otherwise waits for minutes. */
+  public static List<String> jvmOptions(Topology topology, List<FaultKind> kinds) {
+    var options = new ArrayList<String>();
+    if (topology.drives() > 1) {
+      options.addAll(List.of("-Dcoffer.repair.quiet.ms=5000", "-Dcoffer.drive.hung.ms=12000"));
+    }
+    if (kinds.contains(FaultKind.NODE_OUT)) {
+      options.add("-Dcoffer.out.after.ms=" + OUT.toMillis());
+    }
+    return options;
   }
 
   Finding finding() {
@@ -114,7 +125,7 @@ public final class DriveFaults {
   void recode(Fault fault) throws IOException, InterruptedException {
     var node = drive(fault).node();
     for (var code : List.of(random(fault).nextBoolean() ? "off" : otherCode(), "auto")) {
-      log.accept(operator.run(node, "layout", "code", code));
+      log.accept(operator.run(node, "layout", "apply", "--code", code));
       crash(fault, node);
       Thread.sleep(fault.number("ms"));
     }

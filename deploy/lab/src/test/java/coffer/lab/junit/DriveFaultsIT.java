@@ -1,0 +1,39 @@
+package coffer.lab.junit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.lab.Lab;
+import coffer.lab.cluster.ClusterUnderTest;
+import coffer.lab.cluster.MonitoringPage;
+import coffer.lab.cluster.RootClient;
+import java.util.List;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The faults of drives reach a node, and do not reach its clients. */
+@CofferLab(zones = 1, nodes = 1, drives = 4)
+@Timeout(300)
+final class DriveFaultsIT {
+  private static final String BODY = "x".repeat(3 << 20);
+
+  @ParameterizedTest
+  @CsvSource({"drive-gone, empty", "drive-full, full", "drive-lost, empty"})
+  void nodeReportsTheDriveAndServes(String fault, String state, Lab lab) throws Exception {
+    var root = lab.credentials();
+    var client =
+        new RootClient(
+            List.of(lab.endpoint()),
+            new ClusterUnderTest.Credentials(root.accessKeyId(), root.secretAccessKey()));
+    client.s3("PUT", "/drives", "");
+    assertEquals(200, client.s3("PUT", "/drives/" + fault, BODY).status());
+
+    lab.inject(fault + " z1n1d3");
+    while (!MonitoringPage.STATUS.read(lab.endpoint()).contains('"' + state + '"')) {
+      Thread.sleep(100);
+    }
+    assertTrue(BODY.equals(client.s3("GET", "/drives/" + fault, "").body()));
+    assertEquals(200, client.s3("PUT", "/drives/meanwhile", BODY).status());
+  }
+}
