@@ -2,6 +2,7 @@ package coffer.node.cli;
 
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.mirror.Home;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,11 +10,17 @@ import picocli.CommandLine.Option;
 
 /** The options of a command that works on an existing data folder. */
 final class FolderOptions {
+  static final String DRIVE =
+      "a drive of that node, by which it is found if its data folder is lost; may be repeated";
+
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description = "data folder of a node on this machine (default: data)")
   private @Nullable String data;
+
+  @Option(names = "--drive", paramLabel = "DIR", description = DRIVE)
+  private List<String> drives = new ArrayList<>();
 
   @Option(names = "--config", paramLabel = "FILE", description = "configuration file of that node")
   private @Nullable String config;
@@ -44,7 +51,12 @@ final class FolderOptions {
   @Option(names = "--tls", hidden = true)
   private boolean unusedFlag;
 
+  /** With the folder that the node runs from, which may be a mirror of its data folder. */
   NodeSettings settings() {
-    return NodeSettings.of(NodeOptions.ofFolder(data, config), System.getenv());
+    return Home.find(configured());
+  }
+
+  NodeSettings configured() {
+    return NodeSettings.of(NodeOptions.ofFolder(data, config, drives), System.getenv());
   }
 }

@@ -2,7 +2,9 @@ package coffer.node.cli;
 
 import coffer.node.cluster.recover.Operator;
 import coffer.node.cluster.recover.Recovery;
+import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.node.config.mirror.StoppedMirrors;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,8 +39,14 @@ final class RecoverCommand implements Runnable, Operator {
 
   @Override
   public void run() {
-    Recovery.run(
-        folder.settings(), wait == null ? WAIT : Quantities.duration("--wait", wait), this);
+    var patience = wait == null ? WAIT : Quantities.duration("--wait", wait);
+    var settings = folder.settings();
+    if (DataFolder.exists(settings.data()) && DataFolder.inUse(settings.data())) {
+      Recovery.run(settings, patience, this);
+      return;
+    }
+    StoppedMirrors.recover(folder.configured(), this::tell, this::requireConsent)
+        .ifPresent(home -> Recovery.run(home, patience, this));
   }
 
   @Override

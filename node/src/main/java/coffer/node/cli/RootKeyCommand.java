@@ -8,8 +8,14 @@ import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
+import coffer.node.config.mirror.Home;
+import coffer.node.config.mirror.StoppedMirrors;
+import coffer.node.config.mirror.StoppedMirrors.Change;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,6 +40,9 @@ final class RootKeyCommand implements Runnable {
 
   @Option(names = "--data", paramLabel = "DIR", description = "data folder (default: data)")
   private @Nullable String data;
+
+  @Option(names = "--drive", paramLabel = "DIR", description = FolderOptions.DRIVE)
+  private List<String> drives = new ArrayList<>();
 
   @Option(
       names = "--config",
@@ -69,7 +78,7 @@ final class RootKeyCommand implements Runnable {
       case "move" -> {
         refuse("--new-key", newKey);
         refuse("--new-passphrase-file", newPassphrase);
-        tell(RootKeyTransfer.run(data, from, config, System.getenv()));
+        RootKeyTransfer.run(data, drives, from, config, System.getenv(), RootKeyCommand::tell);
       }
       case "passphrase" -> {
         refuse("--from", from);
@@ -77,23 +86,27 @@ final class RootKeyCommand implements Runnable {
         if (newPassphrase == null) {
           throw new StartException("coffer root-key passphrase needs --new-passphrase-file");
         }
-        tell(PassphraseChange.run(settings(), newPassphrase));
+        var file = newPassphrase;
+        change(Change.KEYS, home -> tell(PassphraseChange.run(home, file)));
       }
       case "rotate" -> {
         refuse("--from", from);
-        new KeyReplacement(
-                settings(),
-                Optional.ofNullable(newKey),
-                Optional.ofNullable(newPassphrase),
-                OffsetClock.system(),
-                RootKeyCommand::tell)
-            .run();
+        change(
+            Change.KEYS_AND_INDEX,
+            home ->
+                new KeyReplacement(
+                        home,
+                        Optional.ofNullable(newKey),
+                        Optional.ofNullable(newPassphrase),
+                        OffsetClock.system(),
+                        RootKeyCommand::tell)
+                    .run());
       }
       case "status" -> {
         refuse("--from", from);
         refuse("--new-key", newKey);
         refuse("--new-passphrase-file", newPassphrase);
-        KeyStatus.of(settings()).forEach(System.out::println);
+        KeyStatus.of(Home.find(settings())).forEach(System.out::println);
       }
       default ->
           throw new StartException("coffer root-key needs move, passphrase, rotate or status");
@@ -106,8 +119,12 @@ final class RootKeyCommand implements Runnable {
     }
   }
 
+  private void change(Change change, Consumer<NodeSettings> command) {
+    StoppedMirrors.change(settings(), change, command, RootKeyCommand::tell);
+  }
+
   private NodeSettings settings() {
-    return NodeSettings.of(NodeOptions.ofFolder(data, config), System.getenv());
+    return NodeSettings.of(NodeOptions.ofFolder(data, config, drives), System.getenv());
   }
 
   private static void tell(String text) {

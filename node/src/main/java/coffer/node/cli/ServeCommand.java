@@ -71,6 +71,11 @@ public final class ServeCommand implements Runnable {
     var url = scheme + host.orElse(settings.host()) + ":" + started.port();
     var lines = new ArrayList<String>();
     lines.add("coffer ready " + scheme + settings.host() + ":" + started.port());
+    var folder = started.node().folder();
+    if (!folder.equals(settings.data())) {
+      lines.add(
+          "coffer: WARNING: the data folder cannot be used; running from the mirror " + folder);
+    }
     lines.add("coffer: to use it with the AWS CLI and SDKs:");
     lines.add("  export AWS_ENDPOINT_URL=" + url + " AWS_DEFAULT_REGION=" + settings.region());
     started
@@ -88,7 +93,7 @@ public final class ServeCommand implements Runnable {
     } catch (StartException refusal) {
       throw idFile.map(file -> file.explained(refusal, settings)).orElse(refusal);
     }
-    idFile.ifPresent(file -> file.remember(settings.data()));
+    idFile.ifPresent(file -> file.remember(started.node().folder()));
     return started;
   }
 

@@ -2,13 +2,18 @@ package coffer.node.cli;
 
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import coffer.node.config.mirror.Home;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.TlsContexts;
 import coffer.node.start.ClusterFolder;
 import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -46,6 +51,9 @@ final class StatusCommand implements Runnable {
       description = "data folder whose certificate authority is trusted for HTTPS (default: data)")
   private @Nullable String data;
 
+  @Option(names = "--drive", paramLabel = "DIR", description = FolderOptions.DRIVE)
+  private List<String> drives = new ArrayList<>();
+
   @Override
   public void run() {
     var address = address();
@@ -75,7 +83,16 @@ final class StatusCommand implements Runnable {
       return Optional.empty();
     }
     var folder = data == null ? NodeSettings.DATA : UserPath.of(data);
-    return ClusterAuthority.certificateIn(ClusterFolder.tls(folder)).map(TlsContexts::trusting);
+    return ClusterAuthority.certificateIn(ClusterFolder.tls(folder))
+        .or(() -> ClusterAuthority.certificateIn(ClusterFolder.tls(home())))
+        .map(TlsContexts::trusting);
+  }
+
+  /** A mirror, if the data folder is lost. */
+  private Path home() {
+    var options =
+        NodeOptions.ofFolder(data == null ? NodeSettings.DATA.toString() : data, null, drives);
+    return Home.find(NodeSettings.of(options, System.getenv())).data();
   }
 
   private URI address() {

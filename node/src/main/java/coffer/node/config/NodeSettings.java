@@ -100,6 +100,7 @@ public record NodeSettings(
    */
   public static final Path DATA = Path.of(System.getProperty("coffer.data", "data"));
 
+  private static final String ZONE = "zone1-az1";
   private static final long INDEX_CACHE_MIN = 1L << 20;
 
   /** Labels of RFC 1123, section 2.1. */
@@ -239,7 +240,7 @@ public record NodeSettings(
                 .zone()
                 .or(() -> file.text("zone"))
                 .or(() -> FolderIdentity.zoneOf(data))
-                .orElse("zone1-az1"),
+                .orElse(ZONE),
             environment.text("COFFER_REGION").or(() -> file.text("region")).orElse("us-east-1"),
             options.tls() || file.flag("tls") || clients.certificate().isPresent(),
             domains(options, file),
@@ -268,15 +269,31 @@ public record NodeSettings(
 
   /** Returns these settings with a fixed port, so that a restart with port 0 keeps its port. */
   public NodeSettings withPort(int port) {
-    return with(port, drives);
+    return with(data, port, zone, accessLog, drives);
   }
 
   /** Returns these settings with other drives beside the data folder. */
   public NodeSettings withDrives(List<Path> drives) {
-    return with(port, drives);
+    return with(data, port, zone, accessLog, drives);
   }
 
-  private NodeSettings with(int port, List<Path> drives) {
+  /** Returns these settings with keys, log and index in a mirror, in place of the data folder. */
+  public NodeSettings runningFrom(Path home) {
+    if (home.equals(data.normalize())) {
+      return this;
+    }
+    return with(
+        home,
+        port,
+        // The data folder may have been unable to give the default.
+        zone.equals(ZONE) ? FolderIdentity.zoneOf(home).orElse(zone) : zone,
+        accessLog.map(
+            log -> log.folder().equals(data) ? new AccessLogSettings(home, log.rotation()) : log),
+        drives);
+  }
+
+  private NodeSettings with(
+      Path data, int port, String zone, Optional<AccessLogSettings> accessLog, List<Path> drives) {
     return new NodeSettings(
         data,
         host,

@@ -12,6 +12,7 @@ import coffer.node.config.DataFolder.Place;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.config.mirror.Home;
 import coffer.node.config.part.StoreParts;
 import coffer.node.peer.Member;
 import coffer.node.peer.tls.ClusterAuthority;
@@ -20,6 +21,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The setup of data folders as members of a cluster: the first one by {@code init}, the others by
@@ -49,6 +51,9 @@ public final class ClusterFolder implements LocalCluster.Commands {
   public static ClusterToken init(NodeSettings settings, Clock clock) {
     var cluster =
         settings.cluster().orElseThrow(() -> new StartException("init needs --cluster-host"));
+    try (var home = Home.choose(settings, Set.of())) {
+      home.endMirrors();
+    }
     StoreParts.requireStoreOrNew(settings.data(), settings.store());
     try (var folder = DataFolder.open(settings.data(), settings.zone(), settings.store());
         var rootKey = RootKeys.open(settings.rootKey(), folder.path())) {

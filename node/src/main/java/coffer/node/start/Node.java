@@ -2,6 +2,7 @@ package coffer.node.start;
 
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.rootkey.Rotation.Stage;
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.config.ClusterSettings;
@@ -9,6 +10,8 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.UserPolicyReview;
+import coffer.node.config.mirror.Home;
+import coffer.node.config.mirror.Mirrors;
 import coffer.node.config.part.Part;
 import coffer.node.config.part.PartRounds;
 import coffer.node.config.part.StoreParts;
@@ -16,9 +19,12 @@ import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.disk.Disk;
+import coffer.node.storage.drive.Drives;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -32,18 +38,23 @@ public final class Node implements AutoCloseable {
   private static final long SLOW_STOP_S = 3;
 
   private final Deque<Running> running = new ArrayDeque<>();
+  private final AbandonedParts abandoned = new AbandonedParts();
+  private final Home home;
   private final NodeSettings settings;
   private final Clock clock;
   private volatile boolean ready;
   private volatile boolean restarting;
+  private volatile boolean leavingHome;
+  private boolean several;
 
   /** A started part that must be stopped. */
   private record Running(String name, AutoCloseable stop) {}
 
   private final Runnable restart;
 
-  private Node(NodeSettings settings, Clock clock, Runnable restart) {
-    this.settings = settings;
+  private Node(Home home, Clock clock, Runnable restart) {
+    this.home = home;
+    this.settings = home.settings();
     this.clock = clock;
     this.restart = restart;
   }
@@ -65,18 +76,34 @@ public final class Node implements AutoCloseable {
    * @throws RuntimeException when a part cannot start; started parts are stopped again
    */
   public static Started start(NodeSettings settings, Clock clock, Runnable restart) {
-    var node = new Node(settings, clock, restart);
-    try {
-      return node.start();
-    } catch (RuntimeException failed) {
-      node.close();
-      throw failed;
+    // Runs in the background, since it is needed only later.
+    CompletableFuture.runAsync(Disk::loadLibrary, StartupFutures.ASIDE);
+    var damaged = new HashSet<Path>();
+    while (true) {
+      var node = new Node(Home.choose(settings, damaged), clock, restart);
+      try {
+        return node.start();
+      } catch (RuntimeException failed) {
+        node.close();
+        if (!node.home.isToBlame(failed) || !damaged.add(node.folder())) {
+          throw failed;
+        }
+        LOG.error("cannot start from {}, trying a mirror: {}", node.folder(), Reason.of(failed));
+      }
     }
   }
 
+  /** The folder with its keys, log and index: the data folder, or a mirror of it. */
+  public Path folder() {
+    return settings.data();
+  }
+
+  boolean isStandalone() {
+    return !several;
+  }
+
   private Started start() {
-    // Runs in the background, since it is needed only later.
-    CompletableFuture.runAsync(Disk::loadLibrary, StartupFutures.ASIDE);
+    stopWith("locks of the drives", home);
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
     StoreParts.requireStoreOrNew(settings.data(), settings.store().filter(id -> joining.isEmpty()));
@@ -85,7 +112,12 @@ public final class Node implements AutoCloseable {
             settings.data(),
             settings.zone(),
             joining.map(ClusterSettings.Join::clusterId).or(settings::store));
-    stopWith("data folder", folder);
+    // The lock keeps a new mirror out of the folder while old parts may still write there.
+    stopWith("data folder", () -> abandoned.afterAll(folder::close));
+    several = settings.cluster().isPresent() || folder.place().isPresent();
+    if (several) {
+      home.endMirrors();
+    }
     var fence = new Fence(folder);
     fence.requireAdmitted();
     var parts = checkedParts(folder);
@@ -110,10 +142,21 @@ public final class Node implements AutoCloseable {
     if (settings.rootKey() instanceof RootKeySource.Outside(var seal)) {
       stopWith("watch of the root key's seal", new SealWatch(seal));
     }
-    var several = settings.cluster().isPresent() || folder.place().isPresent();
     var pacing = new Pacing(settings.upkeep().pace());
     var opened =
-        new OpenedFolder(settings, folder, parts, rootKey, clock, time, pacing, this::restart);
+        new OpenedFolder(
+            settings,
+            home.dataFolder(),
+            folder,
+            parts,
+            rootKey,
+            clock,
+            time,
+            pacing,
+            this::restart);
+    if (!several) {
+      home.begin(rootKey.rotation().stage() == Stage.DONE);
+    }
     opened.rotation().moveFiles();
     var base =
         several
@@ -121,6 +164,11 @@ public final class Node implements AutoCloseable {
             : new StandaloneStart(opened, this::stopWith).start();
     parts.opened(Part.LOG, Part.INDEX);
     stopWith("records of the parts", PartRounds.start(parts, base.index()::appliedEntries));
+    var mirrors =
+        !several && base.disk() instanceof Drives drives
+            ? Optional.of(NodeMirrors.start(home, base.index(), drives, this::leaveHome))
+            : Optional.<Mirrors>empty();
+    mirrors.ifPresent(started -> stopWith("mirrors", started));
     var port =
         new ClientServices(settings, clock, base, pacing, () -> ready, this::stopWith)
             .serve(
@@ -161,6 +209,11 @@ public final class Node implements AutoCloseable {
     restart.run();
   }
 
+  private void leaveHome() {
+    leavingHome = true;
+    restart();
+  }
+
   private void stopWith(String name, AutoCloseable stop) {
     running.push(new Running(name, stop));
   }
@@ -171,15 +224,24 @@ public final class Node implements AutoCloseable {
     while (!running.isEmpty()) {
       var part = running.pop();
       long begun = System.nanoTime();
-      try {
-        part.stop.close();
-      } catch (Exception failed) {
-        LOG.warn("{} did not stop cleanly: {}", part.name, Reason.of(failed));
+      if (!leavingHome) {
+        stop(part);
+      } else if (!abandoned.stop(() -> stop(part))) {
+        LOG.warn("{} does not stop; going on without it", part.name);
+        continue;
       }
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
       if (seconds >= SLOW_STOP_S) {
         LOG.info("{} took {} s to stop", part.name, seconds);
       }
+    }
+  }
+
+  private static void stop(Running part) {
+    try {
+      part.stop.close();
+    } catch (Exception failed) {
+      LOG.warn("{} did not stop cleanly: {}", part.name, Reason.of(failed));
     }
   }
 }

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The supervisor of a node, which restarts it within the process when the other nodes of its zone
- * have declared it dead, since its actors cannot return otherwise.
+ * have declared it dead, since its actors cannot return otherwise, and when a standalone node must
+ * go on from a mirror.
  */
 public final class NodeSupervisor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeSupervisor.class);
@@ -28,6 +29,7 @@ public final class NodeSupervisor implements AutoCloseable {
   private Optional<Node> node = Optional.empty();
   private boolean closed;
   private boolean restarting;
+  private volatile boolean standalone;
 
   public NodeSupervisor(NodeSettings settings, Clock clock) {
     this.settings = settings;
@@ -39,6 +41,7 @@ public final class NodeSupervisor implements AutoCloseable {
   public synchronized Started start() {
     var started = Node.start(settings, clock, this::restart);
     node = Optional.of(started.node());
+    standalone = started.node().isStandalone();
     // Clients know the port of the first start, which any free one was.
     settings = settings.withPort(started.port());
     return started;
@@ -100,6 +103,10 @@ public final class NodeSupervisor implements AutoCloseable {
 
   /** At once: each request that a fenced node still acknowledges is lost. */
   private void exitIfFenced() {
+    if (standalone) {
+      // Nobody fences it, and its data folder may hang.
+      return;
+    }
     Optional<String> refusal;
     try {
       refusal = new Fence(DataFolder.openUnlocked(data)).refusal();

@@ -29,10 +29,12 @@ import org.slf4j.LoggerFactory;
 /**
  * A locked data folder with what is open before index and chunks are, for the start of these.
  *
+ * @param dataFolder the first drive; {@code folder} is a mirror if this cannot be used
  * @param restart see {@link Node#start}
  */
 record OpenedFolder(
     NodeSettings settings,
+    Path dataFolder,
     DataFolder folder,
     StoreParts parts,
     RootKey rootKey,

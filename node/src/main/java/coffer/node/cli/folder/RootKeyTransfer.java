@@ -11,11 +11,15 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.config.mirror.StoppedMirrors;
+import coffer.node.config.mirror.StoppedMirrors.Change;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,22 +46,29 @@ public final class RootKeyTransfer {
    *
    * @param from the configuration file until now; null for what lies in the data folder
    * @param to the configuration file from now on; null for none
-   * @return a sentence about what was done
+   * @param tell receives sentences about what was done
    */
-  public static String run(
+  public static void run(
       @Nullable String data,
+      List<String> drives,
       @Nullable String from,
       @Nullable String to,
-      Map<String, String> environment) {
-    return new RootKeyTransfer(environment).run(data, from, to);
+      Map<String, String> environment,
+      Consumer<String> tell) {
+    var transfer = new RootKeyTransfer(environment);
+    var settings = transfer.settings(data, drives, to);
+    var before =
+        Optional.ofNullable(from)
+            .map(file -> transfer.settings(settings.data().toString(), drives, file).rootKey());
+    StoppedMirrors.change(
+        settings, Change.KEYS, home -> tell.accept(transfer.run(home, before)), tell);
   }
 
-  private String run(@Nullable String data, @Nullable String from, @Nullable String to) {
-    var settings = settings(data, to);
+  private String run(NodeSettings settings, Optional<RootKeySource> before) {
     var folder = settings.data();
     DataFolder.clusterIdOf(folder);
     try (var locked = DataFolder.open(folder, settings.zone())) {
-      var old = from == null ? inFolder(folder) : settings(folder.toString(), from).rootKey();
+      var old = before.orElseGet(() -> inFolder(folder));
       var source = old instanceof GeneratedFile ? inFolder(folder) : old;
       var target =
           settings.rootKey() instanceof GeneratedFile && !(source instanceof Passphrase)
@@ -75,8 +86,9 @@ public final class RootKeyTransfer {
     }
   }
 
-  private NodeSettings settings(@Nullable String data, @Nullable String config) {
-    return NodeSettings.of(NodeOptions.ofFolder(data, config), environment);
+  private NodeSettings settings(
+      @Nullable String data, List<String> drives, @Nullable String config) {
+    return NodeSettings.of(NodeOptions.ofFolder(data, config, drives), environment);
   }
 
   /** The source that the files in the data folder belong to. */

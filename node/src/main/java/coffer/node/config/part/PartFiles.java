@@ -3,6 +3,8 @@ package coffer.node.config.part;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
+import coffer.node.config.MirrorPaths;
+import coffer.node.storage.drive.KnownDrives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +35,11 @@ final class PartFiles {
   static Survey survey(DataFolder folder, boolean keyElsewhere) throws IOException {
     var data = folder.path();
     var found = new ArrayList<Survey.Found>();
-    for (var part : Part.values()) {
+    // The chunks of a mirrored node are on drives, which have identities and may be missing.
+    boolean mirrored = MirrorPaths.isMirrored(data) && folder.place().isEmpty();
+    boolean onDrives =
+        mirrored && (MirrorPaths.isMirror(data) || !KnownDrives.paths(data).isEmpty());
+    for (var part : onDrives ? List.of(Part.KEYS, Part.LOG, Part.INDEX) : List.of(Part.values())) {
       var in = part.in(data);
       var record = PartRecord.in(in);
       var lacks =
@@ -46,7 +52,7 @@ final class PartFiles {
       boolean damaged = record.isEmpty() && Files.exists(in.resolve(PartRecord.FILE));
       found.add(new Survey.Found(part, lacks, record, damaged));
     }
-    return new Survey(folder.clusterId(), folder.nodeId(), found, served(data));
+    return new Survey(folder.clusterId(), folder.nodeId(), found, mirrored || served(data));
   }
 
   private static Optional<String> lackingKeys(DataFolder folder, boolean keyElsewhere) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The parts of a locked data folder. A disk that is not mounted, or is put back from a copy, leaves
@@ -88,6 +89,13 @@ public final class StoreParts {
     }
   }
 
+  /** Deletes the records of a folder whose parts are about to be replaced by another's. */
+  public static void forget(Path data) throws IOException {
+    for (var part : Part.values()) {
+      Files.deleteIfExists(part.in(data).resolve(PartRecord.FILE));
+    }
+  }
+
   /** Looks at the parts; writes nothing. */
   public static StoreParts of(DataFolder folder, RootKeySource rootKey, InstantSource clock) {
     try {
@@ -149,7 +157,7 @@ public final class StoreParts {
 
   /** Includes parts that have been opened in the next round. */
   public synchronized void opened(Part... parts) {
-    kept.addAll(List.of(parts));
+    Stream.of(parts).filter(survey::covers).forEach(kept::add);
     // One may have been replaced by a new folder.
     for (var part : parts) {
       if (!Files.exists(part.in(data).resolve(PartRecord.FILE))) {

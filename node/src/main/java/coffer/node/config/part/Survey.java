@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What was found in the parts of a data folder, and what follows from it. Pure.
@@ -37,7 +38,14 @@ record Survey(String store, String node, List<Found> found, boolean served) {
 
   /** The parts that are known to have had a record. */
   Set<Part> recorded() {
-    return newest().map(PartRecord::parts).orElse(Set.of());
+    return newest().map(PartRecord::parts).orElse(Set.of()).stream()
+        .filter(this::covers)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether the part was looked at. */
+  boolean covers(Part part) {
+    return found.stream().anyMatch(each -> each.part == part);
   }
 
   List<Flaw> flaws() {

@@ -27,13 +27,13 @@ public final class FolderSwap {
   }
 
   /** Decides that the closed database in {@code staged} replaces the one in {@code directory}. */
-  static void decide(Path directory, Path staged) throws IOException {
+  public static void decide(Path directory, Path staged) throws IOException {
     DurableFile.forceFolder(staged);
     Files.move(staged, decided(directory), StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Carries out a replacement that was decided, if any; call before opening the database. */
-  static void finish(Path directory) throws IOException {
+  public static void finish(Path directory) throws IOException {
     var decided = decided(directory);
     if (Files.exists(decided.resolve(CURRENT))) {
       DurableFile.forceFolder(directory);

@@ -24,9 +24,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.function.LongFunction;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,22 +43,35 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A failure to write, sync or apply stops the log for good, since only a restart can find out
  * what is on the disk.
+ *
+ * <p>An entry is applied only when each {@link LogMirror} has synced it too, or has been given up.
  */
-final class StandaloneLog implements ReplicatedLog, AutoCloseable {
+public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StandaloneLog.class);
 
   private final String group;
+  private final Path files;
   private final VoterTerm self;
   private final LogApplier applier;
   private final LogWatermark mark;
   private final SegmentWriter writer;
   private final StandaloneSnapshots snapshots;
   private final ClientId client = ClientId.randomId();
+  private final List<LogMirror> mirrors = new CopyOnWriteArrayList<>();
   private volatile @Nullable Throwable broken;
 
+  /** When the current write to this log's own drive began, by {@link System#nanoTime}; or 0. */
+  private volatile long writingSince;
+
   private StandaloneLog(
-      String group, VoterTerm self, LogApplier applier, LogWatermark mark, SegmentWriter writer) {
+      String group,
+      Path files,
+      VoterTerm self,
+      LogApplier applier,
+      LogWatermark mark,
+      SegmentWriter writer) {
     this.group = group;
+    this.files = files;
     this.self = self;
     this.applier = applier;
     this.mark = mark;
@@ -85,7 +102,7 @@ final class StandaloneLog implements ReplicatedLog, AutoCloseable {
         folder.setFormed(id);
       }
       var self = new VoterTerm(peer.toString(), StandaloneVote.term(files, peer));
-      return new StandaloneLog(group, self, applier, mark, writer);
+      return new StandaloneLog(group, files, self, applier, mark, writer);
     } catch (IOException | RuntimeException failed) {
       mark.close();
       throw failed;
@@ -130,17 +147,79 @@ final class StandaloneLog implements ReplicatedLog, AutoCloseable {
     }
     var at = new LogPosition(term, writer.next());
     try {
-      writer.append(logged(at, entry));
+      var copies = append(logged(at, entry));
       applier.apply(at, entry);
       // Before the answer, so that the loss of an acknowledged entry is always detected.
       mark.acknowledged(at);
+      copies.forEach(mirror -> mirror.acknowledged(at));
     } catch (IOException | RuntimeException e) {
       LOG.error("{}: cannot store entry {}; refusing all writes from now on", group, at.index(), e);
       failed(e);
       return refused("the entry was not acknowledged", true, e);
+    } finally {
+      writingSince = 0;
     }
     snapshots.applied(entry.length);
     return CompletableFuture.completedFuture(at);
+  }
+
+  /** Makes the entry durable here and in the mirrors, side by side; returns these. */
+  private List<LogMirror> append(LogEntryProto entry) throws IOException {
+    long begun = System.nanoTime();
+    var copies = mirrors.isEmpty() ? List.<LogMirror>of() : List.copyOf(mirrors);
+    var appended = new Future<?>[copies.size()];
+    for (int at = 0; at < appended.length; at++) {
+      appended[at] = copies.get(at).append(entry);
+    }
+    writingSince = begun;
+    writer.append(entry);
+    if (appended.length > 0) {
+      writingSince = 0;
+      for (int at = 0; at < appended.length; at++) {
+        copies.get(at).await(appended[at], begun);
+      }
+      writingSince = System.nanoTime();
+    }
+    return copies;
+  }
+
+  /**
+   * Hands all later entries to a mirror.
+   *
+   * @param opening gets the index of the first; must not block
+   */
+  synchronized <T> T attach(LogMirror mirror, LongFunction<T> opening) {
+    mirrors.add(mirror);
+    return opening.apply(writer.next());
+  }
+
+  void detach(LogMirror mirror) {
+    mirrors.remove(mirror);
+  }
+
+  long applied() {
+    return applier.applied().index();
+  }
+
+  RaftGroupId id() {
+    return RaftFolder.groupId(group);
+  }
+
+  Path segments() {
+    return files;
+  }
+
+  /** For how long an entry has been waiting for this log's own drive. Never blocks. */
+  public Duration stalled() {
+    long since = writingSince;
+    return since == 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - since);
+  }
+
+  /** Refuses all later entries, without waiting for one that hangs. */
+  public void fence() {
+    if (broken == null) {
+      failed(new IllegalStateException("the log is closed"));
+    }
   }
 
   /** Encodes the entry as Ratis would have. */
@@ -227,9 +306,7 @@ final class StandaloneLog implements ReplicatedLog, AutoCloseable {
 
   @Override
   public synchronized void close() {
-    if (broken == null) {
-      failed(new IllegalStateException("the log is closed"));
-    }
+    fence();
     snapshots.close();
     try (mark;
         writer) {

@@ -1,0 +1,146 @@
+package coffer.node.config.mirror;
+
+import coffer.kms.stage.Reason;
+import coffer.node.config.MirrorPaths;
+import coffer.node.config.StartException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread that reads and writes the roster of one drive, so that callers can give up on a drive
+ * that hangs. It also holds the drive's lock.
+ */
+final class DriveThread {
+  private final Path path;
+  private final ThreadPoolExecutor thread =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          5,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Thread.ofPlatform().name("coffer-roster").daemon().factory());
+  private volatile CompletableFuture<?> last = CompletableFuture.completedFuture(true);
+  private final AtomicReference<@Nullable FileChannel> lock = new AtomicReference<>();
+
+  DriveThread(Path path) {
+    this.path = path;
+  }
+
+  Path path() {
+    return path;
+  }
+
+  /** The result of a task, which has a limit from the moment at which it was handed over. */
+  record Answer<T>(CompletableFuture<T> result, long since) {
+    /**
+     * Blocks.
+     *
+     * @throws IOException when the task has failed, or has not ended within the limit
+     */
+    T within(Duration limit) throws IOException {
+      long left = Math.max(0, since + limit.toNanos() - System.nanoTime());
+      try {
+        return result.isDone()
+            ? result.join()
+            : result.copy().orTimeout(left, TimeUnit.NANOSECONDS).join();
+      } catch (CompletionException failed) {
+        throw switch (failed.getCause()) {
+          case IOException known -> known;
+          case TimeoutException _ ->
+              new IOException("it did not answer within " + limit.toMillis() + " ms");
+          case null, default -> new IOException(Reason.of(failed), failed);
+        };
+      }
+    }
+  }
+
+  /** Runs a task behind those before it. Callers stop asking a drive that has not answered. */
+  synchronized <T> Answer<T> ask(Callable<T> task) {
+    var result = new CompletableFuture<T>();
+    last = result;
+    thread.execute(
+        () -> {
+          try {
+            result.complete(task.call());
+          } catch (Exception failed) {
+            result.completeExceptionally(failed);
+          }
+        });
+    return new Answer<>(result, System.nanoTime());
+  }
+
+  boolean isBusy() {
+    return !last.isDone();
+  }
+
+  /** Takes the lock of a drive that has a roster, in a task; false if another process has it. */
+  boolean lock() throws IOException {
+    close(lock.getAndSet(null));
+    var channel =
+        FileChannel.open(
+            lockFile(),
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    boolean locked = false;
+    try {
+      locked = channel.tryLock() != null;
+    } catch (OverlappingFileLockException held) {
+      // By this process.
+    } finally {
+      if (locked) {
+        lock.set(channel);
+      } else {
+        channel.close();
+      }
+    }
+    return locked;
+  }
+
+  StartException inUse() {
+    return new StartException("the drive " + path + " is in use by another process");
+  }
+
+  /** Releases the lock, even while a task hangs, and again behind that task. */
+  Answer<Boolean> unlock() {
+    if (!isBusy()) {
+      return ask(() -> close(lock.getAndSet(null)));
+    }
+    var held = lock.getAndSet(null);
+    var _ = ask(() -> close(lock.getAndSet(null)));
+    return new DriveThread(path).ask(() -> close(held));
+  }
+
+  private static boolean close(@Nullable FileChannel channel) throws IOException {
+    if (channel != null) {
+      channel.close();
+    }
+    return true;
+  }
+
+  /** Deletes roster and lock, in a task. */
+  boolean erase() throws IOException {
+    Files.deleteIfExists(MirrorPaths.roster(path));
+    return Files.deleteIfExists(lockFile());
+  }
+
+  private Path lockFile() {
+    return path.resolve("roster.lock");
+  }
+}

@@ -1,0 +1,15 @@
+package coffer.node.config.mirror;
+
+import java.nio.file.Path;
+
+/** A drive of the node, as far as it matters for mirrors. */
+public record MirrorDrive(Path path, boolean isDataFolder, Use use) {
+  /** What may be done with a drive. */
+  public enum Use {
+    SERVING,
+    /** Keeps its mirror until another drive has one. */
+    LEAVING,
+    /** Is not written to. */
+    OUT
+  }
+}

@@ -1,0 +1,50 @@
+package coffer.node.start;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The parts of a node that do not stop, because they wait for a drive that has failed. The node
+ * starts again from another drive without them.
+ */
+final class AbandonedParts {
+  private static final Duration PATIENCE = Duration.ofSeconds(12);
+
+  private final List<Thread> stopping = new CopyOnWriteArrayList<>();
+
+  /** Stops a part; returns false if that goes on in the background. */
+  boolean stop(Runnable part) {
+    var thread = Thread.ofPlatform().name("coffer-abandoned").daemon().start(part);
+    try {
+      if (thread.join(PATIENCE)) {
+        return true;
+      }
+    } catch (InterruptedException hurried) {
+      Thread.currentThread().interrupt();
+    }
+    stopping.add(thread);
+    return false;
+  }
+
+  /** Runs a task once all parts so far have stopped: at once, unless one hangs. */
+  void afterAll(Runnable task) {
+    var waited = List.copyOf(stopping);
+    if (waited.isEmpty()) {
+      task.run();
+      return;
+    }
+    Thread.ofVirtual()
+        .start(
+            () -> {
+              try {
+                for (var thread : waited) {
+                  thread.join();
+                }
+                task.run();
+              } catch (InterruptedException never) {
+                Thread.currentThread().interrupt();
+              }
+            });
+  }
+}

@@ -1,0 +1,61 @@
+package coffer.node.start;
+
+import coffer.node.config.mirror.Home;
+import coffer.node.config.mirror.MirrorDrive;
+import coffer.node.config.mirror.MirrorDrive.Use;
+import coffer.node.config.mirror.Mirrors;
+import coffer.node.index.IndexNode;
+import coffer.node.index.checkpoint.MirroredGroup;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.drive.DriveStatus;
+import coffer.node.storage.drive.Drives;
+
+/** The start of a standalone node's {@link Mirrors}. */
+final class NodeMirrors {
+  private NodeMirrors() {}
+
+  /** Blocks. */
+  static Mirrors start(Home home, IndexNode index, Drives drives, Runnable restart) {
+    var mirrors =
+        Mirrors.start(
+            home,
+            new Mirrors.Source(
+                index.replicas().stream()
+                    .map(replica -> new MirroredGroup(replica.log(), replica.rows()))
+                    .toList(),
+                index.backup().unbound(),
+                () -> drives.status().stream().map(NodeMirrors::drive).toList(),
+                () -> wanted(index, drives),
+                restart));
+    drives.onChange(mirrors::wake);
+    mirrors.wake();
+    return mirrors;
+  }
+
+  /** A drain of the data folder moves only its blobs. */
+  private static MirrorDrive drive(DriveStatus drive) {
+    Use use;
+    if (drive.state().isFault()) {
+      use = Use.OUT;
+    } else {
+      use = drive.leaving() && !drive.dataFolder() ? Use.LEAVING : Use.SERVING;
+    }
+    return new MirrorDrive(drive.path(), drive.dataFolder(), use);
+  }
+
+  /**
+   * As many as the layout has further copies. The layout follows the drives with a delay, and a key
+   * service may have none, so the usual number for the drives is the least.
+   */
+  private static int wanted(IndexNode index, Drives drives) {
+    int count =
+        (int)
+            drives.status().stream()
+                .filter(drive -> drive.dataFolder() || !drive.leaving())
+                .count();
+    int usual = count >= 12 ? 3 : count >= 4 ? 2 : 1;
+    int copies =
+        index.view().map().layout(new Scope.Region()).map(of -> of.copies().width()).orElse(0);
+    return Math.min(count - 1, Math.max(usual, copies - 1));
+  }
+}
