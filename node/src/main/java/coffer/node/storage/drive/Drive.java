@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +26,9 @@ final class Drive implements DriveChoice.Seat {
   static final int FAILED_PIECES_MAX = 8;
 
   private static final Duration FAILURES_KEPT = Duration.ofMinutes(1);
+
+  /** The faults that a look at the folder does not show, so that they may recur at once. */
+  private static final Set<State> UNSOUND = Set.of(State.READ_ONLY, State.HUNG, State.FAILING);
 
   /** Some file systems report another size with every write. */
   private static final int SIZE_PARTS = 10;
@@ -166,7 +170,7 @@ final class Drive implements DriveChoice.Seat {
           var was = open;
           if (was != null) {
             lastTotals = was.blobs.catalogue().totals();
-            watch.ended(was, why != null && why.state() != State.MISSING);
+            watch.ended(was, why != null && UNSOUND.contains(why.state()));
             ended.add(was);
           }
           open = null;

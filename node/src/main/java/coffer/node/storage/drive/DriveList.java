@@ -57,7 +57,7 @@ final class DriveList {
         .forEach(drive -> paths.add(drive.path()));
     var folders = new ArrayList<DriveFolder>();
     paths.forEach(path -> folders.add(new DriveFolder(path, false)));
-    if (!paths.isEmpty()) {
+    if (!paths.isEmpty() || !stored.isEmpty()) {
       folders.add(new DriveFolder(setup.data(), true));
     }
     var seen = look(folders);
@@ -83,7 +83,11 @@ final class DriveList {
     }
     set.set(drives);
     set.expect(drives.size() + found.adopted().size());
-    if (drives.size() > 1 || !setup.home().equals(setup.data())) {
+    // A node that is back at one drive must not make a new store in an empty mount point either.
+    boolean lacksData =
+        !stored.isEmpty()
+            && data.filter(folder -> folder.finding().state() != State.SERVING).isPresent();
+    if (drives.size() > 1 || lacksData || !setup.home().equals(setup.data())) {
       data.ifPresent(folder -> seen.put(setup.data(), folder));
       startSeveral(seen);
     } else {

@@ -29,7 +29,7 @@ final class DriveWatch {
   private static final long IDLE = -1;
 
   /** A drive that has served so long is forgiven its earlier faults. */
-  private static final Duration PROBATION = Duration.ofHours(1);
+  private static final Duration PROBATION = Duration.ofMinutes(5);
 
   /** Completes when the drive has been tried once. */
   final CompletableFuture<Void> tried = new CompletableFuture<>();

@@ -224,7 +224,7 @@ public final class Drives implements LocalBlobs, AutoCloseable {
       return disk.readCached(blobId, from, into, length);
     }
     var drive = reads.likeliest(BlobId.parse(blobId));
-    return drive != null && drive.blobs.readCached(blobId, from, into, length);
+    return drive != null && !drive.isSlow() && drive.blobs.readCached(blobId, from, into, length);
   }
 
   @Override
@@ -347,6 +347,14 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   @Override
   public void close() {
     rebalancer.close();
-    set.close();
+    if (list.isOpened()) {
+      set.close();
+    } else {
+      // A store that is being opened must be closed too.
+      synchronized (list) {
+        set.close();
+      }
+    }
+    rebalancer.awaitEnd();
   }
 }

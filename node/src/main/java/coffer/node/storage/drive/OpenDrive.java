@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ final class OpenDrive {
   private static final int BUSY_PATIENCE = 4;
 
   private static final int QUESTIONS_MAX = 4;
+  private static final int PART = 32;
 
   /** How a call waits. The catalogue may take minutes for an audit, which is no sign of a hang. */
   enum Manner {
@@ -126,6 +128,27 @@ final class OpenDrive {
               }
             });
     return result;
+  }
+
+  /**
+   * As {@link #call}, for a few pieces at a time: a rotating disk that works through a long list
+   * would look like one that hangs.
+   */
+  <T extends @Nullable Object> CompletableFuture<List<T>> callInParts(
+      Manner manner,
+      List<String> ids,
+      BiFunction<LocalBlobs, List<String>, CompletionStage<T>> work) {
+    var answers = new ArrayList<T>();
+    var done = CompletableFuture.<Void>completedFuture(null);
+    for (int from = 0; from < ids.size(); from += PART) {
+      var part = ids.subList(from, Math.min(ids.size(), from + PART));
+      // One bad sector fails many a list, so all lists count as one piece.
+      var piece = ids.size() == 1 ? ids.getFirst() : "";
+      done =
+          done.thenCompose(_ -> call(manner, piece, local -> work.apply(local, part)))
+              .thenAccept(answers::add);
+    }
+    return done.thenApply(_ -> answers);
   }
 
   private void failed(String piece, Throwable failure) {

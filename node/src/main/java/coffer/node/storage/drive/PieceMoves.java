@@ -163,7 +163,14 @@ final class PieceMoves {
     var id = held.blobId();
     for (int next = 0; next < held.chunks(); next++) {
       int chunk = next;
-      var bytes = DriveSet.await(from.call(Manner.WORK, id, on -> on.readVerified(id, chunk)));
+      byte[] bytes;
+      try {
+        bytes = DriveSet.await(from.call(Manner.WORK, id, on -> on.readVerified(id, chunk)));
+      } catch (ChunkStoreException unread) {
+        // A bad sector is no better in the next pass.
+        boolean lasting = unread.kind() == Kind.FAILED && Hardware.fault(unread).isPresent();
+        throw lasting ? new ChunkStoreException(Kind.DAMAGED, Reason.of(unread)) : unread;
+      }
       set.setup.throttle().take(bytes.length);
       into.accept(bytes);
     }
@@ -175,7 +182,9 @@ final class PieceMoves {
       set.damageListeners.forEach(listener -> listener.accept(id));
       return Obstacle.DAMAGE;
     }
-    failed.set(true);
+    if (!OpenDrive.is(Kind.MISSING, failure)) {
+      failed.set(true);
+    }
     return OpenDrive.is(Kind.FULL, failure) ? Obstacle.NO_DRIVE : Obstacle.FAILURE;
   }
 

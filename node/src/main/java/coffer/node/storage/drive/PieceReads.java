@@ -68,12 +68,13 @@ final class PieceReads {
   }
 
   CompletionStage<int[]> held(List<String> ids) {
-    var subject = subject(ids);
-    return set.askAll(drive -> drive.call(Manner.TRY, subject, local -> local.held(ids)))
+    var checked = checked(ids);
+    return set.askAll(drive -> drive.callInParts(Manner.TRY, checked, LocalBlobs::held))
         .thenApply(
             answers -> {
-              var most = new int[ids.size()];
-              for (var chunks : answers.values()) {
+              var most = new int[checked.size()];
+              for (var parts : answers.values()) {
+                var chunks = parts.stream().flatMapToInt(Arrays::stream).toArray();
                 Arrays.setAll(most, at -> Math.max(most[at], chunks[at]));
               }
               return most;
@@ -81,18 +82,21 @@ final class PieceReads {
   }
 
   CompletionStage<List<HeldBlob>> pieces(List<String> ids) {
-    var subject = subject(ids);
-    return set.askAll(drive -> drive.call(Manner.LOOKUP, subject, local -> local.pieces(ids)))
-        .thenApply(answers -> answers.values().stream().flatMap(List::stream).distinct().toList());
+    var checked = checked(ids);
+    return set.askAll(drive -> drive.callInParts(Manner.LOOKUP, checked, LocalBlobs::pieces))
+        .thenApply(
+            answers ->
+                answers.values().stream()
+                    .flatMap(List::stream)
+                    .flatMap(List::stream)
+                    .distinct()
+                    .toList());
   }
 
-  /**
-   * Checks the ids, and returns what an error counts for. One bad sector fails many a batch, so all
-   * batches count as one piece.
-   */
-  static String subject(List<String> ids) {
+  /** A copy that outlasts the call; throws for a malformed id at once, as a single disk does. */
+  static List<String> checked(List<String> ids) {
     ids.forEach(BlobId::parse);
-    return ids.size() == 1 ? ids.getFirst() : "";
+    return List.copyOf(ids);
   }
 
   /** One read, in three rounds at most. */

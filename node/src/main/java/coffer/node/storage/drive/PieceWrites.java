@@ -206,14 +206,12 @@ final class PieceWrites {
 
   /** Deletes from the drives in service; a sweep finds what was on the others. */
   CompletionStage<Void> delete(List<String> ids, boolean wholeBlobs) {
-    var subject = PieceReads.subject(ids);
-    set.claims.deleting(ids, wholeBlobs);
+    var checked = PieceReads.checked(ids);
+    set.claims.deleting(checked, wholeBlobs);
     return set.askAll(
             drive ->
-                drive.call(
-                    Manner.WORK,
-                    subject,
-                    local -> wholeBlobs ? local.deleteAll(ids) : local.delete(ids)))
+                drive.callInParts(
+                    Manner.WORK, checked, wholeBlobs ? LocalBlobs::deleteAll : LocalBlobs::delete))
         .thenAccept(_ -> {});
   }
 

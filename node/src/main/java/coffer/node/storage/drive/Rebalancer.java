@@ -119,7 +119,8 @@ final class Rebalancer implements AutoCloseable {
       return pass();
     } catch (RuntimeException failed) {
       set.untidy.set(true);
-      if (!OpenDrive.is(Kind.CLOSED, failed) && !OpenDrive.is(Kind.BUSY, failed)) {
+      boolean passing = OpenDrive.is(Kind.CLOSED, failed) || OpenDrive.is(Kind.BUSY, failed);
+      if (!passing && !thread.isInterrupted()) {
         LOG.warn("cannot move pieces between drives now: {}", Reason.of(failed));
       }
       return false;
@@ -246,6 +247,17 @@ final class Rebalancer implements AutoCloseable {
   public void close() {
     if (started.getAndSet(true)) {
       thread.interrupt();
+    }
+  }
+
+  /** Waits a moment after {@link #close}, so that no change of the list meets the next start. */
+  void awaitEnd() {
+    try {
+      if (thread.isAlive()) {
+        thread.join(set.patience.start());
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
     }
   }
 }

@@ -49,10 +49,16 @@ public final class BlobFiles {
   private static final BlockBuffers BUFFERS = new BlockBuffers();
 
   private final Path folder;
+
+  /** The same folder: some file systems, XFS among them, follow no link without waiting. */
+  private final Path unlinked;
+
   private final PreparedFiles prepared;
 
-  private BlobFiles(Path folder) {
+  private BlobFiles(Path folder) throws IOException {
     this.folder = folder;
+    var absolute = folder.toAbsolutePath();
+    unlinked = absolute.resolveSibling("").toRealPath().resolve(absolute.getFileName());
     this.prepared = new PreparedFiles(folder.resolve("new"));
   }
 
@@ -107,7 +113,12 @@ public final class BlobFiles {
   }
 
   private Path path(BlobId blob) {
-    return folder(folderOf(blob)).resolve(blob.hex() + SUFFIX);
+    return path(folder, blob);
+  }
+
+  private static Path path(Path root, BlobId blob) {
+    return root.resolve(HexFormat.of().toHexDigits((byte) folderOf(blob)))
+        .resolve(blob.hex() + SUFFIX);
   }
 
   private Path folder(int number) {
@@ -140,7 +151,7 @@ public final class BlobFiles {
   public boolean readCached(BlobId blob, long from, byte[] into, int length) {
     var passage = BUFFERS.take().limit(length);
     try {
-      boolean found = PageCache.read(path(blob), from, passage);
+      boolean found = PageCache.read(path(unlinked, blob), from, passage);
       if (found) {
         passage.get(into, 0, length);
       }
