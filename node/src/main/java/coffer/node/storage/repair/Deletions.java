@@ -34,6 +34,7 @@ final class Deletions {
   private static final int REST = 2;
 
   private static final int REST_IN_VAIN = 20;
+  private static final Duration REST_IN_VAIN_MAX = Duration.ofMinutes(10);
 
   private final Healing.Parts node;
   private final Confirmation confirmation;
@@ -101,11 +102,12 @@ final class Deletions {
     var now = clock.instant();
     var took = Duration.between(begun, now);
     pause = progressed ? PAUSE_MIN : Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX));
+    var inVain = Collections.min(List.of(took.multipliedBy(REST_IN_VAIN), REST_IN_VAIN_MAX));
     earliest = now.plus(Collections.max(List.of(PAUSE_MIN, took.multipliedBy(REST))));
     next =
         progressed
             ? earliest
-            : now.plus(Collections.max(List.of(pause, took.multipliedBy(REST_IN_VAIN))));
+            : Collections.max(List.of(earliest, now.plus(pause), now.plus(inVain)));
   }
 
   /** A leaving node goes on serving all that it has, and one that is out gets its slots back. */

@@ -66,6 +66,7 @@ final class SeededRepairTest {
     cluster.answered = (_, _) -> {};
     cluster.stale.clear();
     cluster.nodes.forEach(node -> node.down = false);
+    cluster.pass(Duration.ofMinutes(10));
     cluster.settle();
     cluster.settle();
     blobs.forEach(cluster::assertInPlace);
