@@ -87,6 +87,7 @@ public record Bucket(
   }
 
   public Bucket withTags(Map<String, String> changed) {
+    configuration.requireKnownRedundancy(changed);
     return with(configuration.withTags(changed));
   }
 

@@ -1,5 +1,7 @@
 package coffer.store.bucket;
 
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,11 @@ public record BucketConfiguration(
     Map<String, String> documents) {
   /** The name of the document that says where access logs are delivered. */
   public static final String LOGGING = "logging";
+
+  /** The tag by which a bucket keeps new objects as copies, although the store has a code. */
+  public static final String REDUNDANCY_TAG = "coffer:redundancy";
+
+  private static final String COPIES = "copies";
 
   public BucketConfiguration {
     // Messages of earlier releases have none.
@@ -54,6 +61,11 @@ public record BucketConfiguration(
         Map.of());
   }
 
+  /** Whether new objects are never erasure-coded. */
+  public boolean keepsCopies() {
+    return COPIES.equals(tags.get(REDUNDANCY_TAG));
+  }
+
   BucketConfiguration withEncryption(BucketEncryption changed) {
     return new BucketConfiguration(
         changed, policy, lifecycle, versioning, tags, publicAccessBlock, cors, documents);
@@ -79,6 +91,17 @@ public record BucketConfiguration(
         publicAccessBlock,
         cors,
         documents);
+  }
+
+  /** Fails with InvalidTag if the tags give {@link #REDUNDANCY_TAG} a new value without meaning. */
+  public void requireKnownRedundancy(Map<String, String> changed) {
+    var redundancy = changed.getOrDefault(REDUNDANCY_TAG, COPIES);
+    if (!redundancy.equals(COPIES) && !redundancy.equals(tags.get(REDUNDANCY_TAG))) {
+      throw new StoreException(
+          Failure.INVALID_TAG,
+          "The tag %s can only have the value %s.".formatted(REDUNDANCY_TAG, COPIES),
+          Map.of("TagKey", REDUNDANCY_TAG, "TagValue", redundancy));
+    }
   }
 
   BucketConfiguration withTags(Map<String, String> changed) {

@@ -17,8 +17,6 @@ import org.apache.pekko.util.ByteString;
  * Whatever is not there, or not authentic, is left to {@link ReplicaReads}. Not thread-safe.
  */
 final class CachedReads {
-  private static final int SEGMENTS = CiphertextBuffers.PIECE_BYTES / Segments.STORED_BYTES;
-
   /** Two pieces, also of two layers: what a socket is given at once. */
   private static final int ELEMENT_BYTES = 500_000;
 
@@ -51,10 +49,12 @@ final class CachedReads {
     var stored = buffers.take(CiphertextBuffers.PIECE_BYTES);
     try {
       int length = (int) Math.min(stored.length, range.storedLength());
-      if (!blob.readCached(range.storedOffset(), stored, length)) {
+      int read = blob.readCached(range.storedOffset(), stored, length);
+      if (read == 0) {
         return Optional.empty();
       }
-      var plain = rest.decrypt(decryptor, stored, range.firstIndex(), SEGMENTS);
+      int segments = Math.ceilDiv(read, Segments.STORED_BYTES);
+      var plain = rest.decrypt(decryptor, stored, range.firstIndex(), segments);
       rest = rest.drop(plain.size());
       return Optional.of(plain);
     } catch (TamperedException foundAgainByTheRead) {

@@ -9,6 +9,7 @@ import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.StorageFailures;
+import coffer.node.storage.StoredRange;
 import coffer.node.storage.SuspectChunks;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -122,7 +123,13 @@ final class StreamReader {
                 return CompletableFuture.completedStage(null);
               }
               var scope = Scope.of(bucket);
-              var reads = reads(slice, decryptor, blobs.open(scope, blob.blobId()), scope, blob);
+              var reads =
+                  reads(
+                      slice,
+                      decryptor,
+                      blobs.open(scope, blob.blobId(), blob.storedLength()),
+                      scope,
+                      blob);
               var probed = reads.read(chunk).thenCompose(reads::open);
               if (suspect <= 0 && first < last) {
                 probed = probed.thenCompose(plain -> reads.read(first)).thenCompose(reads::open);
@@ -176,7 +183,7 @@ final class StreamReader {
   private CompletionStage<Plaintext> stream(
       Slice slice, StreamDecryptor decryptor, Bucket bucket, Extent.Blob blob) {
     var scope = Scope.of(bucket);
-    var replicas = blobs.open(scope, blob.blobId());
+    var replicas = blobs.open(scope, blob.blobId(), blob.storedLength());
     var cached = new CachedReads(slice, replicas, decryptor, buffers);
     Supplier<ReplicaReads> others = () -> reads(cached.rest(), decryptor, replicas, scope, blob);
     var range = slice.segments(decryptor);
@@ -226,10 +233,11 @@ final class StreamReader {
 
   private ReplicaReads reads(
       Slice slice, StreamDecryptor decryptor, BlobReader replicas, Scope scope, Extent.Blob blob) {
+    var range = slice.segments(decryptor);
     return new ReplicaReads(
         slice.extent(),
         replicas,
-        blob.storedLength(),
+        new StoredRange(range.storedOffset(), range.storedOffset() + range.storedLength()),
         buffers,
         (stored, chunk) ->
             slice.decrypt(decryptor, stored, (long) chunk * SEGMENTS_PER_CHUNK, SEGMENTS_PER_CHUNK),

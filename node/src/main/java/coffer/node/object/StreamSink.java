@@ -9,6 +9,7 @@ import coffer.node.storage.BlobWriter;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.bucket.Bucket;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -58,28 +59,28 @@ final class StreamSink
   private final StreamEncryptor encryptor;
   private final Segments segments;
   private final BlobStore blobs;
-  private final Scope scope;
+  private final Bucket bucket;
   private final OptionalLong announced;
   private final StreamBufferBudget memory;
   private final CiphertextBuffers buffers;
 
   /**
    * @param encryptor a new one; this sink can be materialized once
-   * @param scope the nodes for the blob
+   * @param bucket decides where and how the blob is stored
    * @param announced plaintext length; a longer stream fails with IncompleteBody
    * @param memory the budget for buffers, shared with other streams
    */
   StreamSink(
       StreamEncryptor encryptor,
       BlobStore blobs,
-      Scope scope,
+      Bucket bucket,
       OptionalLong announced,
       StreamBufferBudget memory,
       CiphertextBuffers buffers) {
     this.encryptor = encryptor;
     this.segments = encryptor.segments();
     this.blobs = blobs;
-    this.scope = scope;
+    this.bucket = bucket;
     this.announced = announced;
     this.memory = memory;
     this.buffers = buffers;
@@ -95,6 +96,13 @@ final class StreamSink
       Attributes attributes) {
     var logic = new Logic();
     return Pair.create(logic, logic.written);
+  }
+
+  /** Starts a blob of the bucket. */
+  static BlobWriter blob(BlobStore blobs, Bucket bucket, OptionalLong storedLength) {
+    return bucket.configuration().keepsCopies()
+        ? blobs.beginUncoded(Scope.of(bucket), storedLength)
+        : blobs.begin(Scope.of(bucket), storedLength);
   }
 
   /**
@@ -285,7 +293,7 @@ final class StreamSink
       chunkFill += encryptor.seal(plain, offset, length, last, chunk, chunkFill);
       segmentFill = 0;
       if (chunkFill == BlobStore.CHUNK_BYTES) {
-        store();
+        store(storedLength());
       }
     }
 
@@ -301,8 +309,8 @@ final class StreamSink
           : OptionalLong.empty();
     }
 
-    private void store() {
-      var to = writer == null ? blobs.begin(scope, storedLength()) : writer;
+    private void store(OptionalLong storedLength) {
+      var to = writer == null ? blob(blobs, bucket, storedLength) : writer;
       writer = to;
       inFlight++;
       storedBefore += chunkFill;
@@ -342,7 +350,8 @@ final class StreamSink
         return;
       }
       if (chunkFill > 0) {
-        store();
+        // A blob that begins only now has a known length, announced or not.
+        store(OptionalLong.of(storedBefore + chunkFill));
       }
       finish(Objects.requireNonNull(writer));
     }

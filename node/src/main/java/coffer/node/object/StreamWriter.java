@@ -65,13 +65,12 @@ final class StreamWriter {
       Body body,
       Requester requester) {
     var binding = new KeyBinding(bucket.id(), ids.next());
-    var scope = Scope.of(bucket);
     return ciphers
         .fresh(under, binding, requester)
         .thenCompose(
             fresh -> {
               var encryptor = fresh.encryptor();
-              return stored(scope, body, encryptor)
+              return stored(bucket, body, encryptor)
                   .thenApply(
                       proved ->
                           new Extent(
@@ -88,24 +87,24 @@ final class StreamWriter {
             });
   }
 
-  private CompletionStage<Proved> stored(Scope scope, Body body, StreamEncryptor encryptor) {
+  private CompletionStage<Proved> stored(Bucket bucket, Body body, StreamEncryptor encryptor) {
     boolean isShort = body.length().orElse(Long.MAX_VALUE) <= encryptor.segments().plainBytes();
     var whole = isShort ? body.whole() : Optional.<ByteString>empty();
     var written =
         whole.isPresent()
-            ? segment(scope, whole.get(), encryptor)
+            ? segment(bucket, whole.get(), encryptor)
             : body.bytes()
                 .runWith(
-                    new StreamSink(encryptor, blobs, scope, body.length(), memory, buffers),
+                    new StreamSink(encryptor, blobs, bucket, body.length(), memory, buffers),
                     materializer);
-    return proved(scope, body, written);
+    return proved(Scope.of(bucket), body, written);
   }
 
   /**
    * Stores a stream of one segment as {@link StreamSink} would, without the overhead of a stream.
    */
   private CompletionStage<Written> segment(
-      Scope scope, ByteString plain, StreamEncryptor encryptor) {
+      Bucket bucket, ByteString plain, StreamEncryptor encryptor) {
     int sealedLength = plain.size() + encryptor.segments().tagBytes();
     if (sealedLength <= StreamSink.INLINE_BYTES_MAX) {
       blobs.requireRoom(sealedLength);
@@ -117,7 +116,7 @@ final class StreamWriter {
         .thenCompose(
             lease ->
                 CompletableFuture.completedFuture(plain)
-                    .thenCompose(bytes -> blob(scope, sealed(bytes, encryptor), bytes.size()))
+                    .thenCompose(bytes -> blob(bucket, sealed(bytes, encryptor), bytes.size()))
                     .whenComplete((written, cause) -> lease.release()));
   }
 
@@ -125,8 +124,8 @@ final class StreamWriter {
     return encryptor.seal(plain.toArrayUnsafe(), 0, plain.size(), true);
   }
 
-  private CompletionStage<Written> blob(Scope scope, byte[] ciphertext, int plainLength) {
-    var writer = blobs.begin(scope, OptionalLong.of(ciphertext.length));
+  private CompletionStage<Written> blob(Bucket bucket, byte[] ciphertext, int plainLength) {
+    var writer = StreamSink.blob(blobs, bucket, OptionalLong.of(ciphertext.length));
     writer.append(ciphertext, ciphertext.length);
     return StreamSink.finished(writer, plainLength, ciphertext.length);
   }

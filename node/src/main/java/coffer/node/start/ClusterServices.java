@@ -12,7 +12,6 @@ import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.cluster.status.DiskRoom;
 import coffer.node.cluster.topology.TopologyKeeper;
 import coffer.node.config.NodeSettings;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.raft.LeadershipTransfer;
@@ -33,8 +32,6 @@ import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.ChunkHandler;
-import coffer.node.storage.replica.FileSupport;
-import coffer.node.storage.replica.ReplicatedBlobStore;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
@@ -83,13 +80,11 @@ final class ClusterServices implements AutoCloseable {
   private final PeerEndpoint peering;
   private final IndexNode index;
   private final Members members;
-  private final FileSupport files;
-  private final BlobStore blobs;
+  private final ClusterBlobs blobs;
   private final RepairProgress repaired;
   private final KeptQuarantine quarantine;
   private final Healing healing;
   private final IndexCatchUp catchUp;
-  private final ChunkHandler chunks;
   private final ClusterHealth health;
   private final AtomicBoolean flushIsDue = new AtomicBoolean();
   private final Deque<Runnable> parts = new ArrayDeque<>();
@@ -125,13 +120,7 @@ final class ClusterServices implements AutoCloseable {
             HealingSettings.usual(settings.lifecycle().garbageGrace()),
             steady);
     repaired = new RepairProgress(healing, members);
-    files =
-        new FileSupport(
-            node -> FeatureCheck.ask(node, peering.calls(), FeatureCheck.BLOB_FILES),
-            members,
-            index.level());
-    blobs = new ReplicatedBlobStore(disk, chunkCalls, members, files, healing);
-    chunks = ChunkHandler.over(disk, healing);
+    blobs = ClusterBlobs.of(index, disk, peering.calls(), chunkCalls, healing);
     var status =
         new ClusterStatusSource(
             members,
@@ -183,7 +172,7 @@ final class ClusterServices implements AutoCloseable {
     index.handlers().forEach(server::register);
     // First: without it, this node would pass for one of an earlier release.
     healing.handlers().forEach(server::register);
-    server.register("/" + ChunkHandler.PREFIX, chunks);
+    server.register("/" + ChunkHandler.PREFIX, blobs.handler());
     health.start(server);
     server.register(MembershipHandler.PATH, new MembershipHandler(index));
     var events = index.events();
@@ -200,13 +189,13 @@ final class ClusterServices implements AutoCloseable {
     events.onReload(healing::requestComparison);
     events.onKeysOrMembers(this::flushSoon);
     flushSoon();
-    healing.onOpenBlobs(chunks::abandonIdle);
+    healing.onOpenBlobs(blobs.handler()::abandonIdle);
     healing.start();
     catchUp.start();
     repeat("counting the blobs to move", repaired::countUnmoved, Duration.ofSeconds(2));
-    repeat("asking for the layouts of blobs", files::check, LAYOUTS_PAUSE);
+    repeat("asking for the layouts of blobs", blobs.files()::check, LAYOUTS_PAUSE);
     repeat("flushing the region's rows", index::flushRegion, Duration.ofSeconds(FLUSH_S));
-    repeat("abandoning idle blobs", chunks::expireIdle, Duration.ofMinutes(1));
+    repeat("abandoning idle blobs", blobs.handler()::expireIdle, Duration.ofMinutes(1));
     thread.schedule(this::announce, 0, TimeUnit.MILLISECONDS);
     repeat("renewing this node's certificate", this::renewCertificate, RENEWAL_PAUSE);
   }
@@ -347,7 +336,7 @@ final class ClusterServices implements AutoCloseable {
   }
 
   BlobStore blobs() {
-    return blobs;
+    return blobs.store();
   }
 
   ClusterHealth health() {

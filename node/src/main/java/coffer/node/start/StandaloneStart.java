@@ -6,10 +6,10 @@ import coffer.node.config.part.StoreParts;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.disk.DeferredDisk;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.disk.StandaloneBlobStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -96,7 +96,7 @@ final class StandaloneStart {
         StandaloneBuckets.start(system, index.index(), opened.clock()),
         index,
         disk,
-        new StandaloneBlobStore(disk),
+        LayoutBlobStore.standalone(disk, index.view(), repair),
         StartupFutures.on(certifying),
         Optional.empty(),
         Optional.of(repair),

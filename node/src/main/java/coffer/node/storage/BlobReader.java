@@ -2,39 +2,43 @@ package coffer.node.storage;
 
 import java.util.concurrent.CompletionStage;
 
-/** The replicas of one blob, in order of preference. Safe for use by several threads. */
+/**
+ * The reader of one blob, wherever its pieces are. Safe for use by several threads. Stages fail
+ * with {@link StorageFailures#lost} when all nodes have answered and no way to a chunk is left, and
+ * otherwise with ServiceUnavailable or SlowDown.
+ */
 public interface BlobReader {
 
-  /** Number of replicas, at least 1. */
-  int copies();
+  /** A chunk as it was read in one way. */
+  interface Reading {
+    /** The stored bytes, which the caller must authenticate; it owns the array. */
+    byte[] bytes();
 
-  /**
-   * Reads one chunk from one replica. Fails with ServiceUnavailable when the replica cannot be
-   * reached, and with InternalError when it lacks the chunk.
-   *
-   * @param copy from 0, below {@link #copies}
-   * @return the stored bytes, which the caller must authenticate; the receiver owns the array
-   */
-  CompletionStage<byte[]> read(int chunk, int copy, ReadTarget into);
+    /** Reports that the bytes are authentic; pieces that failed before are then repaired. */
+    void proved();
 
-  /**
-   * Reads from this node's replica on the calling thread, if its bytes are in memory. The caller
-   * must authenticate them.
-   *
-   * @param from offset in the blob
-   * @param length at most {@link BlobStore#CHUNK_BYTES}
-   * @return false if they are not, for whatever reason; {@link #read} tells it
-   */
-  default boolean readCached(long from, byte[] into, int length) {
-    return false;
+    /** Reports that the bytes are not authentic, and reads the chunk in another way. */
+    CompletionStage<Reading> another();
   }
 
   /**
-   * Reports that a replica's bytes failed authentication: it is repaired once another one proves to
-   * be good.
+   * Reads one chunk.
+   *
+   * @param wanted all that the caller is going to read, in order; what the chunk has outside of it
+   *     may be arbitrary
    */
-  void damaged(int copy);
+  CompletionStage<Reading> read(int chunk, StoredRange wanted);
 
-  /** Reports that a replica's bytes were authentic. */
-  void proved(int copy);
+  /**
+   * Reads from a piece on this node on the calling thread, if its bytes are in memory. The caller
+   * must authenticate them.
+   *
+   * @param from offset of a segment in the blob
+   * @param length at most {@link BlobStore#CHUNK_BYTES}
+   * @return the number of bytes read: all, or fewer whole segments; 0 if there are none in memory,
+   *     for whatever reason, which {@link #read} tells
+   */
+  default int readCached(long from, byte[] into, int length) {
+    return 0;
+  }
 }

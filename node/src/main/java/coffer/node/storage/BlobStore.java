@@ -6,9 +6,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The store of encrypted blobs, on this node or replicated to several. No method blocks; stages
- * fail with {@link coffer.store.StoreException}: ServiceUnavailable when disks are full or nodes
- * are down, SlowDown when too much work is queued, InternalError when no replica has a chunk.
+ * The store of encrypted blobs, on this node or spread over several. No method blocks; stages fail
+ * with {@link coffer.store.StoreException}: ServiceUnavailable when disks are full or nodes are
+ * down, SlowDown when too much work is queued, InternalError when a chunk is lost.
  */
 public interface BlobStore {
   /** Size of every chunk of a blob but the last, in bytes. */
@@ -21,8 +21,13 @@ public interface BlobStore {
    */
   BlobWriter begin(Scope scope, OptionalLong storedBytes);
 
+  /** As {@link #begin}, for a blob that is to stay in copies even where there is a code. */
+  default BlobWriter beginUncoded(Scope scope, OptionalLong storedBytes) {
+    return begin(scope, storedBytes);
+  }
+
   /**
-   * As {@link #begin}, for a blob of a backup, which keeps its id.
+   * As {@link #begin}, for a blob of a backup, which keeps its id. Pieces that exist already stay.
    *
    * @param storedBytes the whole length
    */
@@ -36,12 +41,13 @@ public interface BlobStore {
   void requireRoom(long bytes);
 
   /**
-   * Finds the replicas of a blob, without contacting any node.
+   * Opens a blob for reading, without contacting any node.
    *
    * @param blobId as returned by {@link BlobWriter#blobId}
+   * @param storedBytes its length
    */
-  BlobReader open(Scope scope, String blobId);
+  BlobReader open(Scope scope, String blobId, long storedBytes);
 
-  /** Deletes the blobs on every node that is reachable now. */
+  /** Deletes all pieces of the blobs on every node that is reachable now. */
   CompletionStage<Void> delete(Scope scope, List<String> blobIds);
 }

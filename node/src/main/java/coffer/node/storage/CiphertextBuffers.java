@@ -15,6 +15,8 @@ public final class CiphertextBuffers {
   public static final int PIECE_BYTES = 4 * Segments.STORED_BYTES;
 
   private static final int SEGMENTS_KEPT_MAX = 32;
+  private static final CiphertextBuffers OF_HEAP =
+      new CiphertextBuffers(Runtime.getRuntime().maxMemory() / 8);
 
   /** Slots for unused buffers. */
   private final AtomicReferenceArray<byte @Nullable []> chunks;
@@ -33,9 +35,12 @@ public final class CiphertextBuffers {
     chunks = new AtomicReferenceArray<>((int) Math.max(1, bytes / BlobStore.CHUNK_BYTES));
   }
 
-  /** A pool of a sixteenth of the heap. */
+  /**
+   * The pool of this process, of an eighth of the heap. There is one, since an array is often given
+   * back by another component than the one that took it.
+   */
   public static CiphertextBuffers ofHeap() {
-    return new CiphertextBuffers(Runtime.getRuntime().maxMemory() / 16);
+    return OF_HEAP;
   }
 
   /** Returns an array of that length, with arbitrary content. */

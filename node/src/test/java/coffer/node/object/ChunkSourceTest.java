@@ -9,7 +9,7 @@ import coffer.node.index.record.Samples;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.CiphertextBuffers;
-import coffer.node.storage.ReadTarget;
+import coffer.node.storage.StoredRange;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.util.ArrayList;
@@ -49,23 +49,18 @@ final class ChunkSourceTest {
   }
 
   /** A blob whose reads complete when the test permits it; each chunk is filled with its number. */
-  private static final class HeldBlob implements BlobReader {
+  private final class HeldBlob implements BlobReader {
     private final List<CompletableFuture<byte[]>> reads = new ArrayList<>();
     private final List<byte[]> arrays = new ArrayList<>();
 
     @Override
-    public int copies() {
-      return 1;
-    }
-
-    @Override
-    public synchronized CompletionStage<byte[]> read(int chunk, int copy, ReadTarget into) {
-      var array = into.array().get();
+    public synchronized CompletionStage<Reading> read(int chunk, StoredRange wanted) {
+      var array = buffers.take(BlobStore.CHUNK_BYTES);
       array[0] = (byte) chunk;
       arrays.add(array);
       reads.add(new CompletableFuture<>());
       notifyAll();
-      return reads.getLast();
+      return reads.getLast().thenApply(Sound::new);
     }
 
     /** Waits until the chunk has been requested. */
@@ -87,14 +82,16 @@ final class ChunkSourceTest {
     void give(int read) throws InterruptedException {
       asked(read).complete(array(read));
     }
+  }
+
+  private record Sound(byte[] bytes) implements BlobReader.Reading {
+    @Override
+    public void proved() {}
 
     @Override
-    public void damaged(int copy) {
+    public CompletionStage<BlobReader.Reading> another() {
       throw new AssertionError("nothing here is damaged");
     }
-
-    @Override
-    public void proved(int copy) {}
   }
 
   private Source<Integer, ?> source() {
@@ -102,7 +99,7 @@ final class ChunkSourceTest {
         new ReplicaReads(
             Samples.extent(1, 1, 5_000_000, Samples.run(1)),
             blob,
-            CHUNKS * (long) BlobStore.CHUNK_BYTES,
+            new StoredRange(0, CHUNKS * (long) BlobStore.CHUNK_BYTES),
             buffers,
             (stored, chunk) -> ByteString.fromArray(new byte[] {stored[0], (byte) chunk}),
             lost -> {});

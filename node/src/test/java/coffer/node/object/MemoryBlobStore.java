@@ -1,10 +1,12 @@
 package coffer.node.object;
 
+import coffer.kms.envelope.Segments;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
-import coffer.node.storage.ReadTarget;
+import coffer.node.storage.StorageFailures;
+import coffer.node.storage.StoredRange;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.io.ByteArrayOutputStream;
@@ -48,6 +50,12 @@ final class MemoryBlobStore implements BlobStore {
   }
 
   @Override
+  public BlobWriter beginUncoded(Scope scope, OptionalLong storedBytes) {
+    events.add("uncoded");
+    return begin(scope, storedBytes);
+  }
+
+  @Override
   public BlobWriter begin(Scope scope, OptionalLong storedBytes) {
     var id = "%032x".formatted(next.incrementAndGet());
     blobs.put(id, new ArrayList<>());
@@ -85,48 +93,54 @@ final class MemoryBlobStore implements BlobStore {
   }
 
   @Override
-  public BlobReader open(Scope scope, String blobId) {
+  public BlobReader open(Scope scope, String blobId, long storedBytes) {
     return new BlobReader() {
       @Override
-      public int copies() {
-        return 1 + others.size();
+      public CompletionStage<Reading> read(int chunk, StoredRange wanted) {
+        return from(0, chunk);
       }
 
-      @Override
-      public CompletionStage<byte[]> read(int chunk, int copy, ReadTarget into) {
+      private CompletionStage<Reading> from(int copy, int chunk) {
+        if (copy > others.size()) {
+          return CompletableFuture.failedFuture(StorageFailures.lost());
+        }
         reads.incrementAndGet();
         var chunks = (copy == 0 ? blobs : others.get(copy - 1)).get(blobId);
         if (chunks == null) {
-          return CompletableFuture.failedFuture(new StoreException(Failure.INTERNAL));
+          return from(copy + 1, chunk);
         }
-        var stored = chunks.get(chunk);
-        var array = into.array().get();
-        if (array.length != stored.length) {
-          return CompletableFuture.completedFuture(stored.clone());
-        }
-        System.arraycopy(stored, 0, array, 0, stored.length);
-        return CompletableFuture.completedFuture(array);
+        var array = chunks.get(chunk).clone();
+        return CompletableFuture.completedFuture(
+            new Reading() {
+              @Override
+              public byte[] bytes() {
+                return array;
+              }
+
+              @Override
+              public void proved() {
+                events.add("proved " + copy);
+              }
+
+              @Override
+              public CompletionStage<Reading> another() {
+                events.add("damaged " + copy);
+                return from(copy + 1, chunk);
+              }
+            });
       }
 
+      /** At most three segments, as at the end of a cell. */
       @Override
-      public boolean readCached(long from, byte[] into, int length) {
+      public int readCached(long from, byte[] into, int length) {
         if (from + length > cachedBytes || !blobs.containsKey(blobId)) {
-          return false;
+          return 0;
         }
         var whole = new ByteArrayOutputStream();
         blobs.get(blobId).forEach(whole::writeBytes);
-        System.arraycopy(whole.toByteArray(), (int) from, into, 0, length);
-        return true;
-      }
-
-      @Override
-      public void damaged(int copy) {
-        events.add("damaged " + copy);
-      }
-
-      @Override
-      public void proved(int copy) {
-        events.add("proved " + copy);
+        int read = Math.min(length, 3 * Segments.STORED_BYTES);
+        System.arraycopy(whole.toByteArray(), (int) from, into, 0, read);
+        return read;
       }
     };
   }

@@ -5,13 +5,16 @@ import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.StorageFailures;
+import coffer.node.storage.StoredRange;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The blob store of a standalone node: its own disk. */
+/** The blob store of a node without peers and without a layout: its own disk. */
 public final class StandaloneBlobStore implements BlobStore {
   private final LocalBlobs local;
 
@@ -26,7 +29,7 @@ public final class StandaloneBlobStore implements BlobStore {
 
   @Override
   public BlobWriter restore(Scope scope, String blobId, long storedBytes) {
-    return new Writer(local.begin(blobId, OptionalLong.of(storedBytes)));
+    return new Writer(local.receive(blobId, OptionalLong.of(storedBytes)));
   }
 
   @Override
@@ -39,8 +42,8 @@ public final class StandaloneBlobStore implements BlobStore {
   }
 
   @Override
-  public BlobReader open(Scope scope, String blobId) {
-    return new Reader(blobId);
+  public BlobReader open(Scope scope, String blobId, long storedBytes) {
+    return new Reader(blobId, storedBytes);
   }
 
   @Override
@@ -72,30 +75,34 @@ public final class StandaloneBlobStore implements BlobStore {
 
   private final class Reader implements BlobReader {
     private final String blobId;
+    private final long storedBytes;
 
-    private Reader(String blobId) {
+    private Reader(String blobId, long storedBytes) {
+      this.storedBytes = storedBytes;
       this.blobId = blobId;
     }
 
     @Override
-    public int copies() {
-      return 1;
+    public CompletionStage<Reading> read(int chunk, StoredRange wanted) {
+      int length = Math.clamp(storedBytes - (long) chunk * CHUNK_BYTES, 0, CHUNK_BYTES);
+      var into = new ReadTarget(length, () -> CiphertextBuffers.ofHeap().take(length));
+      return StorageFailures.translateRead(local.read(blobId, chunk, into))
+          .thenApply(OnlyReading::new);
     }
 
     @Override
-    public CompletionStage<byte[]> read(int chunk, int copy, ReadTarget into) {
-      return StorageFailures.translateRead(local.read(blobId, chunk, into));
+    public int readCached(long from, byte[] into, int length) {
+      return local.readCached(blobId, from, into, length) ? length : 0;
     }
+  }
+
+  private record OnlyReading(byte[] bytes) implements BlobReader.Reading {
+    @Override
+    public void proved() {}
 
     @Override
-    public boolean readCached(long from, byte[] into, int length) {
-      return local.readCached(blobId, from, into, length);
+    public CompletionStage<BlobReader.Reading> another() {
+      return CompletableFuture.failedStage(StorageFailures.lost());
     }
-
-    @Override
-    public void damaged(int copy) {}
-
-    @Override
-    public void proved(int copy) {}
   }
 }

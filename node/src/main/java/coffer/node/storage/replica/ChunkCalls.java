@@ -174,7 +174,8 @@ public final class ChunkCalls {
     return call(from, path + query(List.of(ChunkPaths.CHECKED)), NO_BYTES, LIST_TIMEOUT);
   }
 
-  CompletionStage<Void> delete(Member to, List<String> blobIds) {
+  /** Deletes all pieces of the blobs. */
+  public CompletionStage<Void> delete(Member to, List<String> blobIds) {
     CompletionStage<Void> all = CompletableFuture.completedFuture(null);
     for (int from = 0; from < blobIds.size(); from += ChunkPaths.BLOBS_MAX) {
       var body = ids(blobIds.subList(from, Math.min(blobIds.size(), from + ChunkPaths.BLOBS_MAX)));
@@ -233,7 +234,7 @@ public final class ChunkCalls {
   }
 
   /** Asks a node to replace its replica by that of another, which has proved to be good. */
-  CompletionStage<Void> verify(Member at, String blobId, String goodNodeId) {
+  public CompletionStage<Void> verify(Member at, String blobId, String goodNodeId) {
     var path = path(ChunkPaths.VERIFY, blobId) + query(List.of(ChunkPaths.FROM + goodNodeId));
     return done(call(at, path, NO_BYTES, WRITE_TIMEOUT));
   }

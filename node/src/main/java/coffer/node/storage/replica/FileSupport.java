@@ -9,6 +9,7 @@ import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Placement;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -41,6 +42,11 @@ public final class FileSupport {
     this.members = members;
   }
 
+  /** For a standalone node, which has nobody to ask. */
+  public static FileSupport alone(Members members) {
+    return new FileSupport(_ -> CompletableFuture.completedStage(true), members);
+  }
+
   /** Asks the nodes whose level is not known. Never blocks. */
   public void check() {
     for (var member : members.all()) {
@@ -66,7 +72,7 @@ public final class FileSupport {
   }
 
   /** Whether all these nodes have said that they support such blobs; this node does. */
-  boolean amongAll(List<Member> nodes) {
+  public boolean amongAll(List<Member> nodes) {
     for (var node : nodes) {
       if (!known(node) && !supporting.contains(node.nodeId())) {
         return false;

@@ -8,14 +8,16 @@ import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.util.List;
 
-/** The error for a client whose blob has lost its quorum. */
-final class ReplicaFailures {
+/** The meaning of failed writes and reads of pieces. */
+public final class ReplicaFailures {
   private ReplicaFailures() {}
 
   /**
-   * @param causes of the replicas that failed
+   * The error for a client whose blob has lost its quorum, or cannot be read now.
+   *
+   * @param causes of the pieces that failed
    */
-  static StoreException error(List<Throwable> causes) {
+  public static StoreException error(List<Throwable> causes) {
     var error = new StoreException(Failure.UNAVAILABLE);
     for (var cause : causes) {
       switch (cause) {
@@ -30,5 +32,14 @@ final class ReplicaFailures {
       }
     }
     return error;
+  }
+
+  /** Whether the node has no drive that takes the piece. */
+  static boolean isWithoutRoom(Throwable cause) {
+    return switch (cause) {
+      case PeerException peer -> peer.status() == ChunkPaths.FULL_OR_CLOSED;
+      case ChunkStoreException local -> local.kind() == Kind.FULL || local.kind() == Kind.CLOSED;
+      default -> false;
+    };
   }
 }

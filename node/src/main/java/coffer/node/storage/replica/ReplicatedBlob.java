@@ -4,7 +4,6 @@ import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Placement;
-import coffer.node.peer.placement.Placement.Plan;
 import coffer.node.storage.BlobWriter;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -25,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * at a time to each. A chunk is acknowledged, and the blob durable, once a quorum confirms it; the
  * other replicas continue. A replica that fails, or lags for longer than {@link Stragglers} allows,
  * is dropped, and later restored by its node; before the second chunk, another node replaces it.
+ * Where a node has several copies, the end waits for all of them, with the same patience.
  */
 final class ReplicatedBlob implements BlobWriter {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedBlob.class);
@@ -34,35 +34,35 @@ final class ReplicatedBlob implements BlobWriter {
 
   private final String blobId;
   private final OptionalInt chunks;
-  private final Plan plan;
-  private final Function<Member, CopyWriter> opener;
+  private final Function<Member, PieceWriter> opener;
   private final Stragglers stragglers;
   private final List<Member> spares;
   private final List<Copy> copies = new ArrayList<>();
-  private final List<Piece> unsettled = new ArrayList<>();
+  private final List<Delivery> unsettled = new ArrayList<>();
   private final List<Throwable> causes = new ArrayList<>();
 
   /** Actions to run after the lock is released: calls, and completions of stages. */
   private final Deque<Runnable> effects = new ArrayDeque<>();
 
-  /** All pieces so far, while they can still be replayed to a replacement node. */
-  private @Nullable List<Piece> replay = new ArrayList<>();
+  /** All deliveries so far, while they can still be replayed to a replacement node. */
+  private @Nullable List<Delivery> replay = new ArrayList<>();
 
-  private @Nullable Piece ending;
+  private CopyQuorum quorum;
+  private @Nullable Delivery ending;
   private int appended;
   private @Nullable StoreException failure;
 
   /** One replica; guarded by the blob. */
   private static final class Copy {
     private final Member member;
-    private final CopyWriter writer;
+    private final PieceWriter writer;
     private final Stragglers.Patience patience;
-    private final Deque<Piece> waiting = new ArrayDeque<>();
+    private final Deque<Delivery> waiting = new ArrayDeque<>();
     private boolean sending;
     private boolean dropped;
     private boolean abandoned;
 
-    private Copy(Member member, CopyWriter writer, Stragglers.Patience patience) {
+    private Copy(Member member, PieceWriter writer, Stragglers.Patience patience) {
       this.patience = patience;
       this.member = member;
       this.writer = writer;
@@ -81,24 +81,21 @@ final class ReplicatedBlob implements BlobWriter {
 
   /**
    * @param chunks their number, if known
-   * @param targets the nodes to write to
-   * @param spares possible replacements
+   * @param opener starts the next copy on a node
    */
   ReplicatedBlob(
       String blobId,
       OptionalInt chunks,
-      Plan plan,
-      List<Member> targets,
-      List<Member> spares,
-      Function<Member, CopyWriter> opener,
+      CopyPlan plan,
+      Function<Member, PieceWriter> opener,
       Stragglers stragglers) {
     this.stragglers = stragglers;
     this.blobId = blobId;
     this.chunks = chunks;
-    this.plan = plan;
+    this.quorum = plan.quorum();
     this.opener = opener;
-    this.spares = new ArrayList<>(spares);
-    targets.forEach(this::open);
+    this.spares = new ArrayList<>(plan.spares());
+    plan.targets().forEach(this::open);
   }
 
   private Copy open(Member node) {
@@ -119,32 +116,32 @@ final class ReplicatedBlob implements BlobWriter {
 
   @Override
   public CompletionStage<Void> append(byte[] bytes, int length, Consumer<byte[]> reuse) {
-    Piece piece;
+    Delivery delivery;
     synchronized (this) {
       int number = appended++;
       boolean last = chunks.isPresent() && chunks.getAsInt() == appended;
-      piece = new Piece(number, bytes, length, last, reuse);
+      delivery = new Delivery(number, bytes, length, last, reuse);
       if (number > 0 && replay != null) {
-        replay.forEach(Piece::release);
+        replay.forEach(Delivery::release);
         replay = null;
       }
-      add(piece);
+      add(delivery);
     }
     carryOut();
-    return piece.done;
+    return delivery.done;
   }
 
   @Override
   public CompletionStage<Void> finish() {
-    Piece piece;
+    Delivery delivery;
     synchronized (this) {
-      piece = ending == null ? Piece.end(appended) : ending;
+      delivery = ending == null ? Delivery.end(appended) : ending;
       if (ending == null) {
-        add(piece);
+        add(delivery);
       }
     }
     carryOut();
-    return piece.done;
+    return delivery.done;
   }
 
   @Override
@@ -155,56 +152,56 @@ final class ReplicatedBlob implements BlobWriter {
     carryOut();
   }
 
-  private void add(Piece piece) {
+  private void add(Delivery delivery) {
     var failed = failure;
     if (failed != null) {
-      effects.add(() -> piece.done.completeExceptionally(failed));
+      effects.add(() -> delivery.done.completeExceptionally(failed));
       return;
     }
-    if (piece.last) {
-      ending = piece;
+    if (delivery.last) {
+      ending = delivery;
     }
     if (replay != null) {
-      replay.add(piece);
+      replay.add(delivery);
     }
-    unsettled.add(piece);
+    unsettled.add(delivery);
     for (var copy : copies) {
       if (!copy.dropped) {
-        queue(copy, piece);
+        queue(copy, delivery);
       }
     }
   }
 
-  private void queue(Copy copy, Piece piece) {
-    piece.copies++;
-    copy.waiting.add(piece);
+  private void queue(Copy copy, Delivery delivery) {
+    delivery.copies++;
+    copy.waiting.add(delivery);
     send(copy);
   }
 
   private void send(Copy copy) {
-    var piece = copy.waiting.peek();
-    if (piece != null && !copy.sending) {
+    var delivery = copy.waiting.peek();
+    if (delivery != null && !copy.sending) {
       copy.sending = true;
       effects.add(
           () ->
-              piece
+              delivery
                   .sendTo(copy.writer)
-                  .whenComplete((nothing, failed) -> answered(copy, piece, failed)));
+                  .whenComplete((nothing, failed) -> answered(copy, delivery, failed)));
     }
   }
 
-  private void answered(Copy copy, Piece piece, @Nullable Throwable failed) {
+  private void answered(Copy copy, Delivery delivery, @Nullable Throwable failed) {
     synchronized (this) {
       copy.sending = false;
       if (copy.abandoned) {
         effects.add(copy.writer::abandon);
       } else if (failed != null) {
-        failed(copy, piece, StageFailure.cause(failed));
+        failed(copy, delivery, StageFailure.cause(failed));
       } else if (!copy.dropped) {
         copy.waiting.poll();
-        piece.acks.add(copy.member);
-        if (replay == null || piece.last) {
-          piece.release();
+        delivery.acks.add(copy.member);
+        if (replay == null || delivery.last) {
+          delivery.release();
         }
         copy.patience.end();
         send(copy);
@@ -214,37 +211,42 @@ final class ReplicatedBlob implements BlobWriter {
     carryOut();
   }
 
-  /** Acknowledges the pieces that a quorum has confirmed, unless a replica is to catch up. */
+  /** Acknowledges the deliveries that a quorum has confirmed, unless a replica is to catch up. */
   private void settle() {
-    for (var pieces = unsettled.iterator(); pieces.hasNext(); ) {
-      var piece = pieces.next();
-      if (enough(piece.acks) && !awaitsStraggler(piece)) {
-        pieces.remove();
-        effects.add(() -> piece.done.complete(null));
+    for (var deliveries = unsettled.iterator(); deliveries.hasNext(); ) {
+      var delivery = deliveries.next();
+      if (enough(delivery.acks) && !awaitsStraggler(delivery)) {
+        deliveries.remove();
+        effects.add(() -> delivery.done.complete(null));
       }
     }
   }
 
   /**
-   * Begins to wait for the replicas that are too far behind a piece, or drops them. The last piece
-   * waits only for a node with a backlog, which would otherwise grow with each new blob.
+   * Begins to wait for the replicas that are too far behind a delivery, or drops them. The last
+   * delivery waits only for a node with a backlog, which would otherwise grow with each new blob,
+   * and for the further drives of a node.
    */
-  private boolean awaitsStraggler(Piece piece) {
+  private boolean awaitsStraggler(Delivery delivery) {
     boolean awaits = false;
     for (var copy : copies) {
       var oldest = copy.waiting.peek();
       boolean behind =
           oldest != null
-              && (piece.last
-                  ? copy.writer.backlogged()
-                  : piece.number - oldest.number >= BEHIND_MAX);
+              && (delivery.last
+                  ? copy.writer.backlogged() || hasSibling(copy)
+                  : delivery.number - oldest.number >= BEHIND_MAX);
       if (behind && copy.patience.await(() -> tooLate(copy))) {
         awaits = true;
-      } else if (behind && !piece.last) {
+      } else if (behind && !delivery.last) {
         dropSlow(copy);
       }
     }
     return awaits;
+  }
+
+  private boolean hasSibling(Copy copy) {
+    return copies.stream().anyMatch(one -> one != copy && Placement.same(one.member, copy.member));
   }
 
   private void tooLate(Copy copy) {
@@ -262,7 +264,7 @@ final class ReplicatedBlob implements BlobWriter {
     }
   }
 
-  private void failed(Copy copy, Piece piece, Throwable cause) {
+  private void failed(Copy copy, Delivery delivery, Throwable cause) {
     if (copy.dropped) {
       return;
     }
@@ -270,8 +272,12 @@ final class ReplicatedBlob implements BlobWriter {
         "blob {}: replica on node {} failed: {}", blobId, copy.member.nodeId(), Reason.of(cause));
     causes.add(cause);
     copy.stop();
-    if (!piece.last) {
-      // The last piece may have been carried out all the same, and a surplus replica does no harm.
+    if (delivery.number == 0 && ReplicaFailures.isWithoutRoom(cause) && hasSibling(copy)) {
+      quorum = quorum.withoutDrive();
+    }
+    if (!delivery.last) {
+      // The last delivery may have been carried out all the same, and a surplus replica does no
+      // harm.
       abandon(copy);
     }
     if (replay != null && !spares.isEmpty()) {
@@ -283,12 +289,12 @@ final class ReplicatedBlob implements BlobWriter {
     }
   }
 
-  private void replace(Member gone, List<Piece> pieces) {
+  private void replace(Member gone, List<Delivery> deliveries) {
     var others = copies.stream().filter(one -> !one.dropped).map(Copy::member).toList();
     var spare = Placement.standIn(spares, gone, others);
     spares.remove(spare);
     var copy = open(spare);
-    pieces.forEach(piece -> queue(copy, piece));
+    deliveries.forEach(delivery -> queue(copy, delivery));
   }
 
   private void drop(Copy copy) {
@@ -309,8 +315,8 @@ final class ReplicatedBlob implements BlobWriter {
     if (failure == null) {
       failure = reason;
     }
-    for (var piece : unsettled) {
-      effects.add(() -> piece.done.completeExceptionally(reason));
+    for (var delivery : unsettled) {
+      effects.add(() -> delivery.done.completeExceptionally(reason));
     }
     unsettled.clear();
     copies.forEach(this::drop);
@@ -323,8 +329,7 @@ final class ReplicatedBlob implements BlobWriter {
   }
 
   private boolean enough(List<Member> members) {
-    return members.size() >= plan.acks()
-        && members.stream().map(Member::zone).distinct().count() >= plan.ackZones();
+    return quorum.holds(members);
   }
 
   private void carryOut() {

@@ -1,6 +1,5 @@
 package coffer.node.storage.replica;
 
-import coffer.kms.stage.Timeouts;
 import coffer.node.peer.Member;
 import java.time.Duration;
 import java.util.Map;
@@ -14,19 +13,19 @@ import java.util.function.LongSupplier;
  * or hangs must not set the pace: it exhausts the patience, and then gets none for a while. Safe
  * for use by several threads.
  */
-final class Stragglers {
+public final class Stragglers {
   /** A blob waits this long for a replica in total, and further for half of its own time. */
-  static final Duration PATIENCE = Duration.ofMillis(500);
+  public static final Duration PATIENCE = Duration.ofMillis(500);
 
   /** Limit of a single wait. */
   static final Duration WAIT_MAX = Duration.ofSeconds(1);
 
   /** How long nobody waits for a node that has exhausted the patience. */
-  static final Duration IMPATIENCE = Duration.ofSeconds(10);
+  public static final Duration IMPATIENCE = Duration.ofSeconds(10);
 
-  /** A timer, as {@link Timeouts#unless}. */
+  /** A timer, as {@link coffer.kms.stage.Timeouts#unless}. */
   @FunctionalInterface
-  interface Timer {
+  public interface Timer {
     void unless(CompletableFuture<?> end, long nanos, Runnable otherwise);
   }
 
@@ -36,23 +35,18 @@ final class Stragglers {
   /** When nodes have last exhausted the patience, by their ids. */
   private final Map<String, Long> exhausted = new ConcurrentHashMap<>();
 
-  Stragglers(LongSupplier nanoTime, Timer timer) {
+  public Stragglers(LongSupplier nanoTime, Timer timer) {
     this.nanoTime = nanoTime;
     this.timer = timer;
   }
 
-  /** Uses the system clock. */
-  static Stragglers timed() {
-    return new Stragglers(System::nanoTime, Timeouts.SHARED::unless);
-  }
-
   /** Starts the account of a replica that is being written to this node. */
-  Patience with(Member node) {
+  public Patience with(Member node) {
     return new Patience(node.nodeId());
   }
 
   /** The waits of one blob for one replica. Not thread-safe. */
-  final class Patience {
+  public final class Patience {
     private final String nodeId;
     private final long begun = nanoTime.getAsLong();
     private CompletableFuture<Void> wait = CompletableFuture.completedFuture(null);
@@ -69,7 +63,7 @@ final class Stragglers {
      * @param tooLate runs on another thread, unless the wait {@linkplain #end ends} in time
      * @return false when the replica is not waited for
      */
-    boolean await(Runnable tooLate) {
+    public boolean await(Runnable tooLate) {
       if (!wait.isDone()) {
         return true;
       }
@@ -96,7 +90,7 @@ final class Stragglers {
     }
 
     /** Ends the wait, if there is one. */
-    void end() {
+    public void end() {
       if (wait.complete(null)) {
         waitedNanos += nanoTime.getAsLong() - waitBegun;
       }

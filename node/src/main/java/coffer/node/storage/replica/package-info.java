@@ -1,7 +1,6 @@
 /**
- * The replication of blobs to several nodes, and the chunk calls between these. Begin with {@link
- * coffer.node.storage.replica.ReplicatedBlobStore} and {@link
- * coffer.node.storage.replica.ReplicatedBlob}.
+ * The calls for pieces between nodes, and the writing of a blob as copies. Begin with {@link
+ * coffer.node.storage.replica.Replication} and {@link coffer.node.storage.replica.ChunkCalls}.
  */
 @NullMarked
 package coffer.node.storage.replica;

@@ -5,8 +5,11 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.tls.NodeName;
+import coffer.node.storage.BlobStore;
 import coffer.node.storage.MemoryLocalBlobs;
+import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.disk.DamageReports;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,7 +40,7 @@ public final class MemoryCluster {
     public final ChunkHandler handler;
     public final ChunkCalls calls;
     public final FileSupport files;
-    public final ReplicatedBlobStore blobs;
+    public final BlobStore blobs;
 
     private Node(String zone, int number, Clock clock) {
       member =
@@ -48,7 +51,7 @@ public final class MemoryCluster {
       handler = new ChunkHandler(disk, suspects, System::nanoTime, 64 << 20);
       calls = new ChunkCalls(new Calls(), System::nanoTime, 64 << 20);
       files = new FileSupport(MemoryCluster.this::supportsFiles, this);
-      blobs = new ReplicatedBlobStore(disk, calls, this, files, suspects);
+      blobs = new LayoutBlobStore(disk, calls, ClusterView.hashed(this), files, suspects);
     }
 
     @Override

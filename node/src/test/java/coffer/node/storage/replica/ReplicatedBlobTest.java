@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.placement.Placement.Plan;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -58,10 +57,8 @@ final class ReplicatedBlobTest {
     return new ReplicatedBlob(
         "blob",
         OptionalInt.of(chunks),
-        new Plan(NODES, List.of(), 2, 1),
-        NODES,
-        List.of(),
-        node -> new CopyWriter.Remote(calls, node, "blob", OptionalLong.empty()),
+        new CopyPlan(NODES, List.of(), new CopyQuorum(3, 2, 1)),
+        node -> new PieceWriter.Remote(calls, node, "blob", OptionalLong.empty()),
         stragglers);
   }
 

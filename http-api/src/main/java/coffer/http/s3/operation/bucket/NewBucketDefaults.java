@@ -60,6 +60,7 @@ public record NewBucketDefaults(
 
   /** Returns the initial configuration. */
   BucketConfiguration configuration(TagSet tags) {
+    BucketConfiguration.INITIAL.requireKnownRedundancy(tags.tags());
     return BucketConfiguration.initial(
         tags.tags(), unblocked ? Optional.empty() : Optional.of(PublicAccessBlock.ALL));
   }

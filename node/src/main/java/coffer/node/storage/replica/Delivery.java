@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A chunk of a {@link ReplicatedBlob}, or its end, for every replica. Guarded by the blob. */
-final class Piece {
+final class Delivery {
   final int number;
   final boolean last;
   final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -27,7 +27,7 @@ final class Piece {
   /**
    * @param reuse gets the array at {@link #release}
    */
-  Piece(int number, byte @Nullable [] bytes, int length, boolean last, Consumer<byte[]> reuse) {
+  Delivery(int number, byte @Nullable [] bytes, int length, boolean last, Consumer<byte[]> reuse) {
     this.number = number;
     this.bytes = bytes;
     this.length = length;
@@ -36,11 +36,11 @@ final class Piece {
   }
 
   /** The end of a blob of so many chunks, if its last chunk was not known to be that. */
-  static Piece end(int chunks) {
-    return new Piece(chunks, null, 0, true, bytes -> {});
+  static Delivery end(int chunks) {
+    return new Delivery(chunks, null, 0, true, bytes -> {});
   }
 
-  CompletionStage<Void> sendTo(CopyWriter copy) {
+  CompletionStage<Void> sendTo(PieceWriter copy) {
     return bytes == null ? copy.finish(number) : copy.write(number, bytes, length, last);
   }
 

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;
-import coffer.node.storage.ReadTarget;
+import coffer.node.storage.StoredRange;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.time.Clock;
@@ -21,8 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-final class ReplicatedBlobStoreTest {
-  private static final ReadTarget NEW_ARRAY = new ReadTarget(100, () -> new byte[0]);
+final class ReplicationTest {
   private static final Scope REGION = new Scope.Region();
   private static final int CHUNK = BlobStore.CHUNK_BYTES;
   private final MemoryCluster cluster = new MemoryCluster(3, 2, Clock.systemUTC());
@@ -141,40 +140,14 @@ final class ReplicatedBlobStoreTest {
   }
 
   @Test
-  void damagedReplicasAreSkippedAndReported() {
-    var blob = write(100, 7);
-    var reader = gateway.blobs.open(REGION, blob);
-    assertEquals(6, reader.copies());
-    var order = Placement.readOrder(REGION, blob, gateway.all(), gateway.member);
-    int found = 0;
-    for (int copy = 0; copy < 6; copy++) {
-      boolean has = holders(blob).contains(order.get(copy).nodeId());
-      if (has) {
-        assertArrayEquals(bytes(100, 7), get(reader.read(0, copy, NEW_ARRAY)));
-        found++;
-      } else {
-        assertEquals(Failure.INTERNAL, refused(reader.read(0, copy, NEW_ARRAY)));
-      }
-    }
-    assertEquals(3, found);
-    var holders = order.stream().filter(one -> holders(blob).contains(one.nodeId())).toList();
-    reader.damaged(order.indexOf(holders.get(0)));
-    reader.proved(order.indexOf(holders.get(1)));
-    assertEquals(
-        List.of(blob + " " + holders.get(1).nodeId()),
-        cluster.node(holders.get(0).nodeId()).suspected);
-  }
-
-  @Test
   void standaloneNodeMakesNoCalls() {
     var lone = new MemoryCluster(1, 1, Clock.systemUTC());
     var node = lone.nodes.getFirst();
     var blob = node.blobs.begin(REGION, OptionalLong.of(100));
     get(blob.append(bytes(100, 1), 100));
     get(blob.finish());
-    var reader = node.blobs.open(REGION, blob.blobId());
-    assertEquals(1, reader.copies());
-    assertArrayEquals(bytes(100, 1), get(reader.read(0, 0, NEW_ARRAY)));
+    var reader = node.blobs.open(REGION, blob.blobId(), 100);
+    assertArrayEquals(bytes(100, 1), get(reader.read(0, new StoredRange(0, 100))).bytes());
     assertEquals(List.of(), lone.paths);
   }
 

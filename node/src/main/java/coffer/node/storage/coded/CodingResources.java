@@ -1,0 +1,53 @@
+package coffer.node.storage.coded;
+
+import coffer.kms.stage.Timeouts;
+import coffer.node.storage.CiphertextBuffers;
+import coffer.node.storage.replica.Stragglers;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The threads, time and memory that all coded writes and reads of a node share.
+ *
+ * @param coder computes stripes, which takes too long for the threads of requests; the budgets
+ *     limit its queue
+ * @param writing the budget for the stripes of uploads
+ * @param decoding the budget for reads of several cells
+ * @param ahead the budget for chunks that were decoded before their download needs them
+ */
+record CodingResources(
+    Executor coder,
+    LongSupplier nanoTime,
+    Stragglers.Timer timer,
+    CiphertextBuffers buffers,
+    StripeMemory writing,
+    StripeMemory decoding,
+    StripeMemory ahead) {
+  private static final long IDLE_SECONDS = 30;
+
+  /** A thread for each core, which ends when idle, and parts of the heap. */
+  static CodingResources ofProcess() {
+    int cores = Runtime.getRuntime().availableProcessors();
+    var threads =
+        new ThreadPoolExecutor(
+            cores,
+            cores,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().name("coffer-coder-", 1).daemon().factory());
+    threads.allowCoreThreadTimeOut(true);
+    long heap = Runtime.getRuntime().maxMemory();
+    return new CodingResources(
+        threads,
+        System::nanoTime,
+        Timeouts.SHARED::unless,
+        CiphertextBuffers.ofHeap(),
+        new StripeMemory(heap / 4),
+        new StripeMemory(heap / 12),
+        new StripeMemory(heap / 10));
+  }
+}

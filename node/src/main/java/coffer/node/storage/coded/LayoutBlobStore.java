@@ -1,0 +1,185 @@
+package coffer.node.storage.coded;
+
+import coffer.kms.stage.Reason;
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.BlobReader;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.BlobWriter;
+import coffer.node.storage.disk.DamageReports;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.disk.StandaloneBlobStore;
+import coffer.node.storage.replica.ChunkCalls;
+import coffer.node.storage.replica.FileSupport;
+import coffer.node.storage.replica.PieceWriters;
+import coffer.node.storage.replica.Pieces;
+import coffer.store.Failure;
+import coffer.store.StoreException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The blob store of a cluster or a standalone node. New blobs go where the {@link ClusterMap} puts
+ * them, as shards or copies. A node without peers and without a layout uses its disk directly.
+ */
+public final class LayoutBlobStore implements BlobStore {
+  private static final Logger LOG = LoggerFactory.getLogger(LayoutBlobStore.class);
+
+  /** A blob is coded if each shard has this much, and so merits a file. */
+  private static final long SHARD_BYTES_MIN = 512L << 10;
+
+  /** While a layout has no code, blobs of this size remain codable for a later one. */
+  private static final long CODABLE_BYTES_MIN = 4 * SHARD_BYTES_MIN;
+
+  private final LocalBlobs local;
+  private final StandaloneBlobStore disk;
+  private final ChunkCalls calls;
+  private final ClusterView view;
+  private final FileSupport files;
+  private final DamageReports suspects;
+  private final CodedWrites writes;
+  private final PieceReader.Parts reads;
+
+  /**
+   * @param files the layouts of blobs that other nodes support
+   * @param suspects receives reports of missing or damaged pieces on this node
+   */
+  public LayoutBlobStore(
+      LocalBlobs local,
+      ChunkCalls calls,
+      ClusterView view,
+      FileSupport files,
+      DamageReports suspects) {
+    this(local, calls, view, files, suspects, CodingResources.ofProcess());
+  }
+
+  LayoutBlobStore(
+      LocalBlobs local,
+      ChunkCalls calls,
+      ClusterView view,
+      FileSupport files,
+      DamageReports suspects,
+      CodingResources resources) {
+    this.local = local;
+    this.calls = calls;
+    this.view = view;
+    this.files = files;
+    this.suspects = suspects;
+    disk = new StandaloneBlobStore(local);
+    writes = new CodedWrites(resources);
+    var pieces = new Pieces(local, calls, view);
+    reads = new PieceReader.Parts(local, pieces, view, this::report, new ReadTimes(), resources);
+  }
+
+  /** The store of a standalone node, with any number of drives. */
+  public static LayoutBlobStore standalone(
+      LocalBlobs local, ClusterView view, DamageReports suspects) {
+    return new LayoutBlobStore(local, ChunkCalls.none(), view, FileSupport.alone(view), suspects);
+  }
+
+  @Override
+  public BlobWriter begin(Scope scope, OptionalLong storedBytes) {
+    var map = view.map();
+    long least =
+        map.code(scope).map(code -> code.data() * SHARD_BYTES_MIN).orElse(CODABLE_BYTES_MIN);
+    return begin(map, scope, storedBytes, storedBytes.orElse(Long.MAX_VALUE) >= least);
+  }
+
+  private BlobWriter begin(ClusterMap map, Scope scope, OptionalLong storedBytes, boolean codable) {
+    if (isAlone(map, scope)) {
+      return disk.begin(scope, storedBytes);
+    }
+    // As for small objects, although other nodes may have room: the row has to be stored here too.
+    requireRoom(0);
+    // Only nodes that know all kinds of ids agree on a layout.
+    boolean laidOut = map.layout(scope).isPresent();
+    var blobId = local.newBlobId(storedBytes, laidOut || files.amongAll(map.members()));
+    if (laidOut && !codable) {
+      blobId = BlobId.parse(blobId).uncoded().hex();
+    }
+    var writers = new PieceWriters(local, calls, view.self(), /* restoring= */ false);
+    return writes.begin(writers, map, scope, blobId, storedBytes);
+  }
+
+  @Override
+  public BlobWriter beginUncoded(Scope scope, OptionalLong storedBytes) {
+    return begin(view.map(), scope, storedBytes, /* codable= */ false);
+  }
+
+  @Override
+  public BlobWriter restore(Scope scope, String blobId, long storedBytes) {
+    var map = view.map();
+    if (isAlone(map, scope)) {
+      return disk.restore(scope, blobId, storedBytes);
+    }
+    var writers = new PieceWriters(local, calls, view.self(), /* restoring= */ true);
+    return writes.begin(writers, map, scope, blobId, OptionalLong.of(storedBytes));
+  }
+
+  private boolean isAlone(ClusterMap map, Scope scope) {
+    return map.members().size() == 1
+        && isSelf(map.members().getFirst())
+        && map.layout(scope).isEmpty();
+  }
+
+  private boolean isSelf(Member member) {
+    return Placement.same(member, view.self());
+  }
+
+  @Override
+  public void requireRoom(long bytes) {
+    disk.requireRoom(bytes);
+  }
+
+  @Override
+  public BlobReader open(Scope scope, String blobId, long storedBytes) {
+    var map = view.map();
+    // Several drives may have pieces of an earlier layout.
+    if (isAlone(map, scope) && local.drives() == 1) {
+      return disk.open(scope, blobId, storedBytes);
+    }
+    if (map.members().stream().noneMatch(scope::contains)) {
+      throw new StoreException(Failure.UNAVAILABLE);
+    }
+    return new PieceReader(reads, scope, blobId, storedBytes);
+  }
+
+  private void report(PlacedPiece placed, Optional<Member> goodCopy) {
+    var good = goodCopy.orElseGet(view::self).nodeId();
+    if (isSelf(placed.node())) {
+      suspects.suspect(placed.piece().text(), good);
+    } else {
+      calls.verify(placed.node(), placed.piece().text(), good);
+    }
+  }
+
+  /** Nodes that are down collect the blobs as garbage later. */
+  @Override
+  public CompletionStage<Void> delete(Scope scope, List<String> blobIds) {
+    var all = disk.delete(scope, blobIds);
+    for (var member : scope.among(view.map().members())) {
+      if (!isSelf(member) && calls.usable(member)) {
+        var there =
+            calls
+                .delete(member, blobIds)
+                .exceptionallyCompose(
+                    failed -> {
+                      LOG.debug(
+                          "cannot delete blobs on node {}: {}", member.nodeId(), Reason.of(failed));
+                      return CompletableFuture.completedFuture(null);
+                    });
+        all = all.thenCombine(there, (here, done) -> here);
+      }
+    }
+    return all;
+  }
+}

@@ -1,0 +1,200 @@
+package coffer.node.storage.coded;
+
+import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.BlobReader;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.StorageFailures;
+import coffer.node.storage.StoredRange;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.erasure.Stripes;
+import coffer.node.storage.replica.Pieces;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+/**
+ * The reader of a blob from any of its pieces, which also triggers the repair of those that fail.
+ * Chunks that a {@link ChunkSearch} finds together wait here until they are asked for.
+ */
+final class PieceReader implements BlobReader {
+  /** How long a chunk waits for its download, which may have been cancelled. */
+  static final Duration AHEAD_MAX = Duration.ofSeconds(5);
+
+  private static final int CHUNK = BlobStore.CHUNK_BYTES;
+
+  private final Parts parts;
+  private final Whereabouts whereabouts;
+  private final Suspects suspects;
+  private final long blobBytes;
+  private final Map<Integer, Ahead> ahead = new ConcurrentHashMap<>();
+
+  /** What the readers of all blobs share. */
+  record Parts(
+      LocalBlobs local,
+      Pieces pieces,
+      ClusterView view,
+      Suspects.Reports reports,
+      ReadTimes times,
+      CodingResources resources) {}
+
+  /**
+   * @param reading empty if the search did not get this far
+   * @param gone completes when its memory is free
+   */
+  private record Ahead(CompletionStage<Optional<Reading>> reading, CompletableFuture<Void> gone) {}
+
+  PieceReader(Parts parts, Scope scope, String blobId, long blobBytes) {
+    this.parts = parts;
+    this.blobBytes = blobBytes;
+    whereabouts = new Whereabouts(parts.pieces, parts.view, scope, blobId, blobBytes);
+    suspects = new Suspects(parts.reports);
+  }
+
+  @Override
+  public CompletionStage<Reading> read(int chunk, StoredRange wanted) {
+    var waiting = ahead.remove(chunk);
+    if (waiting == null) {
+      return readOn(chunk, wanted);
+    }
+    waiting.gone.complete(null);
+    return waiting.reading.thenCompose(
+        found ->
+            found
+                .map(CompletableFuture::completedStage)
+                .orElseGet(() -> readAlone(wanted.within(chunk, chunk), Doubts.NONE)));
+  }
+
+  /** Reads a chunk, with those that come from the same cells if there is memory to keep them. */
+  private CompletionStage<Reading> readOn(int chunk, StoredRange wanted) {
+    var rest = wanted.within(chunk, wanted.lastChunk());
+    int last =
+        chunk == rest.lastChunk()
+            ? chunk
+            : whereabouts.way(rest, _ -> false, false).map(Way::lastChunk).orElse(chunk);
+    if (last == chunk || !reserve(last - chunk)) {
+      return readAlone(rest.within(chunk, chunk), Doubts.NONE);
+    }
+    var range = rest.within(chunk, last);
+    var search = search(range, Doubts.NONE);
+    for (int later = chunk + 1; later <= last; later++) {
+      keep(later, range, search);
+    }
+    return search.thenApply(found -> reading(found, range, chunk, Doubts.NONE));
+  }
+
+  private boolean reserve(int chunks) {
+    var memory = parts.resources.ahead();
+    for (int got = 0; got < chunks; got++) {
+      if (!memory.reserveNow(CHUNK)) {
+        IntStream.range(0, got).forEach(_ -> memory.release(CHUNK));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void keep(int chunk, StoredRange range, CompletionStage<ChunkSearch.Found> search) {
+    var kept =
+        new Ahead(
+            search.handle(
+                (found, failed) ->
+                    failed == null && chunk <= found.way().lastChunk()
+                        ? Optional.of(reading(found, range, chunk, Doubts.NONE))
+                        : Optional.empty()),
+            new CompletableFuture<>());
+    kept.gone.thenRun(() -> parts.resources.ahead().release(CHUNK));
+    ahead.put(chunk, kept);
+    Runnable expire =
+        () -> {
+          ahead.remove(chunk, kept);
+          kept.gone.complete(null);
+        };
+    kept.reading.thenRun(
+        () -> parts.resources.timer().unless(kept.gone, AHEAD_MAX.toNanos(), expire));
+  }
+
+  private CompletionStage<Reading> readAlone(StoredRange range, Doubts doubts) {
+    return search(range, doubts)
+        .thenApply(found -> reading(found, range, range.firstChunk(), doubts));
+  }
+
+  private CompletionStage<ChunkSearch.Found> search(StoredRange range, Doubts doubts) {
+    return new ChunkSearch(parts, whereabouts, suspects, range, doubts).start();
+  }
+
+  private Reading reading(ChunkSearch.Found found, StoredRange range, int chunk, Doubts doubts) {
+    var bytes = found.chunks().get(chunk - range.firstChunk());
+    var way = found.way();
+    return new Reading() {
+      @Override
+      public byte[] bytes() {
+        return bytes;
+      }
+
+      @Override
+      public void proved() {
+        if (!doubts.untried().isEmpty()) {
+          blame(doubts.untried().getFirst());
+        }
+        suspects.proved(way);
+      }
+
+      @Override
+      public CompletionStage<Reading> another() {
+        var sources = way.sources();
+        if (sources.size() == 1) {
+          blame(sources.getFirst());
+        }
+        return doubts
+            .after(sources)
+            .map(more -> readAlone(range.within(chunk, chunk), more))
+            .orElseGet(() -> CompletableFuture.failedStage(StorageFailures.lost()));
+      }
+    };
+  }
+
+  private void blame(PlacedPiece source) {
+    whereabouts.avoid(source);
+    suspects.damaged(source);
+  }
+
+  /** Only from the planned piece: any other needs a lookup, which takes a thread. */
+  @Override
+  public int readCached(long from, byte[] into, int length) {
+    var self = parts.view.self();
+    for (var placed : whereabouts.planned()) {
+      if (placed.isOn(self)) {
+        int read =
+            switch (placed.piece()) {
+              case PieceId.Copy copy ->
+                  parts.local.readCached(copy.text(), from, into, length) ? length : 0;
+              case PieceId.Shard shard -> readCached(shard, from, into, length);
+            };
+        if (read > 0) {
+          return read;
+        }
+      }
+    }
+    return 0;
+  }
+
+  /** Up to the end of the cell, if it is one of this shard. */
+  private int readCached(PieceId.Shard shard, long from, byte[] into, int length) {
+    long stripeBytes = (long) shard.code().data() * CHUNK;
+    int stripe = (int) (from / stripeBytes);
+    int cell = new Stripes(shard.code(), blobBytes).cellBytes(stripe);
+    int inStripe = (int) (from % stripeBytes);
+    if (inStripe / cell != shard.number()) {
+      return 0;
+    }
+    int read = Math.min(length, cell - inStripe % cell);
+    long inShard = (long) stripe * CHUNK + inStripe % cell;
+    return parts.local.readCached(shard.text(), inShard, into, read) ? read : 0;
+  }
+}

@@ -1,0 +1,32 @@
+package coffer.node.storage.coded;
+
+import coffer.node.peer.Member;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/**
+ * The nodes that have lately failed to take shards. They get none for a while, so that the retry of
+ * a failed upload goes to stand-ins or is written as copies. Safe for use by several threads.
+ */
+final class Setbacks {
+  /** Longer than clients wait before they retry. */
+  static final Duration PAUSE = Duration.ofSeconds(10);
+
+  private final LongSupplier nanoTime;
+  private final Map<String, Long> failedAt = new ConcurrentHashMap<>();
+
+  Setbacks(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  void record(Member node) {
+    failedAt.put(node.nodeId(), nanoTime.getAsLong());
+  }
+
+  boolean isPaused(Member node) {
+    var last = failedAt.get(node.nodeId());
+    return last != null && nanoTime.getAsLong() - last < PAUSE.toNanos();
+  }
+}

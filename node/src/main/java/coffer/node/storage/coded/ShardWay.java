@@ -1,0 +1,129 @@
+package coffer.node.storage.coded;
+
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.CiphertextBuffers;
+import coffer.node.storage.StoredRange;
+import coffer.node.storage.erasure.ReedSolomon;
+import coffer.node.storage.erasure.Stripes;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Chunks from the cells of one stripe. Where a cell serves several chunks, since it is short or a
+ * source of a decoding, the way gives all that are wanted of the stripe, so that it is read once.
+ *
+ * @param range within the stripe
+ * @param sources distinct shards
+ * @param missing the numbers of the data shards that are computed from them
+ */
+record ShardWay(
+    Stripes stripes, StoredRange range, List<PlacedPiece> sources, List<Integer> missing)
+    implements Way {
+
+  /**
+   * @param shards of this code, the nearest first
+   */
+  static Optional<ShardWay> of(Stripes stripes, List<PlacedPiece> shards, StoredRange wanted) {
+    var byNumber = new LinkedHashMap<Integer, PlacedPiece>();
+    shards.forEach(shard -> byNumber.putIfAbsent(shard.piece().number(), shard));
+    int data = stripes.code().data();
+    int first = wanted.firstChunk();
+    int stripe = stripes.stripeOf(first);
+    var rest = wanted.within(first, (stripe + 1) * data - 1);
+    var needed = needed(stripes, rest);
+    var missing = needed.stream().filter(number -> !byNumber.containsKey(number)).toList();
+    if (!missing.isEmpty() && byNumber.size() >= data) {
+      var sources =
+          byNumber.values().stream()
+              .sorted(Comparator.comparing(shard -> !needed.contains(shard.piece().number())))
+              .limit(data)
+              .toList();
+      return Optional.of(new ShardWay(stripes, rest, sources, missing));
+    }
+    boolean shared = missing.isEmpty() && stripes.cellBytes(stripe) < BlobStore.CHUNK_BYTES;
+    var range = shared ? rest : rest.within(first, first);
+    var numbers = needed(stripes, range);
+    return byNumber.keySet().containsAll(numbers)
+        ? Optional.of(
+            new ShardWay(stripes, range, numbers.stream().map(byNumber::get).toList(), List.of()))
+        : Optional.empty();
+  }
+
+  /** The numbers of the data shards that have the range. */
+  private static List<Integer> needed(Stripes stripes, StoredRange range) {
+    int stripe = stripes.stripeOf(range.firstChunk());
+    long start = (long) stripe * stripes.code().data() * BlobStore.CHUNK_BYTES;
+    int cell = stripes.cellBytes(stripe);
+    return IntStream.rangeClosed(
+            (int) ((range.from() - start) / cell), (int) ((range.to() - 1 - start) / cell))
+        .boxed()
+        .toList();
+  }
+
+  private int stripe() {
+    return stripes.stripeOf(range.firstChunk());
+  }
+
+  @Override
+  public List<Cell> cells() {
+    int length = stripes.cellBytes(stripe());
+    return sources.stream().map(source -> new Cell(source, stripe(), length)).toList();
+  }
+
+  @Override
+  public int lastChunk() {
+    return range.lastChunk();
+  }
+
+  @Override
+  public long extraBytes() {
+    return sources.size() == 1
+        ? 0
+        : (long) (stripes.code().data() + missing.size()) * stripes.cellBytes(stripe());
+  }
+
+  @Override
+  public boolean decodes() {
+    return !missing.isEmpty();
+  }
+
+  @Override
+  public List<byte[]> chunks(List<byte[]> read, CiphertextBuffers buffers) {
+    var numbers = sources.stream().mapToInt(source -> source.piece().number()).toArray();
+    var cells = new byte[stripes.code().width()][];
+    for (int at = 0; at < numbers.length; at++) {
+      cells[numbers[at]] = read.get(at);
+    }
+    if (decodes()) {
+      int length = stripes.cellBytes(stripe());
+      var targets = missing.stream().mapToInt(Integer::intValue).toArray();
+      var out = new byte[targets.length][];
+      for (int at = 0; at < targets.length; at++) {
+        out[at] = buffers.take(length);
+        cells[targets[at]] = out[at];
+      }
+      ReedSolomon.of(stripes.code(), numbers, targets)
+          .compute(read.toArray(byte[][]::new), out, length);
+    }
+    return IntStream.rangeClosed(range.firstChunk(), range.lastChunk())
+        .mapToObj(chunk -> chunk(chunk, cells, buffers))
+        .toList();
+  }
+
+  private byte[] chunk(int chunk, byte[][] cells, CiphertextBuffers buffers) {
+    var spans = stripes.spans(chunk);
+    if (spans.size() == 1 && spans.getFirst().length() == stripes.cellBytes(stripe())) {
+      return cells[spans.getFirst().shard()];
+    }
+    var bytes = buffers.take(stripes.chunkBytes(chunk));
+    for (var span : spans) {
+      if (range.overlaps((long) chunk * BlobStore.CHUNK_BYTES + span.inChunk(), span.length())) {
+        System.arraycopy(cells[span.shard()], span.inCell(), bytes, span.inChunk(), span.length());
+      }
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,164 @@
+package coffer.node.storage.coded;
+
+import coffer.node.peer.Member;
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Slot;
+import coffer.node.storage.StoredRange;
+import coffer.node.storage.replica.Pieces;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What one reader knows of a blob's pieces: at first their slots, and then what nodes have
+ * answered. Safe for use by several threads.
+ */
+final class Whereabouts {
+  private final Pieces pieces;
+  private final ClusterView view;
+  private final Scope scope;
+  private final String blobId;
+  private final long blobBytes;
+  private final List<PlacedPiece> planned;
+
+  // Guarded by this.
+  private final List<PlacedPiece> known;
+  private final Set<String> answered = new HashSet<>();
+  private final Set<PlacedPiece> avoided = new HashSet<>();
+  private final Map<String, CompletionStage<Void>> askedOnce = new HashMap<>();
+
+  Whereabouts(Pieces pieces, ClusterView view, Scope scope, String blobId, long blobBytes) {
+    this.pieces = pieces;
+    this.view = view;
+    this.scope = scope;
+    this.blobId = blobId;
+    this.blobBytes = blobBytes;
+    var map = view.map();
+    planned = placed(map, map.slots(scope, blobId));
+    known = new ArrayList<>(planned);
+    sort();
+  }
+
+  private static List<PlacedPiece> placed(ClusterMap map, List<Slot> slots) {
+    return slots.stream().flatMap(slot -> PlacedPiece.of(map, slot).stream()).toList();
+  }
+
+  private void sort() {
+    var self = view.self();
+    known.sort(
+        Comparator.comparing((PlacedPiece one) -> !one.isOn(self))
+            .thenComparing(one -> !one.node().zone().equals(self.zone())));
+  }
+
+  /** The pieces in their slots. */
+  List<PlacedPiece> planned() {
+    return planned;
+  }
+
+  /**
+   * The best way to the start of a range, if possible without pieces that have failed or are on
+   * nodes that seem to be away.
+   *
+   * @param confirmed whether to use only pieces that their nodes have listed
+   */
+  Optional<Way> way(StoredRange range, Predicate<PlacedPiece> excluded, boolean confirmed) {
+    var all = new ArrayList<PlacedPiece>();
+    var good = new ArrayList<PlacedPiece>();
+    synchronized (this) {
+      for (var one : known) {
+        if (!excluded.test(one) && (!confirmed || answered.contains(one.node().nodeId()))) {
+          all.add(one);
+          if (!avoided.contains(one) && pieces.usable(one.node())) {
+            good.add(one);
+          }
+        }
+      }
+    }
+    var self = view.self();
+    return Way.best(good, self, blobBytes, range).or(() -> Way.best(all, self, blobBytes, range));
+  }
+
+  /** Until its node lists it again. */
+  synchronized void forget(PlacedPiece missing) {
+    known.remove(missing);
+  }
+
+  /** For the rest of the download, unless there is no other way. */
+  synchronized void avoid(PlacedPiece failing) {
+    avoided.add(failing);
+  }
+
+  /** The nodes that should have the blob, as shards or as copies, and are likely to answer. */
+  List<Member> likelyNodes() {
+    return slots().map(PlacedPiece::node).distinct().filter(pieces::usable).toList();
+  }
+
+  private Stream<PlacedPiece> slots() {
+    var map = view.map();
+    return Stream.concat(planned.stream(), placed(map, map.copies(scope, blobId)).stream());
+  }
+
+  /** The slots of shards and of copies whose pieces are not known to be there. */
+  synchronized List<PlacedPiece> emptySlots() {
+    return slots().distinct().filter(slot -> !known.contains(slot)).toList();
+  }
+
+  /** Learns of a piece by reading it; fails unless it is there, or certainly gone. */
+  CompletionStage<Void> probe(PlacedPiece slot) {
+    return Turns.attempt(() -> pieces.readChecked(slot.node(), slot.piece().text(), 0))
+        .thenRun(() -> found(slot))
+        .exceptionallyCompose(
+            failed ->
+                Pieces.isGone(failed)
+                    ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.failedFuture(failed));
+  }
+
+  private synchronized void found(PlacedPiece piece) {
+    known.add(piece);
+    sort();
+  }
+
+  List<Member> allNodes() {
+    return scope.among(view.map().members());
+  }
+
+  /** As {@link #ask}, unless the node was asked so before. */
+  CompletionStage<Void> askOnce(Member node) {
+    var start = new CompletableFuture<Void>();
+    CompletionStage<Void> answer;
+    synchronized (this) {
+      answer = askedOnce.computeIfAbsent(node.nodeId(), _ -> start.thenCompose(_ -> ask(node)));
+    }
+    start.complete(null);
+    return answer;
+  }
+
+  /** Learns which pieces a node has now. */
+  CompletionStage<Void> ask(Member node) {
+    return Turns.attempt(() -> pieces.at(node, List.of(blobId)))
+        .thenAccept(held -> learn(node, held));
+  }
+
+  private synchronized void learn(Member node, List<HeldBlob> held) {
+    known.removeIf(one -> one.isOn(node));
+    for (var piece : held) {
+      known.add(new PlacedPiece(node, PieceId.parse(piece.blobId())));
+    }
+    answered.add(node.nodeId());
+    sort();
+  }
+}

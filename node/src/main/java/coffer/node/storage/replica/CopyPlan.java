@@ -1,0 +1,94 @@
+package coffer.node.storage.replica;
+
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Placement;
+import coffer.node.peer.placement.Scope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The nodes that get the copies of a new blob. The quorum follows from the members alone, so that
+ * no layout can weaken it.
+ *
+ * @param targets a node for each copy; one with several is listed several times
+ * @param spares possible stand-ins, the best first
+ */
+record CopyPlan(List<Member> targets, List<Member> spares, CopyQuorum quorum) {
+
+  /** By the layout, or by the hash if there is none or it is behind the members. */
+  static CopyPlan of(ClusterMap map, Scope scope, String blobId) {
+    var promised = Placement.plan(scope, blobId, map.members());
+    var hashed = map.out().isEmpty() ? promised : Placement.plan(scope, blobId, map.placing());
+    if (hashed.targets().size() < promised.acks() || hashed.ackZones() < promised.ackZones()) {
+      hashed = promised;
+    }
+    var least = hashed.targets();
+    var targets = laidOut(map, scope, blobId).filter(row -> spreads(row, least)).orElse(least);
+    var spares =
+        Stream.concat(least.stream(), hashed.spares().stream())
+            .filter(node -> targets.stream().noneMatch(target -> Placement.same(target, node)))
+            .toList();
+    return new CopyPlan(
+        targets, spares, new CopyQuorum(targets.size(), promised.acks(), promised.ackZones()));
+  }
+
+  /** Empty also if a slot is on a node that is leaving or gone. */
+  private static Optional<List<Member>> laidOut(ClusterMap map, Scope scope, String blobId) {
+    if (map.layout(scope).isEmpty()) {
+      return Optional.empty();
+    }
+    var slots = map.copies(scope, blobId);
+    var row =
+        slots.stream()
+            .flatMap(slot -> map.member(slot.nodeId()).stream())
+            .filter(node -> node.state() == Member.State.ACTIVE && scope.contains(node))
+            .toList();
+    return row.size() == slots.size() ? Optional.of(row) : Optional.empty();
+  }
+
+  /** Whether the row has as many nodes and zones as the other one. */
+  private static boolean spreads(List<Member> row, List<Member> other) {
+    int zones = (int) other.stream().map(Member::zone).distinct().count();
+    return new CopyQuorum(0, other.size(), zones).holds(row);
+  }
+
+  /**
+   * With stand-ins for the targets that are away. Without spares, those are left out if the rest
+   * make a quorum, and otherwise tried anyway.
+   */
+  CopyPlan among(Predicate<Member> usable) {
+    var left = new ArrayList<>(spares.stream().filter(usable).toList());
+    var chosen = new ArrayList<Member>();
+    var away = new ArrayList<Member>();
+    targets.forEach(target -> (usable.test(target) ? chosen : away).add(target));
+    for (var target : away) {
+      if (!left.isEmpty()) {
+        var standIn = Placement.standIn(left, target, chosen);
+        left.remove(standIn);
+        chosen.add(standIn);
+      } else if (!quorum.holds(chosen)) {
+        chosen.add(target);
+      }
+    }
+    return new CopyPlan(chosen, left, quorum);
+  }
+
+  /** Without the further copies on a node for which it has no drives. */
+  CopyPlan limited(Member node, int drives) {
+    var kept = new ArrayList<Member>();
+    var lowered = quorum;
+    int there = 0;
+    for (var target : targets) {
+      if (Placement.same(target, node) && ++there > Math.max(1, drives)) {
+        lowered = lowered.withoutDrive();
+      } else {
+        kept.add(target);
+      }
+    }
+    return new CopyPlan(kept, spares, lowered);
+  }
+}

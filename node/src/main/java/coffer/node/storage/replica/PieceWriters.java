@@ -1,0 +1,32 @@
+package coffer.node.storage.replica;
+
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Placement;
+import coffer.node.storage.disk.LocalBlobs;
+import java.util.OptionalLong;
+
+/**
+ * The writers of pieces on any node, this one or another.
+ *
+ * @param restoring whether the pieces may exist already; they then stay, whatever the writer does
+ */
+public record PieceWriters(LocalBlobs local, ChunkCalls calls, Member self, boolean restoring) {
+
+  /**
+   * @param storedBytes the length of the piece, if known
+   */
+  public PieceWriter open(Member node, PieceId piece, OptionalLong storedBytes) {
+    var id = piece.text();
+    if (!Placement.same(node, self)) {
+      return new PieceWriter.Remote(calls, node, id, storedBytes);
+    }
+    return new PieceWriter.Local(
+        restoring ? local.receive(id, storedBytes) : local.begin(id, storedBytes));
+  }
+
+  /** Whether the node is likely to answer in time. */
+  public boolean usable(Member node) {
+    return Placement.same(node, self) || calls.usable(node);
+  }
+}

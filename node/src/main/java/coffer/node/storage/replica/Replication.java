@@ -1,0 +1,47 @@
+package coffer.node.storage.replica;
+
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.BlobWriter;
+import coffer.store.Failure;
+import coffer.store.StoreException;
+import java.util.HashMap;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The writing of blobs as copies, on the nodes that a {@link CopyPlan} chooses. */
+public record Replication(PieceWriters writers, Stragglers stragglers) {
+  private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
+
+  /**
+   * Starts a blob.
+   *
+   * @throws StoreException ServiceUnavailable when the scope has no node
+   */
+  public BlobWriter begin(ClusterMap map, Scope scope, String blobId, OptionalLong storedBytes) {
+    var plan = CopyPlan.of(map, scope, blobId);
+    if (plan.targets().isEmpty()) {
+      LOG.error("no known node can store a blob of {}", scope.id());
+      throw new StoreException(Failure.UNAVAILABLE);
+    }
+    var chunks =
+        storedBytes.isPresent()
+            ? OptionalInt.of(
+                Math.toIntExact(Math.ceilDiv(storedBytes.getAsLong(), BlobStore.CHUNK_BYTES)))
+            : OptionalInt.empty();
+    var opened = new HashMap<String, Integer>();
+    Function<Member, PieceWriter> opener =
+        node -> {
+          int number = opened.merge(node.nodeId(), 1, Integer::sum) - 1;
+          return writers.open(node, new PieceId.Copy(blobId, number), storedBytes);
+        };
+    var now = plan.limited(writers.self(), writers.local().drives()).among(writers::usable);
+    return new ReplicatedBlob(blobId, chunks, now, opener, stragglers);
+  }
+}

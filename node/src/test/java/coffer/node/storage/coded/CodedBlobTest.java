@@ -1,0 +1,296 @@
+package coffer.node.storage.coded;
+
+import static coffer.node.storage.coded.CodedCluster.CHUNK;
+import static coffer.node.storage.coded.CodedCluster.REGION;
+import static coffer.node.storage.coded.CodedCluster.get;
+import static coffer.node.storage.coded.CodedCluster.refusal;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.kms.envelope.Segments;
+import coffer.node.peer.partition.HeldBlob;
+import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.storage.replica.Stragglers;
+import coffer.store.Failure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class CodedBlobTest {
+  private static final int SEGMENT = Segments.STORED_BYTES;
+  private static final long STRIPE = 5L * CHUNK;
+
+  private final CodedCluster cluster = new CodedCluster(3, 1, 3).coded("5+4");
+  private final CodedCluster.Node gateway = cluster.node(0);
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2+1", "4+2", "5+4"})
+  void blobsOfAllLengthsComeBack(String text) {
+    var code = Code.parse(text);
+    var nodes = new CodedCluster(1, code.width(), 1).coded(text);
+    long stripe = (long) code.data() * CHUNK;
+    long row = (long) code.data() * SEGMENT;
+    for (long boundary :
+        List.of(2L, row, (long) CHUNK, stripe - row, stripe, stripe + CHUNK, 2 * stripe)) {
+      for (long length = boundary - 1; length <= boundary + 1; length++) {
+        var id = nodes.node(0).disk.newBlobId(OptionalLong.empty(), true);
+        var known = nodes.node(0).blobs.restore(REGION, id, length);
+        for (var writer : List.of(known, nodes.node(0).blobs.begin(REGION, OptionalLong.empty()))) {
+          nodes.reused.clear();
+          var blob = get(nodes.upload(writer, length));
+          assertEquals(code.width(), nodes.shards(blob), length + " bytes");
+          assertEquals(Math.ceilDiv(length, CHUNK), nodes.reused.size());
+          get(nodes.download(nodes.node(1), blob, length));
+          nodes.node(0).disk.blobs.clear();
+          get(nodes.download(nodes.node(1), blob, length));
+          get(nodes.node(1).blobs.delete(REGION, List.of(blob)));
+          assertEquals(List.of(), nodes.pieces(blob));
+        }
+      }
+    }
+    nodes.assertIdle();
+  }
+
+  @Test
+  void sixteenMebibytesTakeLittleMoreThanTheCodeSays() {
+    var blob = cluster.write(16L * CHUNK);
+    long raw =
+        cluster.nodes.stream()
+            .flatMap(node -> get(node.disk.pieces(List.of(blob))).stream())
+            .mapToLong(HeldBlob::storedBytes)
+            .sum();
+    assertEquals(9 * (3L * CHUNK + 4 * SEGMENT), raw);
+    assertEquals(6 * 4, cluster.paths.size(), "a call for each cell on another node");
+  }
+
+  @Test
+  void smallBlobsAndThoseOfBucketsThatKeepCopiesAreNeverCodable() {
+    var small = cluster.write(5 * (512 << 10) - 1);
+    var kept =
+        get(cluster.upload(gateway.blobs.beginUncoded(REGION, OptionalLong.empty()), STRIPE));
+    for (var blob : List.of(small, kept)) {
+      assertTrue(blob.startsWith("04"), blob);
+      assertEquals(3, cluster.copies(blob));
+    }
+    assertTrue(cluster.write(100).startsWith("01"));
+    assertEquals(9, cluster.shards(cluster.write(5 * (512 << 10))));
+  }
+
+  @Test
+  void idsStayThoseOfEarlierReleasesWithoutALayout() {
+    var lone = new CodedCluster(1, 1, 1);
+    assertTrue(lone.write(CHUNK).startsWith("03"));
+    cluster.layout = Optional.empty();
+    assertTrue(cluster.write(CHUNK).startsWith("01"), "the others have not said what they know");
+  }
+
+  @Test
+  void nodeThatFailsWithinTheFirstStripeLeadsToCopies() {
+    for (long length : List.of(3L * CHUNK, STRIPE, 2 * STRIPE + 1)) {
+      for (boolean known : List.of(true, false)) {
+        for (int calls = 0; calls < 2; calls++) {
+          var nodes = new CodedCluster(3, 1, 3).coded("5+4");
+          var left = new AtomicInteger(calls);
+          nodes.beforeCall =
+              (node, path) -> node.down |= node == nodes.node(2) && left.getAndDecrement() == 0;
+          var announced = known ? OptionalLong.of(length) : OptionalLong.empty();
+          var blob = get(nodes.upload(nodes.node(0).blobs.begin(REGION, announced), length));
+          assertEquals(2, nodes.copies(blob));
+          assertTrue(PieceId.isCodable(blob));
+          assertTrue(nodes.shards(blob) <= calls, "only on the node that is down");
+          get(nodes.download(nodes.node(1), blob, length));
+          nodes.assertIdle();
+        }
+      }
+    }
+  }
+
+  @Test
+  void failureAtAnyCallEitherKeepsThePromiseOrLetsTheRetrySucceed() {
+    long length = 2 * STRIPE + CHUNK;
+    int refused = 0;
+    for (int calls = 0; calls < 9; calls++) {
+      var nodes = new CodedCluster(3, 1, 3).coded("5+4");
+      var left = new AtomicInteger(calls);
+      nodes.beforeCall =
+          (node, path) -> node.down |= node == nodes.node(2) && left.getAndDecrement() == 0;
+      var upload = nodes.upload(nodes.node(0), length);
+      if (upload.isCompletedExceptionally()) {
+        refused++;
+        assertEquals(Failure.UNAVAILABLE, refusal(upload).failure());
+        assertEquals(Map.of(), nodes.node(1).disk.blobs);
+        nodes.paths.clear();
+        upload = nodes.upload(nodes.node(0), length);
+        assertTrue(nodes.paths.stream().noneMatch(path -> path.contains("0504")), "no shards");
+      }
+      var blob = get(upload);
+      nodes.assertIdle();
+      nodes.beforeCall = (node, path) -> {};
+      nodes.node(2).down = false;
+      nodes.node(1).down = true;
+      get(nodes.download(nodes.node(0), blob, length));
+    }
+    assertTrue(refused > 0 && refused < 9, refused + " were refused");
+  }
+
+  @Test
+  void codingResumesAfterThePause() {
+    cluster.node(2).down = true;
+    assertEquals(2, cluster.copies(cluster.write(STRIPE)));
+    cluster.node(2).down = false;
+    assertEquals(3, cluster.copies(cluster.write(STRIPE)));
+    cluster.pass(Setbacks.PAUSE);
+    assertEquals(9, cluster.shards(cluster.write(STRIPE)));
+  }
+
+  @Test
+  void oneDriveMayBeMissingButNotTwo() {
+    cluster.node(1).refuses = path -> path.contains("050401/");
+    assertEquals(8, cluster.shards(cluster.write(2 * STRIPE)));
+    gateway.disk.drives = 2;
+    assertEquals(3, cluster.copies(cluster.write(2 * STRIPE)));
+    cluster.assertIdle();
+  }
+
+  @Test
+  void nodeThatHangsDelaysOneUploadBriefly() {
+    cluster.node(2).hangs = path -> path.contains("0504");
+    var upload = cluster.upload(gateway, 2 * STRIPE);
+    assertFalse(upload.isDone());
+    cluster.pass(ShardLanes.FIRST_STRIPE_MAX);
+    assertEquals(3, cluster.copies(get(upload)));
+    assertEquals(3, cluster.copies(cluster.write(STRIPE)));
+    cluster.node(2).resume();
+    assertEquals(0, cluster.shards(get(upload)));
+    get(cluster.download(cluster.node(1), get(upload), 2 * STRIPE));
+    cluster.assertIdle();
+  }
+
+  @Test
+  void blobIsNotDurableBeforeTheQuorumHasFlushed() {
+    cluster.node(2).hangs = path -> path.contains("sums=") && !path.contains("050402/");
+    var upload = cluster.upload(gateway, 2 * STRIPE);
+    cluster.pass(Duration.ofMinutes(1));
+    assertFalse(upload.isDone(), "seven shards do not survive a zone");
+    cluster.node(2).resume();
+    assertEquals(9, cluster.shards(get(upload)));
+  }
+
+  @Test
+  void lastShardIsAwaitedWithPatience() {
+    cluster.node(2).hangs = path -> path.contains("050408/");
+    var upload = cluster.upload(gateway, STRIPE);
+    assertFalse(upload.isDone());
+    cluster.pass(Stragglers.PATIENCE);
+    assertEquals(8, cluster.shards(get(upload)));
+    cluster.node(2).resume();
+    assertEquals(9, cluster.shards(get(upload)), "it is kept although it came late");
+    cluster.node(1).down = true;
+    get(cluster.download(gateway, get(upload), STRIPE));
+  }
+
+  @Test
+  void laggingShardCatchesUpOrIsDropped() {
+    cluster.node(1).hangs = path -> path.contains("050401/");
+    var awaited = cluster.upload(gateway, 5 * STRIPE);
+    assertFalse(awaited.isDone());
+    cluster.node(1).resume();
+    assertEquals(9, cluster.shards(get(awaited)));
+
+    cluster.node(1).hangs = path -> path.contains("050401/");
+    var upload = cluster.upload(gateway, 5 * STRIPE);
+    cluster.pass(Stragglers.PATIENCE);
+    cluster.node(1).resume();
+    assertEquals(8, cluster.shards(get(upload)));
+    get(cluster.download(gateway, get(upload), 5 * STRIPE));
+    cluster.assertIdle();
+  }
+
+  @Test
+  void writerAcceptsNoMoreThanAStripeWhileTheQuorumWaits() {
+    cluster.node(2).hangs = path -> path.matches("write/.*/2");
+    var writer = gateway.blobs.begin(REGION, OptionalLong.of(8 * STRIPE));
+    int accepted = 0;
+    while (cluster.append(writer, accepted, 8 * STRIPE).isDone()) {
+      accepted++;
+    }
+    assertEquals(3 * 5 + 4, accepted);
+    writer.abandon();
+    cluster.node(2).resume();
+    assertEquals(List.of(), cluster.pieces(writer.blobId()));
+    cluster.assertIdle();
+  }
+
+  @Test
+  void copiesAreWrittenWhileMemoryIsShort() {
+    var nodes = new CodedCluster(3, 1, 3, 10L * CHUNK).coded("5+4");
+    var stalled = nodes.node(0).blobs.begin(REGION, OptionalLong.empty());
+    assertEquals(3, nodes.copies(nodes.write(STRIPE)));
+    stalled.abandon();
+    assertEquals(9, nodes.shards(nodes.write(STRIPE)));
+  }
+
+  @Test
+  void abandonDeletesFinishedShardsAndTheCopiesOfAFallback() {
+    for (boolean down : List.of(false, true)) {
+      cluster.node(2).down = down;
+      var writer = gateway.blobs.begin(REGION, OptionalLong.of(STRIPE));
+      var blob = get(cluster.upload(writer, STRIPE));
+      writer.abandon();
+      assertEquals(List.of(), cluster.pieces(blob));
+    }
+  }
+
+  @Test
+  void abandonedBlobDoesNotBecomeCopies() {
+    var writer = gateway.blobs.begin(REGION, OptionalLong.of(STRIPE));
+    get(cluster.append(writer, 0, STRIPE));
+    writer.abandon();
+    assertEquals(Failure.UNAVAILABLE, refusal(cluster.append(writer, 1, STRIPE)).failure());
+    assertEquals(Failure.UNAVAILABLE, refusal(writer.finish()).failure());
+    cluster.assertIdle();
+  }
+
+  @Test
+  void wrongLengthsAreRefused() {
+    var tooShort = gateway.blobs.begin(REGION, OptionalLong.of(STRIPE));
+    assertEquals(Failure.INTERNAL, refusal(cluster.upload(tooShort, 4L * CHUNK)).failure());
+    var cut = gateway.blobs.begin(REGION, OptionalLong.of(STRIPE));
+    assertEquals(Failure.INTERNAL, refusal(cluster.upload(cut, CHUNK + 1)).failure());
+    cluster.assertIdle();
+  }
+
+  @Test
+  void failedRestoreKeepsThePiecesThatWereThere() {
+    var blob = cluster.write(2 * STRIPE);
+    assertEquals(
+        blob, get(cluster.upload(gateway.blobs.restore(REGION, blob, 2 * STRIPE), 2 * STRIPE)));
+    var again = gateway.blobs.restore(REGION, blob, 2 * STRIPE);
+    for (int chunk = 0; chunk < 6; chunk++) {
+      get(cluster.append(again, chunk, 2 * STRIPE));
+    }
+    again.abandon();
+    assertEquals(9, cluster.shards(blob));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 6, 0, 3", "5, 5, 0, 3", "4, 0, 3, 3", "2, 0, 2, 2", "1, 0, 1, 1"})
+  void standaloneNodeUsesTheDrivesThatItHas(int drives, int shards, int copies, int small) {
+    var lone = new CodedCluster(1, 1, drives).coded("4+2");
+    var blob = lone.write(STRIPE);
+    assertEquals(shards, lone.shards(blob));
+    assertEquals(copies, lone.copies(blob));
+    assertEquals(small, lone.copies(lone.write(100)));
+    get(lone.download(lone.node(0), blob, STRIPE));
+    assertEquals(List.of(), lone.paths);
+  }
+}
