@@ -21,6 +21,7 @@ import coffer.node.cluster.health.StandaloneHealth;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.config.mirror.Mirrors;
 import coffer.node.object.StoredObjects;
 import coffer.node.object.StoredStreams;
 import coffer.node.object.StoredUploads;
@@ -85,10 +86,11 @@ final class ClientServices {
       DataFolder folder,
       RootKey rootKey,
       Credentials rootCredentials,
-      boolean newBucketsUnblocked) {
+      boolean newBucketsUnblocked,
+      Optional<Mirrors> mirrors) {
     settings.clients().certificate().ifPresent(this::watch);
     var quarantine = base.others().map(ClusterServices::quarantine).orElseGet(this::ownQuarantine);
-    var health = health(folder, quarantine);
+    var health = health(folder, quarantine, mirrors);
     var keys =
         new KeyServices(
             settings,
@@ -186,7 +188,7 @@ final class ClientServices {
     stopWith.accept("watch of the TLS certificate", tasks);
   }
 
-  private NodeHealth health(DataFolder folder, Quarantine quarantine) {
+  private NodeHealth health(DataFolder folder, Quarantine quarantine, Optional<Mirrors> mirrors) {
     if (base.others().isPresent()) {
       return base.others().get().health();
     }
@@ -198,6 +200,7 @@ final class ClientServices {
             base.index(),
             base.disk(),
             new StandaloneHealth.Repair(repair.copies(), repair::healing),
+            mirrors,
             quarantine,
             pacing,
             base.time());

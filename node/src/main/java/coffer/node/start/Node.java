@@ -175,7 +175,8 @@ public final class Node implements AutoCloseable {
                 folder,
                 rootKey,
                 credentials,
-                settings.newBucketsUnblocked().orElse(!folder.blocksPublicAccess()));
+                settings.newBucketsUnblocked().orElse(!folder.blocksPublicAccess()),
+                mirrors);
     base.others().ifPresent(others -> others.listensAt(port));
     stopWith("backups", NodeBackups.start(settings, folder, base, rootKey, kept));
     base.others().ifPresent(others -> stopWith("leadership", others::transferLeadership));

@@ -16,6 +16,7 @@ import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.mirror.Mirrors;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Scope;
@@ -69,6 +70,7 @@ public final class StandaloneHealth implements NodeHealth {
   private final OwnPace pace;
   private final Pacing pacing;
   private final Supplier<Optional<Healing>> healing;
+  private final Optional<Mirrors> mirrors;
   private final RepairEstimate estimate = new RepairEstimate();
   private final AtomicBoolean wasRepairing = new AtomicBoolean();
 
@@ -90,10 +92,12 @@ public final class StandaloneHealth implements NodeHealth {
       IndexNode index,
       LocalBlobs disk,
       Repair repair,
+      Optional<Mirrors> mirrors,
       Quarantine quarantine,
       Pacing pacing,
       NodeClock time) {
     this.store = store;
+    this.mirrors = mirrors;
     this.settings = settings;
     this.index = index;
     this.time = time;
@@ -163,7 +167,9 @@ public final class StandaloneHealth implements NodeHealth {
 
   private ClusterStatus statusNow() {
     var map = index.view().map();
-    return ClusterStatus.of(store, new Reports(named.of(map), Map.of(ID, own(map)), Set.of()));
+    var status =
+        ClusterStatus.of(store, new Reports(named.of(map), Map.of(ID, own(map)), Set.of()));
+    return mirrors.map(Mirrors::status).map(status::with).orElse(status);
   }
 
   private NodeStatus own(ClusterMap map) {

@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.config.mirror.MirrorStatus;
 import coffer.node.peer.Member;
 import coffer.node.runtime.clock.ClockReading;
 import java.util.Comparator;
@@ -119,6 +120,21 @@ public record ClusterStatus(
             Stream.concat(conditions.stream(), known.conditions(id -> names.getOrDefault(id, id))));
     return new ClusterStatus(
         cluster, areHarmless(all), underReplicated, nodes, groups, all, blobs, featureLevel, known);
+  }
+
+  /** This status with the conditions of a standalone node's mirrors. */
+  public ClusterStatus with(MirrorStatus mirrors) {
+    var all = worstFirst(Stream.concat(conditions.stream(), MirrorConditions.of(mirrors)));
+    return new ClusterStatus(
+        cluster,
+        areHarmless(all),
+        underReplicated,
+        nodes,
+        groups,
+        all,
+        blobs,
+        featureLevel,
+        layout);
   }
 
   private static List<Condition> worstFirst(Stream<Condition> conditions) {

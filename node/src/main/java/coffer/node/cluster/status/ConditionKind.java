@@ -40,6 +40,14 @@ public enum ConditionKind {
       Severity.WARNING,
       "\"coffer drive list --data DIR\" on that node shows the cause. Mount the drive again, or"
           + " give it up with \"coffer drive replace\" or \"coffer drive remove\"."),
+  RUNNING_FROM_MIRROR(
+      Severity.WARNING,
+      "Mount the data folder's drive again, or mount a new one and run \"coffer drive replace\". It"
+          + " then gets its content back."),
+  MIRRORS_MISSING(
+      Severity.WARNING,
+      "Bring back, replace or add drives. Mirrors are built automatically; the node's log says why"
+          + " one has failed."),
   DRAIN_STUCK(
       Severity.WARNING,
       "\"coffer drive list --data DIR\" on that node shows the cause. Add a drive, or cancel the"
@@ -98,6 +106,7 @@ public enum ConditionKind {
   DRIVES_FULL(
       Severity.INFO, "New data goes to the other drives. Add a drive before they are full."),
   DRIVES_DRAINING(Severity.INFO, "Wait: \"coffer drive list --data DIR\" shows what is left."),
+  DATA_FOLDER_RESTORED(Severity.INFO, "The next start uses the data folder again."),
   SCRUB_BEHIND(
       Severity.INFO,
       "Raise scrub.cap or scrub.period; \"coffer pace --data DIR\" shows and changes them. If the"
