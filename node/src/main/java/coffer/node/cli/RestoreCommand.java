@@ -10,6 +10,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import coffer.node.config.mirror.Home;
 import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,8 +94,11 @@ final class RestoreCommand implements Runnable {
       throw new StartException(
           "--keys-only and --zone make a new folder, and --bucket needs a running node");
     }
-    if (!drives.isEmpty()
-        && (keysOnly || Restore.isServed(settings().data()) || request.isPresent())) {
+    var home = Home.find(settings()).data();
+    // The drives also lead to a node that runs from a mirror.
+    boolean running =
+        home.equals(settings().data()) && (Restore.isServed(home) || request.isPresent());
+    if (!drives.isEmpty() && (keysOnly || running)) {
       throw new StartException(
           keysOnly
               ? "--keys-only writes to no drive: give --drive to coffer serve"
@@ -106,12 +110,7 @@ final class RestoreCommand implements Runnable {
       if (request.isPresent()) {
         var result =
             BucketRestore.run(
-                settings().data(),
-                named,
-                chosen,
-                request.get(),
-                OffsetClock.system(),
-                RestoreCommand::tell);
+                home, named, chosen, request.get(), OffsetClock.system(), RestoreCommand::tell);
         BucketRestoreOptions.summary(chosen, request.get(), result).forEach(RestoreCommand::tell);
         tellRedundancy(result.incomplete());
         requireComplete(result.leftOut(), result.refused());
@@ -122,7 +121,7 @@ final class RestoreCommand implements Runnable {
         tell("made " + settings().data() + " with the keys of backup " + chosen);
         return;
       }
-      var restored = restore(named, chosen);
+      var restored = restore(home, named, chosen);
       System.out.println(
           "coffer: restored backup %s: %s, %s, %s"
               .formatted(
@@ -165,8 +164,7 @@ final class RestoreCommand implements Runnable {
     return ids.getLast();
   }
 
-  private Restore.Result restore(BackupPlace named, String chosen) throws IOException {
-    var folder = settings().data();
+  private Restore.Result restore(Path folder, BackupPlace named, String chosen) throws IOException {
     if (Restore.isServed(folder)) {
       return Restore.run(
           folder, named, chosen, skipDamaged, OffsetClock.system(), RestoreCommand::tell);

@@ -9,6 +9,8 @@ import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
+import java.util.Comparator;
+import java.util.List;
 
 /** The start of a standalone node's {@link Mirrors}. */
 final class NodeMirrors {
@@ -24,12 +26,19 @@ final class NodeMirrors {
                     .map(replica -> new MirroredGroup(replica.log(), replica.rows()))
                     .toList(),
                 index.backup().unbound(),
-                () -> drives.status().stream().map(NodeMirrors::drive).toList(),
+                () -> inOrderOfChoice(drives),
                 () -> wanted(index, drives),
                 restart));
     drives.onChange(mirrors::wake);
     mirrors.wake();
     return mirrors;
+  }
+
+  private static List<MirrorDrive> inOrderOfChoice(Drives drives) {
+    return drives.status().stream()
+        .sorted(Comparator.comparing(drive -> drive.state() == DriveStatus.State.FULL))
+        .map(NodeMirrors::drive)
+        .toList();
   }
 
   /** A drain of the data folder moves only its blobs. */

@@ -115,7 +115,13 @@ public final class Home implements AutoCloseable {
    * Locks nothing. Blocks.
    */
   public static NodeSettings find(NodeSettings settings) {
-    var found = RosterSearch.run(settings, Patience.USUAL);
+    RosterSearch.Result found;
+    try {
+      found = RosterSearch.run(settings, Patience.USUAL);
+    } catch (StartException unclear) {
+      // Such as for a user who may not read the drives; the command says what it misses.
+      return settings;
+    }
     if (found.drives().isEmpty() || found.isMember()) {
       return settings;
     }

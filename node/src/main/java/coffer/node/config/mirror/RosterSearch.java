@@ -161,8 +161,10 @@ final class RosterSearch {
     for (var drive : unreadable.entrySet()) {
       if (drive.getKey().equals(data)) {
         throw new StartException(
-            "cannot tell whether the data folder %s is outdated (%s). Give the node's other drives with --drive; if it has none left, delete %s"
-                .formatted(data, drive.getValue(), MirrorPaths.roster(data)));
+            ("cannot tell whether the data folder %s is outdated: %s. Let this user read it, and"
+                    + " give all drives with --drive. Delete its file roster only if that is"
+                    + " damaged, and no other drive is left")
+                .formatted(data, drive.getValue()));
       }
       if (!hasIdentity) {
         throw new StartException(
