@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.node.peer.placement.PieceId;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.UUID;
@@ -11,14 +12,22 @@ import java.util.UUID;
  *
  * @param millis when the restore began, since 1970
  * @param salt random, for one restore
+ * @param copies whether the blobs are never to be coded
  */
-public record NewIds(long millis, String salt) {
-  /** Of the same lane, and of this time. */
+public record NewIds(long millis, String salt, boolean copies) {
+
+  /** The same for a bucket that keeps copies, or for one that does not. */
+  public NewIds keepingCopies(boolean keeping) {
+    return new NewIds(millis, salt, keeping);
+  }
+
+  /** Of this time, and of the same lane unless that would be coded in spite of the bucket. */
   public String blob(String old) {
     var time = HexFormat.of().toHexDigits(millis).substring(4);
     var random = group(old);
     // Without the digits that a UUID has fixed.
-    return old.substring(0, 2) + time + random.substring(0, 6) + random.substring(20);
+    var lane = copies && PieceId.isCodable(old) ? "04" : old.substring(0, 2);
+    return lane + time + random.substring(0, 6) + random.substring(20);
   }
 
   String group(String old) {

@@ -49,7 +49,6 @@ public final class BucketRestore {
   private final SavedBucket saved;
   private final From from;
   private final UnusedIds unused;
-  private final NewIds ids;
   private final Consumer<String> report;
 
   /** Whether the cluster has a key, by its ARN. */
@@ -125,7 +124,6 @@ public final class BucketRestore {
     this.region = region;
     this.saved = saved;
     this.unused = unused;
-    ids = unused.ids();
     planned = scratch.table();
     wanted = new BlobIds(scratch);
     this.report = report;
@@ -208,7 +206,8 @@ public final class BucketRestore {
   private Result restore(Description about, BlobRestore blobs, HeldGarbage held)
       throws IOException {
     var found = open(about, false);
-    saved.forEachPage(request.prefix, page -> plan(page, found));
+    var ids = unused.ids().keepingCopies(found.copies());
+    saved.forEachPage(request.prefix, page -> plan(page, found, ids));
     if (seen == 0 && !request.prefix.isEmpty()) {
       throw new IOException(
           "backup " + manifest.id() + " has no key with this prefix in " + request.bucket);
@@ -253,7 +252,7 @@ public final class BucketRestore {
     var zone = BucketNames.zone(request.as).map(named -> about.alone() ? about.zone() : named);
     var call =
         new NodeCall.OpenBucket(
-            from, request.bucket, request.as, zone.orElse(null), ids.millis(), create);
+            from, request.bucket, request.as, zone.orElse(null), unused.ids().millis(), create);
     return NodeCall.JSON.readValue(node.call(call, saved.row()), FoundBucket.class);
   }
 
@@ -261,7 +260,7 @@ public final class BucketRestore {
     return new Target(request.as, String.valueOf(bucket.id()), bucket.group(), request.overwrite);
   }
 
-  private void plan(List<SavedVersion> page, FoundBucket bucket) throws IOException {
+  private void plan(List<SavedVersion> page, FoundBucket bucket, NewIds ids) throws IOException {
     var placements =
         bucket.id() == null
             ? Collections.nCopies(page.size(), RestorePlacement.CURRENT)

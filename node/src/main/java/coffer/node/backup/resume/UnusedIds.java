@@ -40,7 +40,9 @@ public final class UnusedIds implements AutoCloseable {
     }
     ids =
         new NewIds(
-            content.rewind().getLong(), new UUID(content.getLong(), content.getLong()).toString());
+            content.rewind().getLong(),
+            new UUID(content.getLong(), content.getLong()).toString(),
+            false);
   }
 
   /**

@@ -148,8 +148,10 @@ public sealed interface NodeCall {
    *
    * @param id null while there is none
    * @param expiring whether it has lifecycle rules
+   * @param copies whether its blobs get ids that keep them from being coded
    */
-  record FoundBucket(@Nullable String id, String group, boolean created, boolean expiring) {}
+  record FoundBucket(
+      @Nullable String id, String group, boolean created, boolean expiring, boolean copies) {}
 
   /**
    * Writes chunks, which follow the call one after the other. Those of one blob come in order, and

@@ -5,6 +5,7 @@ import coffer.node.backup.service.NodeCall.FoundBucket;
 import coffer.node.backup.service.NodeCall.OpenBucket;
 import coffer.node.index.IndexNode;
 import coffer.node.index.KeyRestore;
+import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketNames;
@@ -39,7 +40,8 @@ record RestoredBuckets(IndexNode index) {
       BackupCalls.done(buckets.requireSupport(made), "a node does not answer");
       present = BackupCalls.done(buckets.createBucket(made), "the bucket was not created");
       if (present.isEmpty()) {
-        return new FoundBucket(made.id(), Scope.of(made).id(), true, made.lifecycle().isPresent());
+        return new FoundBucket(
+            made.id(), Scope.of(made).id(), true, made.lifecycle().isPresent(), keepsCopies(made));
       }
     }
     if (present.filter(bucket -> !bucket.account().equals(saved.account())).isPresent()) {
@@ -51,7 +53,12 @@ record RestoredBuckets(IndexNode index) {
         present.map(Bucket::id).orElse(null),
         Scope.of(bucket).id(),
         false,
-        bucket.lifecycle().isPresent());
+        bucket.lifecycle().isPresent(),
+        keepsCopies(bucket));
+  }
+
+  private boolean keepsCopies(Bucket bucket) {
+    return bucket.configuration().keepsCopies() && index.level().reached(FeatureLevel.PARTITIONS);
   }
 
   /**
