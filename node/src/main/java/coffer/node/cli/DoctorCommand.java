@@ -21,7 +21,7 @@ final class DoctorCommand implements Runnable {
 
   @Override
   public void run() {
-    var findings = Doctor.examine(folder.settings());
+    var findings = Doctor.examine(folder.configured());
     findings.stream().map(Finding::toString).forEach(System.out::println);
     long problems = findings.stream().filter(one -> one.level() == Level.PROBLEM).count();
     if (problems > 0) {

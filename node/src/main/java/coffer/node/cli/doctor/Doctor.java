@@ -2,6 +2,8 @@ package coffer.node.cli.doctor;
 
 import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.mirror.Home;
+import coffer.node.storage.drive.KnownDrives;
 import coffer.node.runtime.machine.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,12 +12,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All checks of a machine, of a node's data folder, which need not exist yet, and of its store. */
+/** All checks of a machine, of a node's data folder, which need not exist yet, of its drives and of its store. */
 public final class Doctor {
   private Doctor() {}
 
   /** Runs the checks; takes a few seconds. */
-  public static List<Finding> examine(NodeSettings settings) {
+  public static List<Finding> examine(NodeSettings configured) {
+    var settings = Home.find(configured);
     var findings = new ArrayList<>(MachineChecks.of(MachineFacts.read()));
     findings.add(Finding.ok("sizes", "for " + Machine.here().describe(settings.indexCache())));
     settings
@@ -34,11 +37,25 @@ public final class Doctor {
     } catch (IOException failed) {
       findings.add(Finding.problem("data folder", "cannot be used: " + Reason.of(failed)));
     }
+    if (!settings.data().equals(configured.data())) {
+      findings.add(
+          Finding.warning(
+              "data folder",
+              "the lines above are about the mirror %s, which the node last ran from instead of %s"
+                  .formatted(data, configured.data())));
+    }
+    List<Path> known = List.of();
+    try {
+      known = Files.isDirectory(data) ? KnownDrives.paths(data) : known;
+    } catch (IOException failed) {
+      findings.add(Finding.problem("drives", "cannot read their list: " + Reason.of(failed)));
+    }
+    findings.addAll(DriveChecks.of(configured.data(), configured.drives(), known));
     return findings;
   }
 
   /** The folder itself, or the closest one above it that exists. */
-  private static Path existing(Path folder) {
+  static Path existing(Path folder) {
     var found = folder;
     while (found.getParent() != null && !Files.exists(found)) {
       found = found.getParent();
