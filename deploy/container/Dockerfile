@@ -2,9 +2,10 @@
 ARG BASE=docker.io/library/debian:trixie-slim
 FROM ${BASE}
 
+# A new volume takes the owner of its mount point, so those of further drives are made here.
 RUN groupadd --gid 10001 coffer \
  && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /data --shell /usr/sbin/nologin coffer \
- && install -d -m 700 -o coffer -g coffer /data /join
+ && install -d -m 700 -o coffer -g coffer /data /join $(seq -f /drives/%g 2 24)
 
 # Unpacked here, not copied: the ahead-of-time cache knows files by their times, which a copy would round.
 ADD target/coffer-*-linux-*.tar.gz /opt/

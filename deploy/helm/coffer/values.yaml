@@ -38,6 +38,9 @@ trustedProxies: []
 storage:
   size: 100Gi
   className: ""                  # default: that of the cluster
+  # Further volumes of each pod, for example [{ size: 4Ti }, { size: 4Ti, className: hdd }]. Each should be a disk of its
+  # own. They are mounted at /drives/2, /drives/3 and so on: add and remove them only at the end of the list.
+  drives: []
 # Heap and caches follow the limit of memory; a busy node takes up to three quarters of it.
 resources:
   requests: { cpu: "1", memory: 2Gi }

@@ -4,6 +4,18 @@
 {{- if and .Values.clusterId (not (regexMatch "^[0-9a-f]{32}$" (toString .Values.clusterId))) }}
 {{- fail "clusterId needs the 32 hex digits that coffer status shows, in quotes" }}
 {{- end }}
+{{- /* Values from an earlier chart, as with --reuse-values, have no list. */}}
+{{- $drives := .Values.storage.drives | default list }}
+{{- if not (kindIs "slice" $drives) }}
+{{- fail "storage.drives needs a list, such as [{ size: 4Ti }, { size: 4Ti }]" }}
+{{- end }}
+{{- $folders := list }}
+{{- range $index, $drive := $drives }}
+{{- if or (not (kindIs "map" $drive)) (not $drive.size) (omit $drive "size" "className") }}
+{{- fail "each of storage.drives needs a size, and may have a className" }}
+{{- end }}
+{{- $folders = append $folders (printf "/drives/%d" (add $index 2)) }}
+{{- end }}
 {{- range $zone := .Values.zones }}
 ---
 apiVersion: apps/v1
@@ -103,6 +115,9 @@ spec:
               valueFrom: { secretKeyRef: { name: {{ $.Values.rootSecret }}, key: secret-access-key } }
             - name: COFFER_ROOT_PASSPHRASE
               valueFrom: { secretKeyRef: { name: {{ $.Values.rootSecret }}, key: passphrase } }
+            {{- with $folders }}
+            - { name: COFFER_DRIVES, value: {{ join ":" . | quote }} }
+            {{- end }}
             - { name: COFFER_LOG_FORMAT, value: {{ $.Values.logFormat }} }
             {{- with $.Values.javaOptions }}
             - { name: COFFER_JAVA_OPTS, value: {{ . | quote }} }
@@ -134,6 +149,9 @@ spec:
             {{- toYaml $.Values.resources | nindent 12 }}
           volumeMounts:
             - { name: data, mountPath: /data }
+            {{- range $folders }}
+            - { name: drive-{{ base . }}, mountPath: {{ . }} }
+            {{- end }}
             - { name: join, mountPath: /join, readOnly: true }
             - { name: store, mountPath: /store, readOnly: true }
             - { name: tmp, mountPath: /tmp }
@@ -163,4 +181,13 @@ spec:
         storageClassName: {{ . }}
         {{- end }}
         resources: { requests: { storage: {{ $.Values.storage.size }} } }
+    {{- range $index, $drive := $drives }}
+    - metadata: { name: drive-{{ add $index 2 }} }
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with $drive.className | default $.Values.storage.className }}
+        storageClassName: {{ . }}
+        {{- end }}
+        resources: { requests: { storage: {{ $drive.size }} } }
+    {{- end }}
 {{- end }}
