@@ -18,6 +18,22 @@
  * @property {boolean} sealLost
  * @property {{freeBytes: number, bytes: number}} [disk]
  * @property {Activity[]} [activities]
+ * @property {Drive[]} [drives] the data folder first
+ */
+
+/**
+ * A drive of a node.
+ *
+ * @typedef {object} Drive
+ * @property {string} id
+ * @property {string} name its folder, or `data` for the data folder
+ * @property {string} state such as serving or missing
+ * @property {boolean} outOfService
+ * @property {boolean} leaving whether it is, or has been, drained
+ * @property {number} bytes
+ * @property {number} freeBytes
+ * @property {number} storedBytes
+ * @property {number} errors since the node started
  */
 
 /**

@@ -5,6 +5,7 @@ import {clusterStatus, quantile, requests} from '../api/status.js';
 import {bytes, number} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
 import {View} from '../ui/view.js';
+import {driveList} from './cluster/drives.js';
 import {activityText, conditionsOf, groupTitle, lastCheck, nameOf, stateOf} from './cluster/health.js';
 import './cluster/plot.js';
 
@@ -95,13 +96,18 @@ class ClusterView extends View {
 
   /** @param {Status} status */
   allWell({nodes}) {
+    const drives = (nodes[0]?.drives ?? []).filter(({leaving}) => !leaving).length;
+    const alone =
+      drives > 1
+        ? `This is a single node with ${drives} drives: its data has no copy on another machine. Add nodes, or make backups.`
+        : 'This is a single node: its data has no copy elsewhere. Add nodes, or make backups.';
     return html`<div class="notice healthy" role="status">
       <div>
         <p><strong>Healthy.</strong></p>
         <p>
           ${nodes.length > 1
             ? `All ${nodes.length} nodes are up, and no copy of any object is known to be missing.`
-            : 'This is a single node: its data has no copy elsewhere. Add nodes, or make backups.'}
+            : alone}
         </p>
       </div>
     </div>`;
@@ -138,7 +144,7 @@ class ClusterView extends View {
       <div>
         <dl class="facts">
           ${row('Degraded', blobs.degraded, 'can be read, from fewer copies')}
-          ${row('Unavailable', blobs.unavailable, 'cannot be read until a node is back')}
+          ${row('Unavailable', blobs.unavailable, 'cannot be read until a node or drive is back')}
           ${row('Lost', blobs.lost, 'have no intact copy')}
         </dl>
       </div>
@@ -186,6 +192,7 @@ class ClusterView extends View {
       ${left > 0 ? html`<span class="faint">${number(left)} ${left === 1 ? 'copy' : 'copies'} missing</span>` : nothing}
       ${lastCheck(node) ? html`<span class="faint">${lastCheck(node)}</span>` : nothing}
       ${(node.activities ?? []).map((activity) => this.activity(activity, node))}
+      ${driveList(node.drives ?? [], nameOf(node))}
     </li>`;
   }
 
