@@ -3,6 +3,7 @@ package coffer.node.cli;
 import coffer.node.cluster.local.LocalCluster;
 import coffer.node.cluster.local.LocalLayout;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.DriveFolders;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.OptionNumber;
@@ -27,6 +28,8 @@ final class ClusterCommand implements Runnable {
   /** Limit of zones, and of nodes per zone. */
   private static final int COUNT_MAX = 9;
 
+  private static final int DRIVES_MAX = 24;
+
   private static final String ACTIONS = "coffer cluster needs up, status or down";
 
   @Parameters(
@@ -44,6 +47,12 @@ final class ClusterCommand implements Runnable {
       paramLabel = "N",
       description = "number of nodes per zone, 1 to 9 (default: 3)")
   private @Nullable String nodes;
+
+  @Option(
+      names = "--drives",
+      paramLabel = "N",
+      description = "number of folders that each node uses as drives, 1 to 24 (default: 1)")
+  private @Nullable String drives;
 
   @Option(
       names = "--data",
@@ -76,9 +85,15 @@ final class ClusterCommand implements Runnable {
   }
 
   private LocalLayout layout() {
+    if (!System.getenv().getOrDefault(DriveFolders.VARIABLE, "").isBlank()) {
+      throw new StartException(
+          DriveFolders.VARIABLE
+              + " would give all nodes the same drives: unset it, and use --drives");
+    }
     return new LocalLayout(
         OptionNumber.within("--zones", zones, 1, COUNT_MAX).orElse(3),
         OptionNumber.within("--nodes", nodes, 1, COUNT_MAX).orElse(3),
+        OptionNumber.within("--drives", drives, 1, DRIVES_MAX).orElse(1),
         OptionNumber.port("--port", port).orElse(9000));
   }
 

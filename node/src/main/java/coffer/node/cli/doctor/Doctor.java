@@ -3,8 +3,8 @@ package coffer.node.cli.doctor;
 import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.mirror.Home;
-import coffer.node.storage.drive.KnownDrives;
 import coffer.node.runtime.machine.Machine;
+import coffer.node.storage.drive.KnownDrives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All checks of a machine, of a node's data folder, which need not exist yet, of its drives and of its store. */
+/**
+ * All checks of a machine, of a node's data folder, which need not exist yet, of its drives and of
+ * its store.
+ */
 public final class Doctor {
   private Doctor() {}
 

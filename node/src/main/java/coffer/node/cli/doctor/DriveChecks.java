@@ -83,7 +83,8 @@ final class DriveChecks {
     var flaws =
         all.stream()
             .filter(one -> one.level() != Level.OK)
-            .map(one -> new Finding(one.level(), subject(folder) + ", " + one.subject(), one.text()))
+            .map(
+                one -> new Finding(one.level(), subject(folder) + ", " + one.subject(), one.text()))
             .toList();
     var summary = all.stream().map(Finding::text).collect(Collectors.joining(", "));
     return flaws.isEmpty() ? List.of(Finding.ok(subject(folder), summary)) : flaws;

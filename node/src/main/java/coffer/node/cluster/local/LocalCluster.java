@@ -16,12 +16,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /**
  * A cluster on this machine, with one process per node on loopback. Its folder contains a data
  * folder for each node, {@code <zone>/node<n>/}, with {@code node<n>.log} and, while the node runs,
- * {@code node<n>.pid} beside it; the file {@code layout} holds the numbers of zones and nodes and
- * the first port.
+ * {@code node<n>.pid} beside it, like its further drives {@code node<n>-drive<d>/}; the file {@code
+ * layout} holds the numbers of zones, nodes and drives and the first port.
  */
 public final class LocalCluster {
   private static final String HOST = "127.0.0.1";
@@ -56,6 +57,11 @@ public final class LocalCluster {
               + existing.get()
               + "; it can grow, but not shrink or change its port");
     }
+    if (existing.isPresent()
+        && existing.get().drives() < requested.drives()
+        && in(folder).nodes().stream().anyMatch(node -> running(node).isPresent())) {
+      throw new StartException("run coffer cluster down before you give the nodes more drives");
+    }
     return new LocalCluster(folder, requested);
   }
 
@@ -82,6 +88,13 @@ public final class LocalCluster {
 
     Path pid() {
       return data.resolveSibling("node" + number + ".pid");
+    }
+
+    /** The drives beside the data folder, which is the first of {@code count}. */
+    List<Path> drives(int count) {
+      return IntStream.rangeClosed(2, count)
+          .mapToObj(drive -> data.resolveSibling("node" + number + "-drive" + drive))
+          .toList();
     }
 
     boolean exists() {
@@ -116,6 +129,9 @@ public final class LocalCluster {
     try {
       for (var node : nodes) {
         Files.createDirectories(node.data());
+        for (var drive : node.drives(layout.drives())) {
+          Files.createDirectories(drive);
+        }
       }
       layout.write(folder);
       if (nodes.stream().noneMatch(LocalNode::exists)) {
@@ -181,6 +197,8 @@ public final class LocalCluster {
                 HOST,
                 "--cluster-port",
                 Integer.toString(node.clusterPort())));
+    node.drives(layout.drives())
+        .forEach(drive -> words.addAll(List.of("--drive", drive.toString())));
     joining.ifPresent(
         join -> {
           words.addAll(List.of("--join", HOST + ":" + join.seed().clusterPort()));
