@@ -24,7 +24,7 @@ import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
 import coffer.node.storage.BlobStore;
-import coffer.node.storage.disk.Disk;
+import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.KeptQuarantine;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.repair.Healing;
@@ -95,7 +95,7 @@ final class ClusterServices implements AutoCloseable {
   private ClusterServices(
       PeerEndpoint peering,
       IndexNode index,
-      Disk disk,
+      Drives disk,
       NodeSettings settings,
       Clock clock,
       NodeClock time,
@@ -155,7 +155,7 @@ final class ClusterServices implements AutoCloseable {
   static ClusterServices start(
       PeerEndpoint peering,
       IndexNode index,
-      Disk disk,
+      Drives disk,
       NodeSettings settings,
       Clock clock,
       NodeClock time,

@@ -14,7 +14,6 @@ import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.tls.ClusterAuthority;
-import coffer.node.storage.disk.Disk;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +52,7 @@ final class MemberStart {
         new Refill(opened.parts(), peering)
             .index(() -> opened.index(system, Optional.of(peering.indexSettings())));
     stopWith.accept("index", index);
-    var disk = opened.chunks(chunks -> Disk.openOrReplace(chunks, clock, system));
+    var disk = opened.drives(system, false, () -> {});
     stopWith.accept("chunk store", disk);
     var others =
         ClusterServices.start(

@@ -7,7 +7,7 @@ import coffer.node.index.IndexNode;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.storage.BlobStore;
-import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.drive.Drives;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -28,7 +28,7 @@ record NodeComponents(
     ActorSystem<?> system,
     BucketActors buckets,
     IndexNode index,
-    LocalBlobs disk,
+    Drives disk,
     BlobStore blobs,
     Optional<ClusterAuthority> authority,
     Optional<ClusterServices> others,
@@ -41,7 +41,7 @@ record NodeComponents(
       ActorSystem<?> system,
       BucketActors buckets,
       IndexNode index,
-      LocalBlobs disk,
+      Drives disk,
       BlobStore blobs,
       Optional<ClusterAuthority> authority,
       Optional<ClusterServices> others,

@@ -15,13 +15,15 @@ import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.pace.Pacing;
-import coffer.node.storage.disk.Disk;
+import coffer.node.runtime.pace.Work;
 import coffer.node.storage.disk.FreeSpace;
+import coffer.node.storage.drive.DriveException;
+import coffer.node.storage.drive.DriveSetup;
+import coffer.node.storage.drive.Drives;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,11 +80,29 @@ record OpenedFolder(
     return index;
   }
 
-  /** Opens the chunk store in one of the ways of {@link Disk}. */
-  Disk chunks(Function<Path, Disk> opening) {
-    var disk = opening.apply(Part.CHUNKS.in(folder.path()));
-    parts.opened(Part.CHUNKS);
-    return disk;
+  /**
+   * Opens the drives; a standalone node without S3 opens a single one only when it needs it.
+   *
+   * @param check see {@link Drives#open}
+   */
+  Drives drives(ActorSystem<?> system, boolean standalone, Runnable check) {
+    var setup =
+        new DriveSetup(
+            dataFolder,
+            folder.path(),
+            settings.drives(),
+            folder.clusterId(),
+            folder.nodeId(),
+            standalone,
+            clock,
+            system,
+            pacing.throttle(Work.REPAIR),
+            () -> parts.opened(Part.CHUNKS));
+    try {
+      return Drives.open(setup, standalone && !settings.s3(), check);
+    } catch (DriveException refused) {
+      throw new StartException(Reason.of(refused));
+    }
   }
 
   private static FreeSpace freeSpace(Path folder) {

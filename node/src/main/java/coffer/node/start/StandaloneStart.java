@@ -7,9 +7,7 @@ import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.storage.coded.LayoutBlobStore;
-import coffer.node.storage.disk.DeferredDisk;
-import coffer.node.storage.disk.Disk;
-import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.drive.Drives;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,19 +40,15 @@ final class StandaloneStart {
   }
 
   NodeComponents start() {
-    if (!opened.settings().s3()) {
+    if (!opened.settings().s3() || opened.parts().mayLackChunks()) {
       var index = index();
-      var disk = new DeferredDisk(() -> chunksOf(index));
-      stopWith.accept("chunk store", disk);
-      return components(index, disk);
+      return components(index, stopped(opened.drives(system, true, () -> requireChunks(index))));
     }
-    if (opened.parts().mayLackChunks()) {
-      var index = index();
-      return components(index, stopped(chunksOf(index)));
-    }
-    var opening = CompletableFuture.supplyAsync(this::chunks, StartupFutures.ASIDE);
+    var opening =
+        CompletableFuture.supplyAsync(
+            () -> opened.drives(system, true, () -> {}), StartupFutures.ASIDE);
     IndexNode index;
-    Disk disk;
+    Drives disk;
     try {
       index = index();
     } finally {
@@ -70,25 +64,20 @@ final class StandaloneStart {
     return index;
   }
 
-  /** Makes a new chunk store only if the index refers to no blob. */
-  private Disk chunksOf(IndexNode index) {
+  /** Allows a new chunk store only if the index refers to no blob. */
+  private void requireChunks(IndexNode index) {
     var parts = opened.parts();
     if (parts.mayLackChunks() && GroupRows.of(index).stream().anyMatch(GroupRows::hasBlobs)) {
       throw parts.refusal(List.of(StoreParts.NO_CHUNKS));
     }
-    return chunks();
   }
 
-  private Disk chunks() {
-    return opened.chunks(folder -> Disk.open(folder, opened.clock(), system));
-  }
-
-  private Disk stopped(Disk disk) {
+  private Drives stopped(Drives disk) {
     stopWith.accept("chunk store", disk);
     return disk;
   }
 
-  private NodeComponents components(IndexNode index, LocalBlobs disk) {
+  private NodeComponents components(IndexNode index, Drives disk) {
     var repair = new StandaloneHealing(opened, index, disk);
     stopWith.accept("repair", repair);
     return new NodeComponents(

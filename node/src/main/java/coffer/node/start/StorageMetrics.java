@@ -5,8 +5,6 @@ import coffer.metrics.Metrics;
 import coffer.node.config.StartException;
 import coffer.node.index.IndexNode.Replica;
 import coffer.node.runtime.rocksdb.DatabaseState;
-import coffer.node.storage.disk.Disk;
-import coffer.node.storage.file.WriteMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileStore;
@@ -84,7 +82,7 @@ final class StorageMetrics {
   }
 
   private static long directWrites(NodeComponents base) {
-    return base.disk() instanceof Disk disk && disk.writeMode() == WriteMode.DIRECT ? 1 : 0;
+    return base.disk().writesDirectly() ? 1 : 0;
   }
 
   private static void databases(Metrics metrics, NodeComponents base) {
@@ -114,9 +112,7 @@ final class StorageMetrics {
       NodeComponents base, ToLongFunction<DatabaseState> value) {
     return () -> {
       var states = new HashMap<String, DatabaseState>(base.index().databases());
-      if (base.disk() instanceof Disk disk) {
-        states.put("chunks", disk.state());
-      }
+      base.disk().database().ifPresent(state -> states.put("chunks", state));
       return states.entrySet().stream()
           .collect(
               Collectors.toMap(Map.Entry::getKey, state -> value.applyAsLong(state.getValue())));

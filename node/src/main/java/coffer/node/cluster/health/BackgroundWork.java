@@ -14,8 +14,8 @@ import coffer.node.peer.partition.MemoryCatalogue;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
 import coffer.node.runtime.scrub.ScrubProgress;
-import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.drive.Drives;
 import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.repair.Scrub;
 import java.time.Duration;
@@ -52,9 +52,13 @@ final class BackgroundWork implements AutoCloseable {
 
   /** A standalone node without S3 opens its chunk store only if a restore has brought objects. */
   private Catalogue catalogue() {
-    return parts.disk() instanceof Disk || parts.groups().stream().anyMatch(GroupRows::hasBuckets)
+    return isOpened() || parts.groups().stream().anyMatch(GroupRows::hasBuckets)
         ? parts.disk().catalogue()
         : new MemoryCatalogue(List.of());
+  }
+
+  private boolean isOpened() {
+    return parts.disk() instanceof Drives drives && drives.isOpened();
   }
 
   /** Starts the scrubs, with the least pause between two passes. */
@@ -111,10 +115,10 @@ final class BackgroundWork implements AutoCloseable {
   }
 
   private Optional<Activity> catalogueBuild() {
-    if (!(parts.disk() instanceof Disk disk) || disk.catalogue().complete()) {
+    if (!isOpened() || parts.disk().catalogue().complete()) {
       return Optional.empty();
     }
-    long sofar = disk.catalogue().totals().blobs();
+    long sofar = parts.disk().catalogue().totals().blobs();
     return Optional.of(new Activity(Kind.CATALOGUE_BUILD.label(), null, null, null, sofar));
   }
 

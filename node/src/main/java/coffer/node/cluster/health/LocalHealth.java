@@ -16,9 +16,9 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.CertificateState;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.storage.SuspectChunks;
-import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.repair.LocalCopies;
 import java.io.IOException;
@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 final class LocalHealth implements AutoCloseable {
   private final NodeSettings settings;
   private final IndexNode index;
-  private final Optional<Disk> disk;
+  private final Optional<Drives> disk;
   private final LocalBlobs blobs;
   private final LocalCopies copies;
   private final FreeSpace room;
@@ -56,7 +56,7 @@ final class LocalHealth implements AutoCloseable {
     this.settings = settings;
     this.index = index;
     // Asking any other would open it: a node without S3 does so only for backups.
-    disk = own.local() instanceof Disk opened ? Optional.of(opened) : Optional.empty();
+    disk = own.local() instanceof Drives drives ? Optional.of(drives) : Optional.empty();
     blobs = own.local();
     copies = own.known();
     try {
@@ -121,8 +121,8 @@ final class LocalHealth implements AutoCloseable {
     return new Findings(
         // A standalone node with one drive has no other copies: its census shows them as lost.
         index.members().isPresent() || !map.layouts().isEmpty() ? copies.damaged().size() : 0,
-        !room.forChanges() || disk.filter(Disk::isFull).isPresent(),
-        disk.filter(Disk::isRoomScarce).isPresent(),
+        !room.forChanges() || disk.filter(Drives::isFull).isPresent(),
+        disk.filter(Drives::isOpened).filter(Drives::isRoomScarce).isPresent(),
         !index.writable(),
         damage.contains(GroupRows.Damage.LASTING),
         damage.contains(GroupRows.Damage.REPAIRING),

@@ -38,6 +38,7 @@ public enum StoredVersion {
   LOG_PART("raft/part", Form.SLOTS, TwoSlotFile.VERSION),
   INDEX_PART("index/part", Form.SLOTS, TwoSlotFile.VERSION),
   CHUNKS_PART("chunks/part", Form.SLOTS, TwoSlotFile.VERSION),
+  DRIVES("drives", Form.PROPERTY, 1),
   FENCED("fenced", Form.PROPERTY, 1);
 
   /** The encoding of a version. */

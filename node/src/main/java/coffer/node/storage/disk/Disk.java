@@ -129,20 +129,11 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   }
 
   /**
-   * As {@link #open}, but a store that is damaged or has lost writes is renamed to {@code
-   * <name>.damaged-<ms since 1970>}, and replaced by an empty one. For a node whose data is
-   * replicated to others.
+   * Renames a store that is damaged or has lost writes to {@code <name>.damaged-<ms since 1970>},
+   * for a node whose data is replicated to others.
+   *
+   * @param failed why it did not open; thrown if it is anything else
    */
-  public static Disk openOrReplace(Path folder, Clock clock, ActorSystem<?> system) {
-    try {
-      return open(folder, clock, system);
-    } catch (ChunkStoreException failed) {
-      setAside(folder, clock, failed);
-      return open(folder, clock, system);
-    }
-  }
-
-  /** Renames a store as {@link #openOrReplace} does; throws the failure unless it is damage. */
   public static void setAside(Path folder, Clock clock, ChunkStoreException failed) {
     if (failed.kind() != Kind.DAMAGED) {
       throw failed;
