@@ -19,7 +19,6 @@ import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.disk.Disk;
-import coffer.node.storage.drive.Drives;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayDeque;
@@ -165,9 +164,9 @@ public final class Node implements AutoCloseable {
     parts.opened(Part.LOG, Part.INDEX);
     stopWith("records of the parts", PartRounds.start(parts, base.index()::appliedEntries));
     var mirrors =
-        !several && base.disk() instanceof Drives drives
-            ? Optional.of(NodeMirrors.start(home, base.index(), drives, this::leaveHome))
-            : Optional.<Mirrors>empty();
+        several
+            ? Optional.<Mirrors>empty()
+            : Optional.of(NodeMirrors.start(home, base.index(), base.disk(), this::leaveHome));
     mirrors.ifPresent(started -> stopWith("mirrors", started));
     var port =
         new ClientServices(settings, clock, base, pacing, () -> ready, this::stopWith)
