@@ -51,7 +51,7 @@ final class Outcomes {
         shortfall.copied(piece.text(), bytes);
       }
       case Rebuilder.Failed(var cause, boolean beyondRepair) -> {
-        if (beyondRepair && task.allAnswered() && task.spare() < 0) {
+        if (beyondRepair && task.allAnswered()) {
           lost(piece, piece.equals(task.job().pieces().getFirst()));
         } else {
           later(

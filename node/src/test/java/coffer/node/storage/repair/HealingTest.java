@@ -298,7 +298,7 @@ final class HealingTest {
 
     assertTrue(node.disk.blobs.containsKey(blob));
     assertEquals(0, healing(node).progress().healed());
-    assertEquals(1, healing(node).progress().missing());
+    assertEquals(1, healing(node).progress().lost());
   }
 
   private void tick() {
