@@ -55,6 +55,7 @@ public final class CofferCommand {
           "token",
           "status",
           "check",
+          "drive",
           "decommission",
           "recover",
           "clock",
@@ -118,6 +119,7 @@ public final class CofferCommand {
       case "init" -> Optional.of(new InitCommand());
       case "token" -> Optional.of(new TokenCommand());
       case "status" -> Optional.of(new StatusCommand());
+      case "drive" -> Optional.of(new DriveCommand());
       case "check" -> Optional.of(new CheckCommand());
       case "decommission" -> Optional.of(new DecommissionCommand());
       case "recover" -> Optional.of(new RecoverCommand());

@@ -14,6 +14,7 @@ import coffer.metrics.Metrics;
 import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
 import coffer.node.cluster.check.Answers;
+import coffer.node.cluster.check.DriveRequests;
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.health.PaceMetrics;
@@ -112,6 +113,7 @@ final class ClientServices {
             new Answers(
                 health::status,
                 health.check(),
+ new DriveRequests(base.disk(), settings.drives(), () -> health.status().toCompletableFuture().join().blobs()),
                 health::pace,
                 _ -> LayoutReport.refused("this node has no layouts"),
                 keys::rotateRootCredentials));

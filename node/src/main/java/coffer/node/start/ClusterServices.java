@@ -9,7 +9,6 @@ import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.health.ClusterHealth;
 import coffer.node.cluster.health.RepairProgress;
 import coffer.node.cluster.status.ClusterStatusSource;
-import coffer.node.cluster.status.DiskRoom;
 import coffer.node.cluster.topology.TopologyKeeper;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupBlobLists;
@@ -130,7 +129,7 @@ final class ClusterServices implements AutoCloseable {
             time::reading,
             peering.cluster()::membersUp,
             settings.rootKey()::isLost,
-            () -> DiskRoom.of(settings.data()));
+            disk::status);
     catchUp =
         new IndexCatchUp(
             this::barrier,

@@ -107,7 +107,7 @@ final class KeyServices {
     BooleanSupplier ready = () -> started.getAsBoolean() && index.writable() && health.ready();
     HealthMetrics.register(metrics, health, ready);
     NodeMetrics.register(metrics, base);
-    StorageMetrics.register(metrics, base, folder.path());
+    StorageMetrics.register(metrics, base);
     NodeMetrics.register(metrics, HttpServer.traffic(base.system()));
     metrics.registerProcess();
     audit = audit(folder, rootKey);

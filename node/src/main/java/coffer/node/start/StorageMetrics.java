@@ -1,15 +1,9 @@
 package coffer.node.start;
 
-import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
-import coffer.node.config.StartException;
+import coffer.node.cluster.health.DriveMetrics;
 import coffer.node.index.IndexNode.Replica;
 import coffer.node.runtime.rocksdb.DatabaseState;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -20,8 +14,8 @@ import java.util.stream.Collectors;
 final class StorageMetrics {
   private StorageMetrics() {}
 
-  static void register(Metrics metrics, NodeComponents base, Path folder) {
-    disk(metrics, folder);
+  static void register(Metrics metrics, NodeComponents base) {
+    DriveMetrics.register(metrics, base.disk()::status);
     databases(metrics, base);
     metrics.gauge(
         "coffer_disk_direct_writes",
@@ -49,36 +43,6 @@ final class StorageMetrics {
     return () ->
         base.index().replicas().stream()
             .collect(Collectors.toMap(Replica::group, value::applyAsLong));
-  }
-
-  private static void disk(Metrics metrics, Path folder) {
-    FileStore disk;
-    try {
-      disk = Files.getFileStore(folder);
-    } catch (IOException failed) {
-      throw new StartException("cannot determine the disk of " + folder + ": " + Reason.of(failed));
-    }
-    metrics.gauge(
-        "coffer_disk_free_bytes",
-        "Free bytes on the disk of the data folder.",
-        () -> bytes(disk::getUsableSpace));
-    metrics.gauge(
-        "coffer_disk_bytes",
-        "Size of the disk of the data folder.",
-        () -> bytes(disk::getTotalSpace));
-  }
-
-  /** A question to the file system. */
-  private interface Size {
-    long bytes() throws IOException;
-  }
-
-  private static long bytes(Size size) {
-    try {
-      return size.bytes();
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
   }
 
   private static long directWrites(NodeComponents base) {

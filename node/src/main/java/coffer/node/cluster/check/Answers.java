@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 public record Answers(
     Supplier<CompletionStage<ClusterStatus>> status,
     StoreCheck check,
+    DriveRequests drives,
     Function<Question.Pace, CompletionStage<NodePace.All>> pace,
     Function<Question.OfLayouts, LayoutReport> layouts,
     Supplier<Rotation> rootCredentials)
@@ -23,6 +24,7 @@ public record Answers(
       case Question.Status asked -> JsonLines.write(out, status.get().toCompletableFuture().join());
       case Question.RotateRootCredentials asked -> JsonLines.write(out, rootCredentials.get());
       case Question.OfLayouts asked -> JsonLines.write(out, layouts.apply(asked));
+      case Question.Drive asked -> JsonLines.write(out, drives.answer(asked));
       case Question.Pace asked ->
           JsonLines.write(out, pace.apply(asked).toCompletableFuture().join());
       case Question.Check asked -> {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = Question.ShowLayout.class, name = "show-layout"),
   @JsonSubTypes.Type(value = Question.Layout.class, name = "layout"),
   @JsonSubTypes.Type(value = Question.Maintenance.class, name = "maintenance"),
+  @JsonSubTypes.Type(value = Question.Drive.class, name = "drive"),
   @JsonSubTypes.Type(value = Question.Pace.class, name = "pace"),
   @JsonSubTypes.Type(value = Question.RotateRootCredentials.class, name = "rotate-root-credentials")
 })
@@ -30,6 +31,24 @@ public sealed interface Question {
    * @param deep whether to read all data
    */
   record Check(@Nullable String bucket, boolean deep) implements Question {}
+
+  /**
+   * Answered by a {@link DriveAnswer}.
+   *
+   * @param drive the id or the absolute path of one of the node's
+   * @param folder the absolute path of a new one
+   * @param force whether to give up a drive that blobs may depend on
+   */
+  record Drive(Action action, @Nullable String drive, @Nullable String folder, boolean force)
+      implements Question {
+    public enum Action {
+      LIST,
+      ADD,
+      DRAIN,
+      REPLACE,
+      REMOVE
+    }
+  }
 
   /**
    * Answered by {@link NodePace.All}. Rates are in bytes per second; null leaves a limit as it is.

@@ -66,6 +66,13 @@ public final class ServingNode implements AutoCloseable {
     return JsonLines.read(new BufferedInputStream(ask(question)), LayoutReport.class);
   }
 
+  /**
+   * @throws IOException when the node stops, or runs an earlier release
+   */
+  public DriveAnswer drive(Question.Drive question) throws IOException {
+    return JsonLines.read(new BufferedInputStream(ask(question)), DriveAnswer.class);
+  }
+
   private InputStream ask(Question question) throws IOException {
     var out = Channels.newOutputStream(socket);
     out.write(ByteBuffer.allocate(Integer.BYTES).putInt(FolderCommands.MARK).array());

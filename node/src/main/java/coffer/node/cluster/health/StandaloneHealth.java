@@ -10,6 +10,7 @@ import coffer.node.cluster.status.Background;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.DiskRoom;
+import coffer.node.cluster.status.DriveReport;
 import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.NodeStatus.Group;
@@ -23,7 +24,7 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.SuspectChunks;
-import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.LocalCopies;
@@ -61,7 +62,7 @@ public final class StandaloneHealth implements NodeHealth {
   private final NodeSettings settings;
   private final IndexNode index;
   private final NodeClock time;
-  private final LocalBlobs disk;
+  private final Drives disk;
   private final AloneReport named = new AloneReport();
   private final LocalCopies copies;
   private final LocalHealth local;
@@ -90,7 +91,7 @@ public final class StandaloneHealth implements NodeHealth {
       String store,
       NodeSettings settings,
       IndexNode index,
-      LocalBlobs disk,
+      Drives disk,
       Repair repair,
       Optional<Mirrors> mirrors,
       Quarantine quarantine,
@@ -184,6 +185,7 @@ public final class StandaloneHealth implements NodeHealth {
     if (wasRepairing.getAndSet(lacking > 0) != (lacking > 0)) {
       local.takers().forEach(CensusTaker::hurry);
     }
+    var drives = disk.status();
     return new NodeStatus(
         ID,
         Math.max(
@@ -197,11 +199,11 @@ public final class StandaloneHealth implements NodeHealth {
         time.reading(),
         null,
         settings.rootKey().isLost(),
-        DiskRoom.of(settings.data()),
+        DiskRoom.of(drives),
         findings,
         background(),
         LevelStatus.of(index.level().levels()),
-        null);
+        drives.stream().map(DriveReport::of).toList());
   }
 
   private static Group group(IndexNode.Replica replica) {

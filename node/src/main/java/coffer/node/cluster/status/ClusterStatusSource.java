@@ -8,6 +8,7 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.runtime.clock.ClockReading;
+import coffer.node.storage.drive.DriveStatus;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ public final class ClusterStatusSource implements PeerHandler {
   private final Supplier<ClockReading> clock;
   private final IntSupplier zoneMembers;
   private final BooleanSupplier sealLost;
-  private final Supplier<DiskRoom> disk;
+  private final Supplier<List<DriveStatus>> drives;
   private volatile Supplier<Optional<Findings>> findings = Optional::empty;
   private volatile Supplier<Optional<LevelStatus>> level = Optional::empty;
   private volatile Supplier<Background> background = () -> Background.NONE;
@@ -60,7 +61,7 @@ public final class ClusterStatusSource implements PeerHandler {
       Supplier<ClockReading> clock,
       IntSupplier zoneMembers,
       BooleanSupplier sealLost,
-      Supplier<DiskRoom> disk) {
+      Supplier<List<DriveStatus>> drives) {
     this.members = members;
     this.calls = calls;
     this.replicas = replicas;
@@ -68,7 +69,7 @@ public final class ClusterStatusSource implements PeerHandler {
     this.clock = clock;
     this.zoneMembers = zoneMembers;
     this.sealLost = sealLost;
-    this.disk = disk;
+    this.drives = drives;
   }
 
   /** Adds to this node's reports what earlier versions do not have. */
@@ -84,6 +85,7 @@ public final class ClusterStatusSource implements PeerHandler {
     // First, so that a comparison is never reported with a newer layout than its own.
     var found = findings.get();
     var now = copies.get();
+    var disks = drives.get();
     return new NodeStatus(
         members.self().nodeId(),
         now.missing(),
@@ -95,11 +97,11 @@ public final class ClusterStatusSource implements PeerHandler {
         clock.get(),
         zoneMembers.getAsInt(),
         sealLost.getAsBoolean(),
-        disk.get(),
+        DiskRoom.of(disks),
         found.orElse(null),
         background.get(),
         level.get().orElse(null),
-        null);
+        disks.stream().map(DriveReport::of).toList());
   }
 
   private Group group(Replica replica) {
