@@ -94,8 +94,7 @@ tests:
             exp_annotations:
               summary: The disk of node a has 5GiB left
               description: >-
-                Writes get 503 before the last GiB is used. Delete objects, let lifecycle rules expire them, or add nodes or a
-                larger disk.
+                Writes get 503 before the last GiB is used. Delete objects, let lifecycle rules expire them, or add drives or nodes.
       - eval_time: 30m
         alertname: CofferReplicaBehind
         exp_alerts:
@@ -113,6 +112,32 @@ tests:
               description: >-
                 If "endpoint" is your own certificate, renew its files. Otherwise it should have been renewed automatically, like
                 "node": check the log. For "authority", see docs/operate/tls.md.
+
+  - name: On node a one drive is missing, one is nearly full and one had errors. The only drive of node b is nearly full.
+    interval: 1m
+    input_series:
+      - { series: 'coffer_drive_state{job="coffer", instance="a", drive="/mnt/1", state="missing"}', values: '1x90' }
+      - { series: 'coffer_drive_state{job="coffer", instance="a", drive="/mnt/2", state="missing"}', values: '0x90' }
+      - { series: 'coffer_drive_state{job="coffer", instance="a", drive="/mnt/2", state="drained"}', values: '1x90' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="DRIVES_OUT_OF_SERVICE", severity="warning"}', values: '1x90' }
+      - { series: 'coffer_drive_errors_total{job="coffer", instance="a", drive="/mnt/3"}', values: '0x30 2x60' }
+      - { series: 'coffer_drive_errors_total{job="coffer", instance="a", drive="data"}', values: '0x90' }
+      - { series: 'coffer_drive_bytes{job="coffer", instance="a", drive="data"}', values: '100x90' }
+      - { series: 'coffer_drive_free_bytes{job="coffer", instance="a", drive="data"}', values: '5x90' }
+      - { series: 'coffer_disk_bytes{job="coffer", instance="a"}', values: '900x90' }
+      - { series: 'coffer_disk_free_bytes{job="coffer", instance="a"}', values: '500x90' }
+      - { series: 'coffer_drive_bytes{job="coffer", instance="b", drive="data"}', values: '100x90' }
+      - { series: 'coffer_drive_free_bytes{job="coffer", instance="b", drive="data"}', values: '5x90' }
+      - { series: 'coffer_disk_bytes{job="coffer", instance="b"}', values: '100x90' }
+      - { series: 'coffer_disk_free_bytes{job="coffer", instance="b"}', values: '5x90' }
+    promql_expr_test:
+      - expr: count by (alertname, instance, drive) (ALERTS{alertstate="firing"})
+        eval_time: 80m
+        exp_samples:
+          - { labels: '{alertname="CofferDriveOutOfService", instance="a", drive="/mnt/1"}', value: 1 }
+          - { labels: '{alertname="CofferDriveErrors", instance="a", drive="/mnt/3"}', value: 1 }
+          - { labels: '{alertname="CofferDriveFull", instance="a", drive="data"}', value: 1 }
+          - { labels: '{alertname="CofferDiskFull", instance="b"}', value: 1 }
 
   - name: Conditions that last fire once for the cluster; those that pass, and notes, do not.
     interval: 1m

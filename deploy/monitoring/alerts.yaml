@@ -49,7 +49,7 @@ groups:
       - alert: CofferHealthWarning
         expr: >-
           max by (job, condition) (coffer_health_condition{severity="warning",
-          condition!~"NODES_DOWN|NO_LEADER|REPLICAS_BEHIND|SEAL_LOST|SWEEP_PAUSED|CERTIFICATE_.*"}) > 0
+          condition!~"NODES_DOWN|NO_LEADER|DRIVES_OUT_OF_SERVICE|REPLICAS_BEHIND|SEAL_LOST|SWEEP_PAUSED|CERTIFICATE_.*"}) > 0
         for: 1h
         labels: { severity: ticket }
         annotations:
@@ -125,8 +125,33 @@ groups:
         annotations:
           summary: The disk of node {{ $labels.instance }} has {{ $value | humanize1024 }}B left
           description: >-
-            Writes get 503 before the last GiB is used. Delete objects, let lifecycle rules expire them, or add nodes or a larger
-            disk.
+            Writes get 503 before the last GiB is used. Delete objects, let lifecycle rules expire them, or add drives or nodes.
+
+      - alert: CofferDriveFull
+        expr: >-
+          coffer_drive_free_bytes < 0.1 * coffer_drive_bytes
+          unless on (job, instance) coffer_disk_free_bytes < 0.1 * coffer_disk_bytes
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: Drive {{ $labels.drive }} of node {{ $labels.instance }} has {{ $value | humanize1024 }}B left
+          description: >-
+            Other drives have room, but each object needs several of them, and the index cannot leave its drive. Add a drive.
+
+      - alert: CofferDriveOutOfService
+        expr: coffer_drive_state{state!~"serving|full|draining|drained"} == 1
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: Drive {{ $labels.drive }} of node {{ $labels.instance }} is {{ $labels.state }}
+          description: '"coffer drive list" on that node shows the cause. Mount or replace the drive before another one fails.'
+
+      - alert: CofferDriveErrors
+        expr: increase(coffer_drive_errors_total[6h]) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: Drive {{ $labels.drive }} of node {{ $labels.instance }} had I/O errors
+          description: Check the kernel's log and the disk's SMART data. "coffer drive drain" moves its data away while it still works.
 
       - alert: CofferReplicaBehind
         expr: max by (job, group) (coffer_index_position) - on (job, group) group_right coffer_index_position > 1000
@@ -173,8 +198,8 @@ groups:
         annotations:
           summary: Node {{ $labels.instance }} found damaged data on its disk
           description: >-
-            A cluster repairs it from other copies; a standalone node needs its backup. Check the disk, and replace it if this
-            happens again.
+            It is repaired from other drives or nodes; a standalone node with one drive needs its backup. Check the disk, and replace
+            it if this happens again.
 
       - alert: CofferEditedData
         expr: increase(coffer_index_refused_total[6h]) > 0

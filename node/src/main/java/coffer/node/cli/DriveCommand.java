@@ -31,13 +31,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "drive",
     customSynopsis =
-        "coffer drive (list | add DIR | drain DRIVE | replace DRIVE [DIR] | remove DRIVE) [OPTIONS]",
+        "coffer drive (list | add DIR | drain DRIVE | replace DRIVE [DIR] | remove DRIVE)"
+            + " [OPTIONS]",
     description = {
       "Lists and changes the drives of a running node.",
       "  list      shows the state and space of each drive",
       "  add       starts to use an empty folder, or cancels a drain",
       "  drain     moves the data of a drive to the others, and waits until that is done",
-      "  replace   gives up a drive that is out of service for an empty one in its folder, or in DIR",
+      "  replace   gives up a drive that is out of service for an empty one in its folder, or in"
+          + " DIR",
       "  remove    forgets a drive that is drained or out of service",
       "DRIVE is the id or the folder of a drive."
     },
@@ -66,7 +68,9 @@ final class DriveCommand implements Runnable {
     var configured = folder.configured();
     var data = Home.find(configured).data();
     var options =
-        "--data " + configured.data() + (data.equals(configured.data()) ? "" : " --drive " + data.getParent());
+        "--data "
+            + configured.data()
+            + (data.equals(configured.data()) ? "" : " --drive " + data.getParent());
     var answer = ask(data, question(action, configured.data()));
     switch (action) {
       case LIST ->
@@ -160,10 +164,12 @@ final class DriveCommand implements Runnable {
 
   private static void inService(Drive drive, String more) {
     System.out.println(
-        "coffer: drive %s in %s is %s%s".formatted(drive.id(), drive.folder(), drive.state(), more));
+        "coffer: drive %s in %s is %s%s"
+            .formatted(drive.id(), drive.folder(), drive.state(), more));
     if (drive.sharesFileSystem()) {
       System.out.println(
-          "coffer: warning: it is on the same file system as another drive. Is its disk not mounted?");
+          "coffer: warning: it is on the same file system as another drive. Is its disk not"
+              + " mounted?");
     }
     if (!drive.configured()) {
       System.out.println(
@@ -174,7 +180,9 @@ final class DriveCommand implements Runnable {
 
   private static void drain(Path data, Drive drive, String options) {
     System.out.println(
-        "coffer: draining " + drive.folder() + "; this goes on if the command or the node is stopped");
+        "coffer: draining "
+            + drive.folder()
+            + "; this goes on if the command or the node is stopped");
     var watch = new DrainWatch(System.out::println);
     long start = System.nanoTime();
     for (var now = drive; !watch.look(now, Duration.ofNanos(System.nanoTime() - start)); ) {

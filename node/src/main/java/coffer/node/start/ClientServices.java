@@ -113,7 +113,10 @@ final class ClientServices {
             new Answers(
                 health::status,
                 health.check(),
- new DriveRequests(base.disk(), settings.drives(), () -> health.status().toCompletableFuture().join().blobs()),
+                new DriveRequests(
+                    base.disk(),
+                    settings.drives(),
+                    () -> health.status().toCompletableFuture().join().blobs()),
                 health::pace,
                 _ -> LayoutReport.refused("this node has no layouts"),
                 keys::rotateRootCredentials));

@@ -8,7 +8,9 @@ import coffer.node.storage.drive.DriveStatus.State;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** The course of a drain, from repeated looks at its drive. Pure but for the lines that it prints. */
+/**
+ * The course of a drain, from repeated looks at its drive. Pure but for the lines that it prints.
+ */
 public final class DrainWatch {
   /** A drain may have to wait for a new layout, and for the repair that follows from it. */
   static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -51,7 +51,9 @@ public final class DriveTable {
           """
               .formatted(drive.folder(), drive.since(), drive.reason(), named);
       return Optional.of(
-          drive.dataFolder() ? note : note + "\n  To go on without it: coffer drive remove " + named);
+          drive.dataFolder()
+              ? note
+              : note + "\n  To go on without it: coffer drive remove " + named);
     }
     if (drive.is(State.DRAINED) && !drive.dataFolder()) {
       return Optional.of(drive.folder() + " holds no data: coffer drive remove " + named);

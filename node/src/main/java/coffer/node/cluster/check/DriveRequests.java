@@ -100,6 +100,7 @@ public final class DriveRequests {
             && drives.status().stream()
                 .filter(other -> !other.id().equals(drive.id()) && other.state().inService())
                 .anyMatch(other -> other.fileSystem().equals(drive.fileSystem()));
-    return DriveAnswer.Drive.of(drive, drive.dataFolder() || configured.contains(drive.path()), shared);
+    return DriveAnswer.Drive.of(
+        drive, drive.dataFolder() || configured.contains(drive.path()), shared);
   }
 }
