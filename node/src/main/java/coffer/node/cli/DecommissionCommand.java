@@ -23,6 +23,9 @@ final class DecommissionCommand implements Runnable {
       description = "id of the node to remove, as coffer status shows it")
   private @Nullable String node;
 
+  @Option(names = "--accept-loss", description = "removes a node that is down even if objects cannot be read without it")
+  private boolean acceptLoss;
+
   @Mixin private FolderOptions folder = new FolderOptions();
 
   @Override
@@ -31,6 +34,6 @@ final class DecommissionCommand implements Runnable {
     if (id == null) {
       throw new StartException("--node needs the id of a node: coffer status shows them");
     }
-    new Decommissioning(folder.settings(), System.out::println).run(id);
+    new Decommissioning(folder.settings(), System.out::println).run(id, acceptLoss);
   }
 }

@@ -173,7 +173,7 @@ final class ClusterServices implements AutoCloseable {
     healing.handlers().forEach(server::register);
     server.register("/" + ChunkHandler.PREFIX, blobs.handler());
     health.start(server);
-    server.register(MembershipHandler.PATH, new MembershipHandler(index));
+    server.register(MembershipHandler.PATH, new MembershipHandler(index, _ -> Optional.empty()));
     var events = index.events();
     events.onMembers(this::keep);
     var replicas = index.replicas();

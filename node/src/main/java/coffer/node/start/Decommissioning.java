@@ -29,6 +29,7 @@ import javax.net.ssl.SSLContext;
  */
 public final class Decommissioning {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final int POLLS_FOR_A_LAYOUT = 10;
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final NodeSettings settings;
@@ -42,7 +43,10 @@ public final class Decommissioning {
     this.out = out;
   }
 
-  public void run(String nodeId) {
+  /**
+ * @param acceptLoss whether to remove a node that is down even if blobs cannot be read without it
+ */
+  public void run(String nodeId, boolean acceptLoss) {
 
     var folder = DataFolder.openUnlocked(settings.data());
     var peers = folder.peers();
@@ -56,7 +60,7 @@ public final class Decommissioning {
     try (var access = ClusterAccess.open(settings, folder)) {
       call(access.calls(), others, MembershipHandler.LEAVE + nodeId);
       out.accept("coffer: " + nodeId + " is leaving; other nodes are copying its data");
-      awaitMoved(others, nodeId, TlsContexts.trusting(access.authority().certificate()));
+      awaitMoved(others, nodeId, TlsContexts.trusting(access.authority().certificate()), acceptLoss);
       call(access.calls(), others, MembershipHandler.REMOVE + nodeId);
       out.accept("coffer: " + nodeId + " has left the cluster; it can be stopped");
     }
@@ -94,7 +98,7 @@ public final class Decommissioning {
             .join();
         return;
       } catch (CompletionException failed) {
-        if (failed.getCause() instanceof PeerException refused && refused.status() == 404) {
+        if (failed.getCause() instanceof PeerException refused && (refused.status() == 404 || refused.status() == MembershipHandler.OBJECTED)) {
           throw new StartException(String.valueOf(refused.getMessage()));
         }
         // A node that cannot reach the region's leader fails the call without a reason.
@@ -108,27 +112,32 @@ public final class Decommissioning {
             + (answered ? PeerEndpoint.NO_QUORUM : "none answers at its cluster port"));
   }
 
-  private void awaitMoved(List<Member> others, String nodeId, SSLContext trust) {
-    long reported = -1;
-    long reportedLost = 0;
-    while (true) {
-      var status = status(others, trust);
-      var left = left(status, nodeId);
-      if (lost(status) > reportedLost) {
-        reportedLost = lost(status);
-        out.accept(
-            ("coffer: %s no intact copy on any node; \"coffer check\" lists the affected objects."
-                    + " If %s holds a damaged copy, it leaves once that object is deleted")
-                .formatted(Count.of(reportedLost, "blob has", "blobs have"), nodeId));
+  private void awaitMoved(List<Member> others, String nodeId, SSLContext trust, boolean acceptLoss) {
+    var reported = new Remainder(false, -1, 0, 0);
+    for (int polls = 1; ; polls++) {
+      var now = Remainder.of(status(others, trust), nodeId);
+      if (now.lost() > reported.lost()) {
+        out.accept("coffer: %s lost, with or without this node; \"coffer check\" lists the objects".formatted(Count.of(now.lost(), "blob is", "blobs are")));
       }
-      if (left == 0) {
+      if (now.left() == 0) {
+        requireNoLoss(now.stranded(), nodeId, acceptLoss);
         return;
       }
-      if (left != reported) {
-        out.accept("coffer: " + Count.of(left, "blob or role", "blobs or roles") + " left to move");
-        reported = left;
+      if (now.unplanned() && polls == POLLS_FOR_A_LAYOUT) {
+        out.accept("coffer: the layout still has slots on this node; \"coffer layout show\" tells whether the other nodes can take them");
+      } else if (!now.unplanned() && (reported.unplanned() || now.left() != reported.left())) {
+        out.accept("coffer: " + Count.of(now.left(), "blob or role", "blobs or roles") + " left to move");
       }
+      reported = now;
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+  }
+
+  static void requireNoLoss(long stranded, String nodeId, boolean acceptLoss) {
+    if (stranded > 0 && !acceptLoss) {
+      throw new StartException(
+          ("all that the other nodes can give has moved, but %s be read now, and %s may hold what is missing; \"coffer check\" lists the objects. Start that node with all its drives and run this again, or give up what it holds with --accept-loss")
+              .formatted(Count.of(stranded, "blob cannot", "blobs cannot"), nodeId));
     }
   }
 
@@ -142,29 +151,5 @@ public final class Decommissioning {
       }
     }
     throw failure;
-  }
-
-  /**
-   * Number of blobs that other nodes still lack and can get, plus the groups in which the node
-   * still votes; at least 1 while a node cannot tell what it lacks.
-   */
-  static long left(ClusterStatus status, String nodeId) {
-    var node = status.nodes().stream().filter(of -> of.id().equals(nodeId)).findFirst();
-    long voting = status.groups().stream().filter(group -> group.voters().contains(nodeId)).count();
-    // Only a node that answers can vouch that what it holds is elsewhere.
-    long lost = node.filter(ClusterStatus.Node::alive).isPresent() ? lost(status) : 0;
-    long blobs =
-        status.nodes().stream()
-            .filter(ClusterStatus.Node::alive)
-            .mapToLong(of -> Math.max(0, of.missingRuns() - lost) + of.unmovedRuns())
-            .sum();
-    boolean unknown =
-        status.conditions().stream()
-            .anyMatch(condition -> condition.name().equals(ConditionKind.BLOBS_UNKNOWN.name()));
-    return voting + Math.max(blobs, unknown ? 1 : 0);
-  }
-
-  private static long lost(ClusterStatus status) {
-    return Objects.requireNonNullElse(status.blobs().lost(), 0L);
   }
 }

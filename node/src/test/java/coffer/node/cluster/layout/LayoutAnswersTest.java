@@ -1,0 +1,130 @@
+package coffer.node.cluster.layout;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import coffer.node.cluster.check.LayoutReport;
+import coffer.node.cluster.check.Question;
+import coffer.node.peer.Member;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static coffer.node.cluster.layout.FakeRegion.TB;
+
+final class LayoutAnswersTest {
+  private static LayoutReport ask(FakeRegion region, boolean apply, @Nullable String code) {
+    return region.answers.answer(new Question.Layout(apply, code, List.of(), List.of()));
+  }
+
+  private static LayoutReport maintain(FakeRegion region, @Nullable String node, int minutes) {
+    return region.answers.answer(new Question.Maintenance(node, minutes * 60L));
+  }
+
+  private static void assertRefused(String words, LayoutReport report) {
+    assertTrue(String.valueOf(report.refusal()).contains(words), report.toString());
+  }
+
+  private static double moved(LayoutReport report) {
+    return Objects.requireNonNull(report.scopes().getFirst().moveBytes()) / (double) TB;
+  }
+
+  @Test
+  void olderClusterGetsALayoutAndThenACodeOnlyOnRequest() {
+    var region = new FakeRegion(false, false).add("a1", 3, TB).add("b1", 3, TB).add("c1", 3, TB).settle();
+    assertNull(region.answers.answer(new Question.ShowLayout()).coding());
+    assertEquals(0, moved(ask(region, false, null)));
+    assertEquals(Map.of(), region.rows.scopes());
+    assertTrue(ask(region, true, null).changed());
+    assertEquals("none", region.pass(1).code());
+    assertFalse(ask(region, true, null).changed());
+    var coded = ask(region, true, "auto");
+    assertEquals(1.8, moved(coded), 0.01);
+    assertTrue(coded.scopes().getFirst().survives().zone());
+    assertEquals("5+4", region.pass(1).code());
+  }
+
+  @Test
+  void planOfAnAddedNodeChangesNothing() {
+    var region = FakeRegion.of(1, "a1", "a2", "a3", "a4", "a5", "a6");
+    var rows = region.rows;
+    var added = List.of(new Question.Layout.NewNode("a", 10 * TB, 1));
+    var plan = region.answers.answer(new Question.Layout(false, null, List.of(), added));
+    assertEquals((1.5 + 0.3) / 7, moved(plan), 0.02);
+    assertEquals(70.0 / 1.5, plan.scopes().getFirst().usableBytes() / (double) TB, 2);
+    assertEquals("new", plan.nodes().getLast().state());
+    assertEquals(moved(plan), plan.nodes().getLast().inBytes() / (double) TB, 0.02);
+    assertRefused("by joining", region.answers.answer(new Question.Layout(true, null, List.of(), added)));
+    assertSame(rows, region.rows);
+  }
+
+  @Test
+  void impossibleChangesAreRefusedWithTheReason() {
+    var region = FakeRegion.of(3, "a1", "b1", "c1");
+    var rows = region.rows;
+    assertRefused("only 9 drives", ask(region, true, "8+3"));
+    assertRefused("loss of a zone", ask(region, true, "7+2"));
+    assertRefused("expected off, auto", ask(region, true, "six"));
+    assertRefused("no node left", region.answers.answer(new Question.Layout(false, null, List.of("a1"), List.of())));
+    assertRefused("no node has the id x", maintain(region, "x", 5));
+    region.members.keySet().forEach(id -> region.measure(id, 10 * TB, 8 * TB, 3));
+    assertRefused("would have room for", ask(region, true, "off"));
+    region.outdated = true;
+    assertRefused("keep changing", maintain(region, null, 5));
+    region.add("c2", 3, 0).silent.add("c2");
+    assertRefused("c/c2 does not answer", ask(region, true, "auto"));
+    region.supported = false;
+    assertRefused("upgrade", ask(region, true, "auto"));
+    assertSame(rows, region.rows);
+  }
+
+  @Test
+  void bytesOfASilentZoneAreUnknownAndNotZero() {
+    var region = FakeRegion.of(3, "a1", "b1", "c1");
+    region.silent.add("c1");
+    assertNull(ask(region, false, "off").scopes().getLast().moveBytes());
+  }
+
+  @Test
+  void maintenanceStopsTheTimeUntilItEndsByItself() {
+    for (var node : Arrays.asList("a/a4", null)) {
+      var region = FakeRegion.of(1, "a1", "a2", "a3", "a4");
+      assertEquals(1, maintain(region, node, 60).maintenance().size());
+      region.silent.add("a4");
+      assertEquals(Set.of(), region.pass(88).out());
+      assertEquals(Map.of(), region.rows.basis().maintenance());
+      assertEquals(Set.of("a4"), region.pass(2).out());
+    }
+  }
+
+  @Test
+  void maintenanceOfOneNodeCoversNoOtherAndCanBeEnded() {
+    var region = FakeRegion.of(1, "a1", "a2", "a3", "a4");
+    maintain(region, "a3", 600);
+    region.silent.add("a4");
+    assertEquals(Set.of("a4"), region.pass(30).out());
+    maintain(region, null, 600);
+    assertRefused("on for all nodes", maintain(region, "a1", 0));
+    assertEquals(List.of(), maintain(region, null, 0).maintenance());
+    assertRefused("standalone", maintain(new FakeRegion(true, true).add("a1", 1, 0), null, 5));
+  }
+
+  @Test
+  void nodeMayNotLeaveIfTheCodeOrTheDataWouldNotFit() {
+    var region = FakeRegion.of(1, "a1", "a2", "a3", "a4", "a5", "a6");
+    assertEquals(Optional.empty(), region.answers.objectionToLeaving("a6"));
+    ask(region, true, "4+2");
+    assertTrue(region.answers.objectionToLeaving("a6").orElseThrow().contains("another code"));
+    ask(region, true, "auto");
+    region.members.keySet().forEach(id -> region.measure(id, 10 * TB, 9 * TB, 1));
+    assertTrue(region.answers.objectionToLeaving("a6").orElseThrow().contains("first add a node"));
+    assertEquals(Optional.empty(), region.turn("a6", Member.State.LEAVING).answers.objectionToLeaving("a6"));
+  }
+}
