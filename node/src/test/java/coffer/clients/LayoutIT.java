@@ -3,6 +3,7 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.StatusPage;
@@ -30,19 +31,35 @@ final class LayoutIT {
         var s3 = cluster.s3(1, 1)) {
       var data = cluster.data(1, 1).toString();
       var dead = DataFolder.openUnlocked(cluster.data(1, 4)).nodeId();
-      assertSays(StoredData.coffer("maintenance", "start", "--all", "--data", data), "all nodes until");
-      var formed = cluster.await(1, 1, status -> status.healthy() && layout(status).absent().isEmpty() && layout(status).places(dead), PATIENCE);
+      assertSays(
+          StoredData.coffer("maintenance", "start", "--all", "--data", data), "all nodes until");
+      var formed =
+          cluster.await(
+              1,
+              1,
+              status ->
+                  status.healthy()
+                      && layout(status).absent().isEmpty()
+                      && layout(status).places(dead),
+              PATIENCE);
       assertEquals("2+2", layout(formed).scopes().getFirst().code());
       s3.createBucket(b -> b.bucket("coded"));
       for (int number = 0; number < OBJECTS; number++) {
         var key = "" + number;
         s3.putObject(b -> b.bucket("coded").key(key), RequestBody.fromBytes(bytes(number)));
       }
-      assertSays(StoredData.coffer("layout", "apply", "--code", "4+2", "--data", data), "only 4 drives", "exit 1");
+      assertSays(
+          StoredData.coffer("layout", "apply", "--code", "4+2", "--data", data),
+          "only 4 drives",
+          "exit 1");
 
       cluster.kill(1, 4);
       assertSays(
-          StoredData.coffer("layout", "apply", "--code", "off", "--data", data), "3 copies", "to move: ", "applied", "exit 0");
+          StoredData.coffer("layout", "apply", "--code", "off", "--data", data),
+          "3 copies",
+          "to move: ",
+          "applied",
+          "exit 0");
       LockSupport.parkNanos(Duration.ofSeconds(4).toNanos());
       var waiting = cluster.status(1, 2);
       assertTrue(layout(waiting).places(dead), StatusPage.text(waiting));
@@ -53,16 +70,21 @@ final class LayoutIT {
           cluster.await(
               1,
               2,
-              status -> !layout(status).places(dead) && status.underReplicated() == 0 && Long.valueOf(0).equals(status.blobs().lost()),
+              status ->
+                  !layout(status).places(dead)
+                      && status.underReplicated() == 0
+                      && Long.valueOf(0).equals(status.blobs().lost()),
               PATIENCE);
       assertEquals(Map.of("NODES_DOWN", 1L, "NODES_OUT", 1L), HealthPages.conditions(rebuilt));
       assertEquals(Optional.of(1L), new HealthPages(cluster.url(1, 2)).metric("coffer_nodes_out"));
 
-      assertSays(StoredData.coffer("decommission", "--node", dead, "--data", data), "has left", "exit 0");
+      assertSays(
+          StoredData.coffer("decommission", "--node", dead, "--data", data), "has left", "exit 0");
       assertEquals(3, cluster.awaitHealthy(1, 1).nodes().size());
       for (int number = 0; number < OBJECTS; number++) {
         var key = "" + number;
-        assertArrayEquals(bytes(number), s3.getObjectAsBytes(b -> b.bucket("coded").key(key)).asByteArray());
+        assertArrayEquals(
+            bytes(number), s3.getObjectAsBytes(b -> b.bucket("coded").key(key)).asByteArray());
       }
     }
   }

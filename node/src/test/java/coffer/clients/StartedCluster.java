@@ -36,7 +36,7 @@ final class StartedCluster implements AutoCloseable {
   private final String javaOptions;
 
   private StartedCluster(Path folder, int zones, int nodes, int port, String javaOptions) {
- this.javaOptions = javaOptions;
+    this.javaOptions = javaOptions;
     this.folder = folder;
     this.zones = zones;
     this.nodes = nodes;
@@ -44,7 +44,7 @@ final class StartedCluster implements AutoCloseable {
   }
 
   static StartedCluster start(int zones, int nodes) throws Exception {
-  return start(zones, nodes, "");
+    return start(zones, nodes, "");
   }
 
   static StartedCluster start(int zones, int nodes, String javaOptions) throws Exception {
@@ -54,7 +54,8 @@ final class StartedCluster implements AutoCloseable {
             zones,
             nodes,
             // Three between nodes for each one for clients.
-            FreePorts.inARow(3 * zones * nodes), javaOptions);
+            FreePorts.inARow(3 * zones * nodes),
+            javaOptions);
     try {
       cluster.up();
       return cluster;
@@ -84,7 +85,7 @@ final class StartedCluster implements AutoCloseable {
     var builder = new ProcessBuilder(StartedServer.command(command)).redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log));
     builder.environment().putAll(StartedServer.SHORT_LIVED);
- builder.environment().merge("COFFER_JAVA_OPTS", " " + javaOptions, String::concat);
+    builder.environment().merge("COFFER_JAVA_OPTS", " " + javaOptions, String::concat);
     builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", StartedServer.ACCESS_KEY);
     builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", StartedServer.SECRET);
     var process = builder.start();

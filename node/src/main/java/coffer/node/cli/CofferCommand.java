@@ -56,6 +56,8 @@ public final class CofferCommand {
           "status",
           "check",
           "drive",
+          "layout",
+          "maintenance",
           "decommission",
           "recover",
           "clock",
@@ -121,6 +123,8 @@ public final class CofferCommand {
       case "status" -> Optional.of(new StatusCommand());
       case "drive" -> Optional.of(new DriveCommand());
       case "check" -> Optional.of(new CheckCommand());
+      case "layout" -> Optional.of(new LayoutCommand());
+      case "maintenance" -> Optional.of(new MaintenanceCommand());
       case "decommission" -> Optional.of(new DecommissionCommand());
       case "recover" -> Optional.of(new RecoverCommand());
       case "clock" -> Optional.of(new ClockCommand());

@@ -23,7 +23,9 @@ final class DecommissionCommand implements Runnable {
       description = "id of the node to remove, as coffer status shows it")
   private @Nullable String node;
 
-  @Option(names = "--accept-loss", description = "removes a node that is down even if objects cannot be read without it")
+  @Option(
+      names = "--accept-loss",
+      description = "removes a node that is down even if objects cannot be read without it")
   private boolean acceptLoss;
 
   @Mixin private FolderOptions folder = new FolderOptions();

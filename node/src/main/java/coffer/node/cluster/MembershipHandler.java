@@ -1,11 +1,11 @@
 package coffer.node.cluster;
 
-import java.util.function.Function;
-import java.util.Optional;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerHandler;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The handler of {@code /membership/leave/<node>} and {@code /membership/remove/<node>}, for
@@ -29,7 +29,7 @@ public final class MembershipHandler implements PeerHandler {
    * @param objection why the node with an id must not leave, if so; may block
    */
   public MembershipHandler(IndexNode index, Function<String, Optional<String>> objection) {
-  this.objection = objection;
+    this.objection = objection;
     this.index = index;
   }
 
@@ -47,7 +47,11 @@ public final class MembershipHandler implements PeerHandler {
 
   private CompletionStage<Answer> leave(String nodeId) {
     return CompletableFuture.supplyAsync(() -> objection.apply(nodeId), Thread::startVirtualThread)
-        .thenCompose(reason -> reason.isPresent() ? CompletableFuture.completedStage(new Answer.Refused(OBJECTED, reason.get())) : answered(index.leave(nodeId)));
+        .thenCompose(
+            reason ->
+                reason.isPresent()
+                    ? CompletableFuture.completedStage(new Answer.Refused(OBJECTED, reason.get()))
+                    : answered(index.leave(nodeId)));
   }
 
   private static CompletionStage<Answer> answered(CompletionStage<Boolean> done) {

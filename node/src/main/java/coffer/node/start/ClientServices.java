@@ -15,7 +15,6 @@ import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
 import coffer.node.cluster.check.Answers;
 import coffer.node.cluster.check.DriveRequests;
-import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.health.PaceMetrics;
 import coffer.node.cluster.health.StandaloneHealth;
@@ -106,6 +105,7 @@ final class ClientServices {
             lockedObjectKeys);
     keys.dependencies().metrics().timeWith(pacing.clients());
     PaceMetrics.register(keys.dependencies().metrics(), health, pacing);
+    base.layouts().register(keys.dependencies().metrics());
     var traffic = HttpServer.traffic(base.system());
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     base.commands()
@@ -118,7 +118,7 @@ final class ClientServices {
                     settings.drives(),
                     () -> health.status().toCompletableFuture().join().blobs()),
                 health::pace,
-                _ -> LayoutReport.refused("this node has no layouts"),
+                base.layouts()::answer,
                 keys::rotateRootCredentials));
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(new Housekeeping());
@@ -206,6 +206,7 @@ final class ClientServices {
             base.disk(),
             new StandaloneHealth.Repair(repair.copies(), repair::healing),
             mirrors,
+            base.layouts()::status,
             quarantine,
             pacing,
             base.time());

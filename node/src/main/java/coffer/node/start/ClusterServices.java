@@ -8,6 +8,7 @@ import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.health.ClusterHealth;
 import coffer.node.cluster.health.RepairProgress;
+import coffer.node.cluster.layout.Layouts;
 import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.cluster.topology.TopologyKeeper;
 import coffer.node.config.NodeSettings;
@@ -79,6 +80,7 @@ final class ClusterServices implements AutoCloseable {
   private final PeerEndpoint peering;
   private final IndexNode index;
   private final Members members;
+  private final Layouts layouts;
   private final ClusterBlobs blobs;
   private final RepairProgress repaired;
   private final KeptQuarantine quarantine;
@@ -95,12 +97,14 @@ final class ClusterServices implements AutoCloseable {
       PeerEndpoint peering,
       IndexNode index,
       Drives disk,
+      Layouts layouts,
       NodeSettings settings,
       Clock clock,
       NodeClock time,
       Pacing pacing) {
     this.peering = peering;
     this.index = index;
+    this.layouts = layouts;
     var steady = SteadyClock.from(clock);
     members = index.members().orElseThrow();
     var chunkCalls = ChunkCalls.over(peering.calls());
@@ -146,6 +150,7 @@ final class ClusterServices implements AutoCloseable {
                 chunkCalls,
                 status,
                 healing,
+                layouts::status,
                 quarantine(),
                 time,
                 pacing));
@@ -155,12 +160,13 @@ final class ClusterServices implements AutoCloseable {
       PeerEndpoint peering,
       IndexNode index,
       Drives disk,
+      Layouts layouts,
       NodeSettings settings,
       Clock clock,
       NodeClock time,
       Pacing pacing,
       ZoneCluster.Ending ending) {
-    var peers = new ClusterServices(peering, index, disk, settings, clock, time, pacing);
+    var peers = new ClusterServices(peering, index, disk, layouts, settings, clock, time, pacing);
     peers.start();
     peers.joinZone(ending);
     return peers;
@@ -173,7 +179,9 @@ final class ClusterServices implements AutoCloseable {
     healing.handlers().forEach(server::register);
     server.register("/" + ChunkHandler.PREFIX, blobs.handler());
     health.start(server);
-    server.register(MembershipHandler.PATH, new MembershipHandler(index, _ -> Optional.empty()));
+    layouts.start(server);
+    server.register(
+        MembershipHandler.PATH, new MembershipHandler(index, layouts::objectionToLeaving));
     var events = index.events();
     events.onMembers(this::keep);
     var replicas = index.replicas();
@@ -343,9 +351,9 @@ final class ClusterServices implements AutoCloseable {
   }
 
   /**
-   * Waits for a leader of the zone's group, and more briefly for current rows, since a node that
-   * knows few members stores few replicas. Both waits are limited, and end when there is a reason
-   * to give up.
+   * Waits for a leader of the zone's group, and more briefly for current rows and layouts, since a
+   * node that knows few members stores few replicas. Both waits are limited, and end when there is
+   * a reason to give up.
    */
   void awaitLeader(BooleanSupplier giveUp) {
     var log = index.replicas().getLast().log();
@@ -353,7 +361,8 @@ final class ClusterServices implements AutoCloseable {
     long deadline = start + LEADER_MAX.toNanos();
     while (log.leader().isEmpty()
         || !index.known()
-        || !catchUp.done() && System.nanoTime() - start < CURRENT_MAX.toNanos()) {
+        || (!catchUp.done() || layouts.lacksThisNode())
+            && System.nanoTime() - start < CURRENT_MAX.toNanos()) {
       if (giveUp.getAsBoolean()) {
         return;
       }

@@ -3,7 +3,6 @@ package coffer.node.start;
 import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.ConditionKind;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
@@ -16,7 +15,6 @@ import coffer.node.runtime.Count;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
@@ -44,8 +42,8 @@ public final class Decommissioning {
   }
 
   /**
- * @param acceptLoss whether to remove a node that is down even if blobs cannot be read without it
- */
+   * @param acceptLoss whether to remove a node that is down even if blobs cannot be read without it
+   */
   public void run(String nodeId, boolean acceptLoss) {
 
     var folder = DataFolder.openUnlocked(settings.data());
@@ -60,7 +58,8 @@ public final class Decommissioning {
     try (var access = ClusterAccess.open(settings, folder)) {
       call(access.calls(), others, MembershipHandler.LEAVE + nodeId);
       out.accept("coffer: " + nodeId + " is leaving; other nodes are copying its data");
-      awaitMoved(others, nodeId, TlsContexts.trusting(access.authority().certificate()), acceptLoss);
+      awaitMoved(
+          others, nodeId, TlsContexts.trusting(access.authority().certificate()), acceptLoss);
       call(access.calls(), others, MembershipHandler.REMOVE + nodeId);
       out.accept("coffer: " + nodeId + " has left the cluster; it can be stopped");
     }
@@ -98,7 +97,8 @@ public final class Decommissioning {
             .join();
         return;
       } catch (CompletionException failed) {
-        if (failed.getCause() instanceof PeerException refused && (refused.status() == 404 || refused.status() == MembershipHandler.OBJECTED)) {
+        if (failed.getCause() instanceof PeerException refused
+            && (refused.status() == 404 || refused.status() == MembershipHandler.OBJECTED)) {
           throw new StartException(String.valueOf(refused.getMessage()));
         }
         // A node that cannot reach the region's leader fails the call without a reason.
@@ -112,21 +112,27 @@ public final class Decommissioning {
             + (answered ? PeerEndpoint.NO_QUORUM : "none answers at its cluster port"));
   }
 
-  private void awaitMoved(List<Member> others, String nodeId, SSLContext trust, boolean acceptLoss) {
+  private void awaitMoved(
+      List<Member> others, String nodeId, SSLContext trust, boolean acceptLoss) {
     var reported = new Remainder(false, -1, 0, 0);
     for (int polls = 1; ; polls++) {
       var now = Remainder.of(status(others, trust), nodeId);
       if (now.lost() > reported.lost()) {
-        out.accept("coffer: %s lost, with or without this node; \"coffer check\" lists the objects".formatted(Count.of(now.lost(), "blob is", "blobs are")));
+        out.accept(
+            "coffer: %s lost, with or without this node; \"coffer check\" lists the objects"
+                .formatted(Count.of(now.lost(), "blob is", "blobs are")));
       }
       if (now.left() == 0) {
         requireNoLoss(now.stranded(), nodeId, acceptLoss);
         return;
       }
       if (now.unplanned() && polls == POLLS_FOR_A_LAYOUT) {
-        out.accept("coffer: the layout still has slots on this node; \"coffer layout show\" tells whether the other nodes can take them");
+        out.accept(
+            "coffer: the layout still has slots on this node; \"coffer layout show\" tells whether"
+                + " the other nodes can take them");
       } else if (!now.unplanned() && (reported.unplanned() || now.left() != reported.left())) {
-        out.accept("coffer: " + Count.of(now.left(), "blob or role", "blobs or roles") + " left to move");
+        out.accept(
+            "coffer: " + Count.of(now.left(), "blob or role", "blobs or roles") + " left to move");
       }
       reported = now;
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -136,7 +142,9 @@ public final class Decommissioning {
   static void requireNoLoss(long stranded, String nodeId, boolean acceptLoss) {
     if (stranded > 0 && !acceptLoss) {
       throw new StartException(
-          ("all that the other nodes can give has moved, but %s be read now, and %s may hold what is missing; \"coffer check\" lists the objects. Start that node with all its drives and run this again, or give up what it holds with --accept-loss")
+          ("all that the other nodes can give has moved, but %s be read now, and %s may hold what"
+               + " is missing; \"coffer check\" lists the objects. Start that node with all its"
+               + " drives and run this again, or give up what it holds with --accept-loss")
               .formatted(Count.of(stranded, "blob cannot", "blobs cannot"), nodeId));
     }
   }

@@ -54,11 +54,14 @@ final class MemberStart {
     stopWith.accept("index", index);
     var disk = opened.drives(system, false, () -> {});
     stopWith.accept("chunk store", disk);
+    var layouts = opened.layouts(index, disk, peering.calls());
+    stopWith.accept("layouts", layouts);
     var others =
         ClusterServices.start(
             peering,
             index,
             disk,
+            layouts,
             opened.settings(),
             clock,
             opened.time(),
@@ -91,6 +94,7 @@ final class MemberStart {
         Optional.of(authority),
         Optional.of(others),
         Optional.empty(),
+        layouts,
         hold,
         opened.time());
   }

@@ -3,6 +3,7 @@ package coffer.node.start;
 import coffer.node.backup.service.GarbageHold;
 import coffer.node.bucket.ShardedBuckets.BucketActors;
 import coffer.node.cluster.check.FolderCommands;
+import coffer.node.cluster.layout.Layouts;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.runtime.clock.NodeClock;
@@ -33,6 +34,7 @@ record NodeComponents(
     Optional<ClusterAuthority> authority,
     Optional<ClusterServices> others,
     Optional<StandaloneHealing> repair,
+    Layouts layouts,
     GarbageHold hold,
     NodeClock time,
     FolderCommands commands) {
@@ -46,6 +48,7 @@ record NodeComponents(
       Optional<ClusterAuthority> authority,
       Optional<ClusterServices> others,
       Optional<StandaloneHealing> repair,
+      Layouts layouts,
       GarbageHold hold,
       NodeClock time) {
     this(
@@ -57,6 +60,7 @@ record NodeComponents(
         authority,
         others,
         repair,
+        layouts,
         hold,
         time,
         new FolderCommands());

@@ -2,6 +2,7 @@ package coffer.node.start;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.Reason;
+import coffer.node.cluster.layout.Layouts;
 import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.cluster.rotation.FolderRotation;
 import coffer.node.config.DataFolder;
@@ -11,6 +12,7 @@ import coffer.node.config.part.Part;
 import coffer.node.config.part.StoreParts;
 import coffer.node.index.IndexClocks;
 import coffer.node.index.IndexNode;
+import coffer.node.peer.PeerCalls;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.runtime.clock.NodeClock;
@@ -103,6 +105,21 @@ record OpenedFolder(
     } catch (DriveException refused) {
       throw new StartException(Reason.of(refused));
     }
+  }
+
+  /** The node's part in the layouts, which follow its drives; not started yet. */
+  Layouts layouts(IndexNode index, Drives drives, PeerCalls calls) {
+    var layouts =
+        new Layouts(
+            new Layouts.Parts(
+                index,
+                drives::status,
+                calls,
+                folder.hasStrictDefaults(),
+                settings.upkeep().outAfter(),
+                time.dates()));
+    drives.onChange(layouts::review);
+    return layouts;
   }
 
   private static FreeSpace freeSpace(Path folder) {

@@ -28,14 +28,22 @@ record Remainder(boolean unplanned, long left, long lost, long stranded) {
     boolean unplanned =
         layout.isPresent() && (!leaving.state().equals("LEAVING") || layout.get().places(nodeId));
     // Only a node that answers with all its drives can vouch that what it holds is elsewhere.
-    boolean vouches = leaving.alive() && leaving.drives().stream().noneMatch(DriveReport::outOfService);
+    boolean vouches =
+        leaving.alive() && leaving.drives().stream().noneMatch(DriveReport::outOfService);
     long lost = Objects.requireNonNullElse(status.blobs().lost(), 0L);
     long unavailable = Objects.requireNonNullElse(status.blobs().unavailable(), 0L);
     long unreadable = vouches ? lost : lost + unavailable;
-    long lacking = layout.isPresent() ? lackingPieces(status, nodeId, unreadable) : lackingCopies(status, unreadable);
-    long unmoved = layout.isPresent() ? leaving.unmovedRuns() : alive(status).mapToLong(ClusterStatus.Node::unmovedRuns).sum();
+    long lacking =
+        layout.isPresent()
+            ? lackingPieces(status, nodeId, unreadable)
+            : lackingCopies(status, unreadable);
+    long unmoved =
+        layout.isPresent()
+            ? leaving.unmovedRuns()
+            : alive(status).mapToLong(ClusterStatus.Node::unmovedRuns).sum();
     boolean unknown =
-        status.conditions().stream().anyMatch(condition -> condition.name().equals(ConditionKind.BLOBS_UNKNOWN.name()));
+        status.conditions().stream()
+            .anyMatch(condition -> condition.name().equals(ConditionKind.BLOBS_UNKNOWN.name()));
     long voting = status.groups().stream().filter(group -> group.voters().contains(nodeId)).count();
     return new Remainder(
         unplanned,
@@ -51,8 +59,8 @@ record Remainder(boolean unplanned, long left, long lost, long stranded) {
   /** A node counts pieces, and may lack several of a blob that nobody can give it. */
   private static long lackingPieces(ClusterStatus status, String nodeId, long unreadable) {
     // Those that only move have their redundancy, and the leaving node counts its own among them.
-long moving = Objects.requireNonNullElse(status.blobs().moving(), 0L);
-long incomplete = Math.max(0, status.underReplicated() - unreadable - moving);
+    long moving = Objects.requireNonNullElse(status.blobs().moving(), 0L);
+    long incomplete = Math.max(0, status.underReplicated() - unreadable - moving);
     var others = status.nodes().stream().filter(node -> !node.id().equals(nodeId));
     // What another node lacks while it is down must not hold this one up.
     return others.allMatch(ClusterStatus.Node::alive)

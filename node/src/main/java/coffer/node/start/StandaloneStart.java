@@ -5,6 +5,7 @@ import coffer.node.bucket.StandaloneBuckets;
 import coffer.node.config.part.StoreParts;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
+import coffer.node.peer.PeerCalls;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.drive.Drives;
@@ -78,6 +79,9 @@ final class StandaloneStart {
   }
 
   private NodeComponents components(IndexNode index, Drives disk) {
+    var layouts = opened.layouts(index, disk, PeerCalls.NONE);
+    stopWith.accept("layouts", layouts);
+    layouts.startAlone();
     var repair = new StandaloneHealing(opened, index, disk);
     stopWith.accept("repair", repair);
     return new NodeComponents(
@@ -89,6 +93,7 @@ final class StandaloneStart {
         StartupFutures.on(certifying),
         Optional.empty(),
         Optional.of(repair),
+        layouts,
         new GarbageHold(),
         opened.time());
   }

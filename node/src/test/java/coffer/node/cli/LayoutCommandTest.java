@@ -3,11 +3,11 @@ package coffer.node.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import coffer.node.cluster.check.Question;
 import coffer.node.config.StartException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-
 import picocli.CommandLine;
 
 final class LayoutCommandTest {
@@ -27,7 +27,9 @@ final class LayoutCommandTest {
   @Test
   void wordsBecomeQuestions() {
     var added = List.of(new Question.Layout.NewNode("z", 48_000_000_000_000L, 6));
-    assertEquals(new Question.Layout(false, "4+2", List.of("a"), added), layout("plan --code 4+2 --without a --add-node z:48TB:6"));
+    assertEquals(
+        new Question.Layout(false, "4+2", List.of("a"), added),
+        layout("plan --code 4+2 --without a --add-node z:48TB:6"));
     assertEquals(new Question.Layout(true, null, List.of(), List.of()), layout("apply"));
     assertEquals(new Question.Maintenance("a", 5400), maintenance("start --node a --for 90min"));
     assertEquals(new Question.Maintenance(null, 0), maintenance("end --all"));

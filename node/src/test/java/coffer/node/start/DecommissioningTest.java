@@ -5,16 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.LayoutStatus;
-import java.util.stream.Stream;
-import java.util.Objects;
 import coffer.node.cluster.status.BlobCounts;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.DiskRoom;
+import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DecommissioningTest {
@@ -34,14 +34,18 @@ class DecommissioningTest {
     assertEquals(new Remainder(false, 0, 2, 0), hashed(true, 2, 2, List.of()));
     assertEquals(1, hashed(true, 3, 2, List.of()).left());
     // The other node lacks three shards of each.
-    assertEquals(new Remainder(false, 0, 2, 0), laidOut(true, false, new BlobCounts(0L, 0L, 2L, 0L, 0L), 6));
+    assertEquals(
+        new Remainder(false, 0, 2, 0), laidOut(true, false, new BlobCounts(0L, 0L, 2L, 0L, 0L), 6));
   }
 
   @Test
   void nodeThatIsDownLeavesUnreadableBlobsBehindOnlyWithConsent() {
     assertEquals(new Remainder(false, 0, 0, 2), hashed(false, 2, 2, List.of()));
-    assertEquals(new Remainder(false, 0, 0, 3), laidOut(false, false, new BlobCounts(0L, 2L, 1L, 0L, 0L), 9));
-    var refused = assertThrows(StartException.class, () -> Decommissioning.requireNoLoss(3, "a", false));
+    assertEquals(
+        new Remainder(false, 0, 0, 3),
+        laidOut(false, false, new BlobCounts(0L, 2L, 1L, 0L, 0L), 9));
+    var refused =
+        assertThrows(StartException.class, () -> Decommissioning.requireNoLoss(3, "a", false));
     assertTrue(String.valueOf(refused.getMessage()).contains("3 blobs cannot be read"));
     assertDoesNotThrow(() -> Decommissioning.requireNoLoss(3, "a", true));
   }
@@ -63,19 +67,27 @@ class DecommissioningTest {
     assertEquals(0, laidOut(false, false, new BlobCounts(0L, 0L, 0L, 0L, 50L), 50).left());
   }
 
-  private static Remainder hashed(boolean alive, long missing, long lost, List<Condition> conditions) {
+  private static Remainder hashed(
+      boolean alive, long missing, long lost, List<Condition> conditions) {
     var nodes = List.of(node("leaving", alive, 0), node("staying", true, missing));
     var blobs = new BlobCounts(0L, 0L, lost, 0L, 0L);
-    return Remainder.of(new ClusterStatus("", false, 0, nodes, List.of(), conditions, blobs, null, null), "leaving");
+    return Remainder.of(
+        new ClusterStatus("", false, 0, nodes, List.of(), conditions, blobs, null, null),
+        "leaving");
   }
 
   private static Remainder laidOut(boolean alive, boolean placed, BlobCounts blobs, long missing) {
     var nodes = List.of(node("leaving", alive, 0), node("staying", true, missing));
-    var scope = new LayoutStatus.Placed("region", 2, null, 1, List.of(placed ? "leaving" : "staying"));
+    var scope =
+        new LayoutStatus.Placed("region", 2, null, 1, List.of(placed ? "leaving" : "staying"));
     var layout = new LayoutStatus("auto", List.of(scope), List.of(), List.of(), List.of());
     long incomplete =
-        Stream.of(blobs.degraded(), blobs.unavailable(), blobs.lost(), blobs.moving()).mapToLong(count -> Objects.requireNonNull(count)).sum();
-    return Remainder.of(new ClusterStatus("", false, incomplete, nodes, List.of(), List.of(), blobs, null, layout), "leaving");
+        Stream.of(blobs.degraded(), blobs.unavailable(), blobs.lost(), blobs.moving())
+            .mapToLong(count -> Objects.requireNonNull(count))
+            .sum();
+    return Remainder.of(
+        new ClusterStatus("", false, incomplete, nodes, List.of(), List.of(), blobs, null, layout),
+        "leaving");
   }
 
   private static ClusterStatus.Node node(String id, boolean alive, long missing) {

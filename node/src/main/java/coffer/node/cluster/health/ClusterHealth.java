@@ -13,11 +13,13 @@ import coffer.node.cluster.status.Background;
 import coffer.node.cluster.status.CensusDuties;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.ClusterStatusSource;
+import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.Reachability;
 import coffer.node.cluster.status.Readiness;
 import coffer.node.cluster.status.RecentReports;
+import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.IndexNode;
@@ -39,6 +41,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * The health of a cluster. Each node looks after its own copies; once one of them lacks any or is
@@ -77,6 +80,7 @@ public final class ClusterHealth implements NodeHealth {
       ChunkCalls chunks,
       ClusterStatusSource source,
       Healing healing,
+      Supplier<LayoutStatus> layouts,
       Quarantine quarantine,
       NodeClock time,
       Pacing pacing) {}
@@ -171,16 +175,17 @@ public final class ClusterHealth implements NodeHealth {
 
   @Override
   public CompletionStage<ClusterStatus> status() {
-    return parts
-        .source()
-        .reports()
-        .thenApply(reports -> ClusterStatus.of(parts.cluster(), recent.replacedBy(reports)));
+    return parts.source().reports().thenApply(reports -> status(recent.replacedBy(reports)));
+  }
+
+  private ClusterStatus status(Reports reports) {
+    return ClusterStatus.of(parts.cluster(), reports).with(parts.layouts().get());
   }
 
   @Override
   public Optional<ClusterStatus> recent() {
     return recent.unasked().isEmpty()
-        ? Optional.of(ClusterStatus.of(parts.cluster(), recent.with(parts.source().own())))
+        ? Optional.of(status(recent.with(parts.source().own())))
         : Optional.empty();
   }
 

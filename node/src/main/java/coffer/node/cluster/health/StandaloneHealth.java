@@ -11,6 +11,7 @@ import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.DiskRoom;
 import coffer.node.cluster.status.DriveReport;
+import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.NodeStatus.Group;
@@ -62,6 +63,7 @@ public final class StandaloneHealth implements NodeHealth {
   private final NodeSettings settings;
   private final IndexNode index;
   private final NodeClock time;
+  private final Supplier<LayoutStatus> layouts;
   private final Drives disk;
   private final AloneReport named = new AloneReport();
   private final LocalCopies copies;
@@ -94,10 +96,12 @@ public final class StandaloneHealth implements NodeHealth {
       Drives disk,
       Repair repair,
       Optional<Mirrors> mirrors,
+      Supplier<LayoutStatus> layouts,
       Quarantine quarantine,
       Pacing pacing,
       NodeClock time) {
     this.store = store;
+    this.layouts = layouts;
     this.mirrors = mirrors;
     this.settings = settings;
     this.index = index;
@@ -169,7 +173,8 @@ public final class StandaloneHealth implements NodeHealth {
   private ClusterStatus statusNow() {
     var map = index.view().map();
     var status =
-        ClusterStatus.of(store, new Reports(named.of(map), Map.of(ID, own(map)), Set.of()));
+        ClusterStatus.of(store, new Reports(named.of(map), Map.of(ID, own(map)), Set.of()))
+            .with(layouts.get());
     return mirrors.map(Mirrors::status).map(status::with).orElse(status);
   }
 

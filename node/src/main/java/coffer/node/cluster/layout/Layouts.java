@@ -143,6 +143,11 @@ public final class Layouts implements AutoCloseable {
     return LayoutState.of(view.all(), view.stored(), planning, clock.instant());
   }
 
+  /** Whether the layouts have yet to be planned with this node. Never blocks. */
+  public boolean lacksThisNode() {
+    return status().behind().contains(index.view().self().nodeId());
+  }
+
   /** Blocks. */
   public LayoutReport answer(Question.OfLayouts question) {
     return answers.answer(question);

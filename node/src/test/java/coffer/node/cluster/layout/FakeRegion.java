@@ -1,6 +1,7 @@
 package coffer.node.cluster.layout;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.index.record.StoredLayouts;
@@ -60,7 +61,9 @@ final class FakeRegion implements Region {
   }
 
   FakeRegion measure(String id, long bytes, long usedBytes, int drives) {
-    capacities.put(id, new NodeCapacity(NodeCapacity.even(bytes, drives).driveBytes(), usedBytes, drives, false));
+    capacities.put(
+        id,
+        new NodeCapacity(NodeCapacity.even(bytes, drives).driveBytes(), usedBytes, drives, false));
     return this;
   }
 

@@ -1,10 +1,12 @@
 package coffer.node.cluster.layout;
 
+import static coffer.node.cluster.layout.FakeRegion.TB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.check.Question;
 import coffer.node.peer.Member;
@@ -16,8 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-
-import static coffer.node.cluster.layout.FakeRegion.TB;
 
 final class LayoutAnswersTest {
   private static LayoutReport ask(FakeRegion region, boolean apply, @Nullable String code) {
@@ -38,7 +38,8 @@ final class LayoutAnswersTest {
 
   @Test
   void olderClusterGetsALayoutAndThenACodeOnlyOnRequest() {
-    var region = new FakeRegion(false, false).add("a1", 3, TB).add("b1", 3, TB).add("c1", 3, TB).settle();
+    var region =
+        new FakeRegion(false, false).add("a1", 3, TB).add("b1", 3, TB).add("c1", 3, TB).settle();
     assertNull(region.answers.answer(new Question.ShowLayout()).coding());
     assertEquals(0, moved(ask(region, false, null)));
     assertEquals(Map.of(), region.rows.scopes());
@@ -61,7 +62,8 @@ final class LayoutAnswersTest {
     assertEquals(70.0 / 1.5, plan.scopes().getFirst().usableBytes() / (double) TB, 2);
     assertEquals("new", plan.nodes().getLast().state());
     assertEquals(moved(plan), plan.nodes().getLast().inBytes() / (double) TB, 0.02);
-    assertRefused("by joining", region.answers.answer(new Question.Layout(true, null, List.of(), added)));
+    assertRefused(
+        "by joining", region.answers.answer(new Question.Layout(true, null, List.of(), added)));
     assertSame(rows, region.rows);
   }
 
@@ -72,7 +74,9 @@ final class LayoutAnswersTest {
     assertRefused("only 9 drives", ask(region, true, "8+3"));
     assertRefused("loss of a zone", ask(region, true, "7+2"));
     assertRefused("expected off, auto", ask(region, true, "six"));
-    assertRefused("no node left", region.answers.answer(new Question.Layout(false, null, List.of("a1"), List.of())));
+    assertRefused(
+        "no node left",
+        region.answers.answer(new Question.Layout(false, null, List.of("a1"), List.of())));
     assertRefused("no node has the id x", maintain(region, "x", 5));
     region.members.keySet().forEach(id -> region.measure(id, 10 * TB, 8 * TB, 3));
     assertRefused("would have room for", ask(region, true, "off"));
@@ -125,6 +129,7 @@ final class LayoutAnswersTest {
     ask(region, true, "auto");
     region.members.keySet().forEach(id -> region.measure(id, 10 * TB, 9 * TB, 1));
     assertTrue(region.answers.objectionToLeaving("a6").orElseThrow().contains("first add a node"));
-    assertEquals(Optional.empty(), region.turn("a6", Member.State.LEAVING).answers.objectionToLeaving("a6"));
+    assertEquals(
+        Optional.empty(), region.turn("a6", Member.State.LEAVING).answers.objectionToLeaving("a6"));
   }
 }

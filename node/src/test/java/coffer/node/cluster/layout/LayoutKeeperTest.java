@@ -1,9 +1,11 @@
 package coffer.node.cluster.layout;
 
+import static coffer.node.cluster.layout.FakeRegion.TB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.index.record.StoredLayouts;
 import coffer.node.peer.Member;
@@ -14,8 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-
-import static coffer.node.cluster.layout.FakeRegion.TB;
 
 final class LayoutKeeperTest {
   @Test
@@ -129,7 +129,8 @@ final class LayoutKeeperTest {
     var region = FakeRegion.of(1, "a1", "a2", "a3");
     region.silent.add("a3");
     assertEquals(Set.of(), region.pass(31).out());
-    assertEquals(List.of("a3"), region.status().absent().stream().map(LayoutStatus.Absent::node).toList());
+    assertEquals(
+        List.of("a3"), region.status().absent().stream().map(LayoutStatus.Absent::node).toList());
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.record.LayoutBasis;
 import coffer.node.index.record.NodeCapacity;
@@ -19,6 +20,7 @@ import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.SlotTable;
 import coffer.node.peer.planner.Coding;
+import coffer.node.peer.planner.OutPolicy.Verdict;
 import coffer.store.StoreException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -27,8 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-
-import coffer.node.peer.planner.OutPolicy.Verdict;
 
 final class LayoutDecisionsTest {
   private static final Scope REGION = new Scope.Region();
@@ -52,9 +52,12 @@ final class LayoutDecisionsTest {
     view.apply(LevelDecisions.announce(view, member, Optional.of(level)));
   }
 
-  private boolean store(Map<String, Member.State> members, LayoutBasis basis, Optional<byte[]> row) {
+  private boolean store(
+      Map<String, Member.State> members, LayoutBasis basis, Optional<byte[]> row) {
     var layouts = List.of(new IndexCall.LayoutWrite("region", row));
-    var decision = LayoutDecisions.store(view, new IndexCall.StoreLayouts(members, BasisCodec.encode(basis), layouts));
+    var decision =
+        LayoutDecisions.store(
+            view, new IndexCall.StoreLayouts(members, BasisCodec.encode(basis), layouts));
     view.apply(decision);
     return decision.result();
   }
