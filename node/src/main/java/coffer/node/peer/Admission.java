@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import java.util.function.Consumer;
 import coffer.node.peer.PeerHandler.Answer;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.concurrent.CompletionStage;
@@ -15,9 +16,10 @@ sealed interface Admission {
    * The body will be read and handled.
    *
    * @param array returns an array of the given length for it
+   * @param sent gets the body of the answer when nothing reads it any more
    * @param bytesMax limit of its length
    */
-  record Accepted(Handling handling, IntFunction<byte[]> array, int bytesMax, boolean lasting)
+  record Accepted(Handling handling, IntFunction<byte[]> array, Consumer<byte[]> sent, int bytesMax, boolean lasting)
       implements Admission {}
 
   /** The body will be discarded. */

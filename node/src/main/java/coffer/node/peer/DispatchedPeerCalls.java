@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import java.util.function.IntFunction;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -26,9 +27,15 @@ public final class DispatchedPeerCalls implements PeerCalls {
 
   @Override
   public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
+    return call(to, path, body, timeout, byte[]::new);
+  }
+
+  @Override
+  public CompletionStage<byte[]> call(
+      Member to, String path, byte[] body, Duration timeout, IntFunction<byte[]> array) {
     var answer = new CompletableFuture<byte[]>();
     calls
-        .call(to, path, body, timeout)
+        .call(to, path, body, timeout, array)
         .whenComplete(
             (answered, failure) -> {
               Runnable resume =

@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import java.util.function.IntFunction;
 import coffer.kms.stage.Timeouts;
 import coffer.node.peer.tls.NodeTls;
 import coffer.node.runtime.dispatch.RepeatedTask;
@@ -43,6 +44,12 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
 
   @Override
   public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
+    return call(to, path, body, timeout, byte[]::new);
+  }
+
+  @Override
+  public CompletionStage<byte[]> call(
+      Member to, String path, byte[] body, Duration timeout, IntFunction<byte[]> array) {
     requirePath(path);
     if (body.length > BODY_BYTES_MAX) {
       throw new IllegalArgumentException("body too long: " + body.length + " bytes");
@@ -58,7 +65,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
         .start(
             () -> {
               try {
-                answer.complete(exchange.call(path, body));
+                answer.complete(exchange.call(path, body, array));
               } catch (PeerException failed) {
                 answer.completeExceptionally(failed);
               }

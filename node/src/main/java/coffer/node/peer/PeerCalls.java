@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import java.util.function.IntFunction;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -44,6 +45,16 @@ public interface PeerCalls {
    * @param timeout for the whole exchange, including the wait for a connection
    */
   CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout);
+
+  /**
+   * As {@link #call(Member, String, byte[], Duration)}, with arrays that are used again.
+   *
+   * @param array may be asked for an array of the answer's length, with any content
+   */
+  default CompletionStage<byte[]> call(
+      Member to, String path, byte[] body, Duration timeout, IntFunction<byte[]> array) {
+    return call(to, path, body, timeout);
+  }
 
   /**
    * Calls a node for an answer of any length. Blocks until the answer begins.

@@ -245,7 +245,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     try {
       switch (answer) {
         case null -> throw new IllegalStateException("no answer", failure);
-        case Answer.Whole(var bytes) -> send(context, PeerAnswers.whole(bytes));
+        case Answer.Whole(var bytes) -> send(context, bytes);
         case Answer.Refused(var status, var message) ->
             send(context, PeerAnswers.refused(HttpResponseStatus.valueOf(status), message));
         case Answer.Streamed(var writer) -> stream(context, writer);
@@ -257,9 +257,22 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  private void send(ChannelHandlerContext context, FullHttpResponse answer) {
+  private void send(ChannelHandlerContext context, byte[] bytes) {
+    var call = admission;
+    send(context, PeerAnswers.whole(bytes))
+        .addListener(
+            written -> {
+              if (written.isSuccess() && call instanceof Accepted taken) {
+                taken.sent().accept(bytes);
+              }
+            });
+  }
+
+  private ChannelFuture send(ChannelHandlerContext context, FullHttpResponse answer) {
     answering(answer);
-    over(context.writeAndFlush(answer));
+    var written = context.writeAndFlush(answer);
+    over(written);
+    return written;
   }
 
   private void answering(HttpResponse head) {

@@ -102,9 +102,8 @@ final class PeerConnection {
   }
 
   /** Reads a body of known length. */
-  byte[] readBody(int length) throws IOException {
-    var body = new byte[length];
-    if (in.readNBytes(body, 0, length) < length) {
+  byte[] readBody(byte[] body) throws IOException {
+    if (in.readNBytes(body, 0, body.length) < body.length) {
       throw new EOFException("truncated response");
     }
     return body;

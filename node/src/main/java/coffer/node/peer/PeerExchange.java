@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import java.util.function.IntFunction;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.tls.NodeTls;
@@ -45,14 +46,14 @@ final class PeerExchange {
   }
 
   /** Sends a call, and returns the answer's body. */
-  byte[] call(String path, byte[] body) {
+  byte[] call(String path, byte[] body, IntFunction<byte[]> array) {
     try {
       var answering = begin("POST", path, body);
       var head = head(answering);
       if (head.length() < 0 || head.length() > PeerCalls.BODY_BYTES_MAX) {
         throw new IOException("the answer is too long");
       }
-      var answer = answering.readBody((int) head.length());
+      var answer = answering.readBody(array.apply((int) head.length()));
       end(answering, head.lasting());
       return answer;
     } catch (IOException | InterruptedException | RuntimeException cause) {
@@ -114,7 +115,7 @@ final class PeerExchange {
     if (head.length() < 0 || head.length() > MESSAGE_BYTES_MAX) {
       throw new IOException("the refusal is too long");
     }
-    var message = new String(answering.readBody((int) head.length()), StandardCharsets.UTF_8);
+    var message = new String(answering.readBody(new byte[(int) head.length()]), StandardCharsets.UTF_8);
     end(answering, head.lasting());
     throw new PeerException(Kind.REFUSED, head.status(), message);
   }

@@ -44,6 +44,9 @@ public interface PeerHandler {
     return new byte[bodyBytes];
   }
 
+  /** Gets the body of a {@link Answer.Whole} back once it has been sent; perhaps never. */
+  default void sent(byte[] body) {}
+
   /** Must not block. A failed stage is answered with 500, without details. */
   CompletionStage<Answer> handle(Call call);
 }

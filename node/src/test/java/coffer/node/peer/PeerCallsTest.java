@@ -1,5 +1,7 @@
 package coffer.node.peer;
 
+import static org.junit.jupiter.api.Assertions.assertSame;
+import java.util.concurrent.CompletionStage;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -80,6 +82,33 @@ final class PeerCallsTest {
       Arrays.fill(body, (byte) size);
       assertArrayEquals(body, call("/echo/", body, LONG));
     }
+  }
+
+  @Test
+  void answerIsReadIntoTheCallersArrayAndGoesBackToItsHandler() throws Exception {
+    var body = new byte[1 << 20];
+    Arrays.fill(body, (byte) 1);
+    var returned = new CompletableFuture<byte[]>();
+    two.server()
+        .register(
+            "/lend",
+            new PeerHandler() {
+              @Override
+              public CompletionStage<Answer> handle(Call call) {
+                return CompletableFuture.completedFuture(new Answer.Whole(body));
+              }
+
+              @Override
+              public void sent(byte[] sent) {
+                Arrays.fill(sent, (byte) 2);
+                returned.complete(sent);
+              }
+            });
+    var into = new byte[body.length];
+    var answer = one.calls().call(two.member(), "/lend", new byte[0], LONG, _ -> into);
+    assertSame(into, answer.toCompletableFuture().join());
+    assertSame(body, returned.get(10, TimeUnit.SECONDS));
+    assertEquals(1, into[into.length - 1]);
   }
 
   @Test

@@ -258,6 +258,9 @@ final class ChunkSearch {
         return;
       }
       var chunks = way.chunks(cells, resources.buffers());
+      if (way.decodes()) {
+        resources.counts().decodings.increment();
+      }
       var spent = cells.stream().filter(cell -> !chunks.contains(cell)).toList();
       if (result.complete(new Found(way, chunks))) {
         spent.forEach(resources.buffers()::give);

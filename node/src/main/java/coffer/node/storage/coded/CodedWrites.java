@@ -1,5 +1,6 @@
 package coffer.node.storage.coded;
 
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Code;
@@ -37,8 +38,16 @@ final class CodedWrites {
 
   BlobWriter begin(
       PieceWriters writers, ClusterMap map, Scope scope, String blobId, OptionalLong storedBytes) {
+    var replication = new Replication(writers, parts.stragglers);
+    if (map.code(scope).isEmpty() || !PieceId.isCodable(blobId)) {
+      return replication.begin(map, scope, blobId, storedBytes);
+    }
+    var counts = parts.resources.counts();
     Supplier<BlobWriter> copies =
-        () -> new Replication(writers, parts.stragglers).begin(map, scope, blobId, storedBytes);
+        () -> {
+          counts.asCopies.increment();
+          return replication.begin(map, scope, blobId, storedBytes);
+        };
     var plan = ShardPlan.of(map, scope, blobId, node -> room(writers, node));
     if (plan.isEmpty()) {
       return copies.get();
@@ -59,6 +68,7 @@ final class CodedWrites {
           shard -> writers.open(shard.node(), shard.piece(), shardBytes);
       var coded = new CodedBlob(blobId, storedBytes, plan.get(), opener, parts);
       coded.over().whenComplete((nothing, failed) -> memory.release(bytes));
+      coded.over().thenRun(counts.asShards::increment);
       return new FallbackBlob(coded, copies);
     } catch (RuntimeException failed) {
       memory.release(bytes);

@@ -25,7 +25,8 @@ record CodingResources(
     CiphertextBuffers buffers,
     StripeMemory writing,
     StripeMemory decoding,
-    StripeMemory ahead) {
+    StripeMemory ahead,
+    CodingCounts counts) {
   private static final long IDLE_SECONDS = 30;
 
   /** A thread for each core, which ends when idle, and parts of the heap. */
@@ -48,6 +49,6 @@ record CodingResources(
         CiphertextBuffers.ofHeap(),
         new StripeMemory(heap / 4),
         new StripeMemory(heap / 12),
-        new StripeMemory(heap / 10));
+        new StripeMemory(heap / 10), new CodingCounts());
   }
 }

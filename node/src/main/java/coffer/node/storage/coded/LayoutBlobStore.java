@@ -153,6 +153,10 @@ public final class LayoutBlobStore implements BlobStore {
     return new PieceReader(reads, scope, blobId, storedBytes);
   }
 
+  public CodingCounts counts() {
+    return reads.resources().counts();
+  }
+
   private void report(PlacedPiece placed, Optional<Member> goodCopy) {
     var good = goodCopy.orElseGet(view::self).nodeId();
     if (isSelf(placed.node())) {

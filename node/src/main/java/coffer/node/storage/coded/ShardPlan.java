@@ -26,15 +26,12 @@ record ShardPlan(List<PlacedPiece> shards, ShardQuorum quorum) {
    * The slots of the layout, with a spare node for each that is away. The quorum follows from the
    * members alone, so that no layout can weaken it.
    *
+   * @param blobId of a blob that is to be coded
    * @param room how many shards of the blob a node can take now; 0 if it is away
-   * @return empty if the blob is not to be coded, or if the quorum is out of reach
+   * @return empty if the quorum is out of reach
    */
   static Optional<ShardPlan> of(
       ClusterMap map, Scope scope, String blobId, ToIntFunction<Member> room) {
-    var code = map.code(scope);
-    if (code.isEmpty() || !PieceId.isCodable(blobId)) {
-      return Optional.empty();
-    }
     var copies = Placement.plan(scope, blobId, map.members());
     var ranked = Stream.concat(copies.targets().stream(), copies.spares().stream()).toList();
     var taken = new HashMap<String, Integer>();
@@ -61,7 +58,7 @@ record ShardPlan(List<PlacedPiece> shards, ShardQuorum quorum) {
         shards.add(new PlacedPiece(standIn.get(), slot.piece()));
       }
     }
-    var quorum = ShardQuorum.like(copies, code.get());
+    var quorum = ShardQuorum.like(copies, map.code(scope).orElseThrow());
     return quorum.holds(shards.stream().map(PlacedPiece::node).toList())
         ? Optional.of(new ShardPlan(shards, quorum))
         : Optional.empty();

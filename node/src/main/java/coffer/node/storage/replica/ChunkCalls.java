@@ -1,5 +1,6 @@
 package coffer.node.storage.replica;
 
+import coffer.node.storage.CiphertextBuffers;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -242,7 +243,7 @@ public final class ChunkCalls {
   private CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
     var peer = peer(to);
     peer.unanswered.addAndGet(body.length);
-    return attempt(() -> calls.call(to, path, body, timeout))
+    return attempt(() -> calls.call(to, path, body, timeout, CiphertextBuffers.ofHeap()::take))
         .whenComplete(
             (answer, failed) -> {
               peer.unanswered.addAndGet(-body.length);

@@ -1,5 +1,10 @@
 package coffer.node.storage.replica;
 
+import coffer.node.storage.BlobId;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.ReadTarget;
+import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicReference;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.placement.PieceId;
@@ -104,6 +109,11 @@ public final class ChunkHandler implements PeerHandler {
   }
 
   @Override
+  public void sent(byte[] body) {
+    buffers.give(body);
+  }
+
+  @Override
   public CompletionStage<Answer> handle(Call call) {
     try {
       return answer(ChunkRequest.parse(call.path(), call.body()))
@@ -120,7 +130,7 @@ public final class ChunkHandler implements PeerHandler {
           finish(blobId, chunks, sums).thenApply(nothing -> DONE);
       case Abandon(var blobId) -> abandon(blobId).thenApply(nothing -> DONE);
       case Read(var blobId, var chunk, var checked) ->
-          (checked ? local.readVerified(blobId, chunk) : local.read(blobId, chunk))
+          (checked ? local.readVerified(blobId, chunk) : read(blobId, chunk))
               .thenApply(Answer.Whole::new);
       case Delete(var blobIds) -> delete(blobIds).thenApply(nothing -> DONE);
       case Held(var blobIds) -> local.held(blobIds).thenApply(ChunkHandler::numbers);
@@ -133,6 +143,31 @@ public final class ChunkHandler implements PeerHandler {
         yield CompletableFuture.completedFuture(DONE);
       }
     };
+  }
+
+  /** Most chunks of a file are whole, and are read into an array of the pool. */
+  private CompletionStage<byte[]> read(String pieceId, int chunk) {
+    if (BlobId.parse(pieceId).lane() != BlobId.Lane.FILE) {
+      return local.read(pieceId, chunk);
+    }
+    var offered = new AtomicReference<byte @Nullable []>();
+    Supplier<byte[]> array =
+        () -> {
+          var whole = buffers.take(BlobStore.CHUNK_BYTES);
+          offered.set(whole);
+          return whole;
+        };
+    return local
+        .read(pieceId, chunk, new ReadTarget(BlobStore.CHUNK_BYTES, array))
+        .thenApply(
+            bytes -> {
+              var unused = offered.get();
+              // No drive writes a short chunk into an array of another length.
+              if (unused != null && bytes.length != unused.length) {
+                buffers.give(unused);
+              }
+              return bytes;
+            });
   }
 
   private CompletionStage<Void> write(Write write) {
@@ -259,16 +294,21 @@ public final class ChunkHandler implements PeerHandler {
 
   /** Abandons blobs without recent calls. */
   private void expire() {
-    long before = nanoTime.getAsLong() - IDLE.toNanos();
+    long now = nanoTime.getAsLong();
     var eldest = open.entrySet().iterator();
     while (eldest.hasNext()) {
-      var blob = eldest.next().getValue();
-      if (blob.usedAt - before > 0) {
+      var next = eldest.next();
+      long idle = now - next.getValue().usedAt;
+      if (idle < IDLE.toNanos()) {
         return;
       }
-      eldest.remove();
-      LOG.info("abandoned blob {}: its writer has stopped", blob.blob.blobId());
-      blob.blob.abandon();
+      // A shard gets only every k-th chunk of a slow client.
+      int turns = PieceId.parse(next.getKey()) instanceof PieceId.Shard shard ? shard.code().data() : 1;
+      if (idle >= turns * IDLE.toNanos()) {
+        eldest.remove();
+        LOG.info("abandoned blob {}: its writer has stopped", next.getKey());
+        next.getValue().blob.abandon();
+      }
     }
   }
 
@@ -280,16 +320,21 @@ public final class ChunkHandler implements PeerHandler {
   }
 
   /**
-   * Abandons a blob that the index refers to and that had no calls for {@link #IDLE_REFERENCED}, so
+   * Abandons the pieces of a blob that the index refers to if they had no calls for {@link #IDLE_REFERENCED}, so
    * that it can be fetched from others. Ignores all other blobs.
    */
   public void abandonIdle(String blobId) {
     synchronized (open) {
-      var blob = open.get(blobId);
-      if (blob != null && nanoTime.getAsLong() - blob.usedAt >= IDLE_REFERENCED.toNanos()) {
-        open.remove(blobId);
-        LOG.info("abandoned blob {}: its writer has stopped, fetching it from other nodes", blobId);
-        blob.blob.abandon();
+      var blob = PieceId.blobOf(blobId);
+      long before = nanoTime.getAsLong() - IDLE_REFERENCED.toNanos();
+      var idle =
+          open.entrySet().stream()
+              .filter(one -> one.getKey().startsWith(blob) && one.getValue().usedAt - before <= 0)
+              .map(Map.Entry::getKey)
+              .toList();
+      for (var piece : idle) {
+        LOG.info("abandoned blob {}: its writer has stopped, fetching it from other nodes", piece);
+        Objects.requireNonNull(open.remove(piece)).blob.abandon();
       }
     }
   }

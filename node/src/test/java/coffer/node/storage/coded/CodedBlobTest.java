@@ -150,6 +150,8 @@ final class CodedBlobTest {
     assertEquals(3, cluster.copies(cluster.write(STRIPE)));
     cluster.pass(Setbacks.PAUSE);
     assertEquals(9, cluster.shards(cluster.write(STRIPE)));
+    cluster.write(CHUNK);
+    assertEquals(Map.of("shards", 1L, "copies", 2L), gateway.blobs.counts().writes());
   }
 
   @Test

@@ -141,7 +141,7 @@ final class CodedCluster {
             new CiphertextBuffers(32L * CHUNK),
             new StripeMemory(memory),
             new StripeMemory(memory),
-            new StripeMemory(memory));
+            new StripeMemory(memory), new CodingCounts());
     for (int number = 0; number < zones * nodesEach; number++) {
       nodes.add(new Node("zone" + number % zones, drives));
     }

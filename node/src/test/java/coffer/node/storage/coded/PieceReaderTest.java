@@ -132,6 +132,7 @@ final class PieceReaderTest {
     cluster.paths.clear();
     get(cluster.download(reader, new StoredRange(0, LENGTH)));
     assertEquals(3 * 5, cluster.paths.size(), cluster.paths.toString());
+    assertEquals(1 + 3, gateway.blobs.counts().decodings());
     assertEquals(List.of(), suspected(), "a node that is away has lost nothing");
   }
 

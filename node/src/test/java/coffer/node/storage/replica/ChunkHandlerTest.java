@@ -1,5 +1,6 @@
 package coffer.node.storage.replica;
 
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -68,6 +69,20 @@ final class ChunkHandlerTest {
     handler.expireIdle();
     assertEquals(409, refused("write/" + TABLE + "/2", new byte[10]));
     assertFalse(disk.isOpen(TABLE));
+  }
+
+  @Test
+  void shardMayBeIdleKTimesAsLongUnlessItsBlobIsReferenced() {
+    var shards = List.of(TABLE + "030200", TABLE + "030201");
+    ok("write/" + shards.getFirst() + "/0", new byte[10]);
+    nanos += 2 * ChunkHandler.IDLE.toNanos();
+    ok("write/" + shards.getLast() + "/0", new byte[10]);
+    assertEquals(Set.copyOf(shards), disk.open);
+    nanos += ChunkHandler.IDLE.toNanos();
+    handler.expireIdle();
+    assertEquals(Set.of(shards.getLast()), disk.open);
+    handler.abandonIdle(TABLE);
+    assertEquals(Set.of(), disk.open);
   }
 
   @Test
