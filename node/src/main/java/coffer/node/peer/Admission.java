@@ -1,9 +1,9 @@
 package coffer.node.peer;
 
-import java.util.function.Consumer;
 import coffer.node.peer.PeerHandler.Answer;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /** The decision on a call, made when its head has arrived. */
@@ -19,7 +19,12 @@ sealed interface Admission {
    * @param sent gets the body of the answer when nothing reads it any more
    * @param bytesMax limit of its length
    */
-  record Accepted(Handling handling, IntFunction<byte[]> array, Consumer<byte[]> sent, int bytesMax, boolean lasting)
+  record Accepted(
+      Handling handling,
+      IntFunction<byte[]> array,
+      Consumer<byte[]> sent,
+      int bytesMax,
+      boolean lasting)
       implements Admission {}
 
   /** The body will be discarded. */

@@ -1,6 +1,5 @@
 package coffer.node.peer;
 
-import java.util.function.IntFunction;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.IntFunction;
 
 /**
  * The calls to other nodes with continuations on an executor: each answer is handed over to its

@@ -1,6 +1,5 @@
 package coffer.node.peer;
 
-import java.util.function.IntFunction;
 import coffer.kms.stage.Timeouts;
 import coffer.node.peer.tls.NodeTls;
 import coffer.node.runtime.dispatch.RepeatedTask;
@@ -12,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 
 /**
  * The client for calls to other nodes, with pooled connections and a virtual thread per call. It

@@ -1,11 +1,11 @@
 package coffer.node.peer;
 
-import java.util.function.IntFunction;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 
 /**
  * The client interface for calls to other nodes, by HTTP/1.1 over mutual TLS. Stages fail with

@@ -1,6 +1,5 @@
 package coffer.node.peer;
 
-import java.util.function.IntFunction;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.tls.NodeTls;
@@ -9,6 +8,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +115,8 @@ final class PeerExchange {
     if (head.length() < 0 || head.length() > MESSAGE_BYTES_MAX) {
       throw new IOException("the refusal is too long");
     }
-    var message = new String(answering.readBody(new byte[(int) head.length()]), StandardCharsets.UTF_8);
+    var message =
+        new String(answering.readBody(new byte[(int) head.length()]), StandardCharsets.UTF_8);
     end(answering, head.lasting());
     throw new PeerException(Kind.REFUSED, head.status(), message);
   }

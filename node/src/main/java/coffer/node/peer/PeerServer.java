@@ -138,7 +138,8 @@ public final class PeerServer implements AutoCloseable {
         return head.method().equals(HttpMethod.POST)
             ? new Accepted(
                 body -> stranger.handle(from, body),
-                byte[]::new, _ -> {},
+                byte[]::new,
+                _ -> {},
                 UnauthenticatedHandler.BODY_BYTES_MAX,
                 false)
             : new Turned(HttpResponseStatus.METHOD_NOT_ALLOWED, "", false);
@@ -156,7 +157,8 @@ public final class PeerServer implements AutoCloseable {
           var rest = path.substring(entry.getKey().length());
           return new Accepted(
               body -> handler.handle(new PeerHandler.Call(known.get(), rest, body)),
-              handler::arrayFor, handler::sent,
+              handler::arrayFor,
+              handler::sent,
               PeerCalls.BODY_BYTES_MAX,
               true);
         }

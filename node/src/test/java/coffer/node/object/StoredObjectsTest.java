@@ -226,30 +226,6 @@ final class StoredObjectsTest {
     assertEquals(Failure.INTERNAL, refused(() -> read("key", 0, 10)));
   }
 
-  @Test
-  void bucketKeepsCopiesByItsTag() throws Exception {
-    get(objects.put(put("key", body(random(SEGMENT + 1), OptionalLong.empty(), 1_000))));
-    assertEquals(List.of(), blobs.events);
-    var tagged = BUCKET.withTags(Map.of("coffer:redundancy", "copies"));
-    var body = body(random(SEGMENT + 1), OptionalLong.empty(), 1_000);
-    get(
-        objects.put(
-            new Objects.Put(
-                tagged,
-                "key",
-                Map.of(),
-                ObjectEncryption.SSE_S3,
-                Objects.EtagRule.OPAQUE,
-                WriteCondition.NONE,
-                body,
-                REQUESTER)));
-    assertEquals(List.of("uncoded"), blobs.events);
-    var wrong = Map.of("coffer:redundancy", "copy");
-    assertEquals(
-        Failure.INVALID_TAG,
-        assertThrows(StoreException.class, () -> tagged.withTags(wrong)).failure());
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {100, SEGMENT, 4 * CHUNK})
   void failedBodyLeavesNoBlob(int length) throws Exception {

@@ -1,9 +1,9 @@
 package coffer.node.storage.coded;
 
-import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;

@@ -49,6 +49,7 @@ record CodingResources(
         CiphertextBuffers.ofHeap(),
         new StripeMemory(heap / 4),
         new StripeMemory(heap / 12),
-        new StripeMemory(heap / 10), new CodingCounts());
+        new StripeMemory(heap / 10),
+        new CodingCounts());
   }
 }

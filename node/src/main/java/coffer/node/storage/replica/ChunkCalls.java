@@ -1,6 +1,5 @@
 package coffer.node.storage.replica;
 
-import coffer.node.storage.CiphertextBuffers;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -8,6 +7,7 @@ import coffer.node.peer.PeerException;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
+import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
 import java.nio.ByteBuffer;

@@ -1,16 +1,14 @@
 package coffer.node.storage.replica;
 
-import coffer.node.storage.BlobId;
-import coffer.node.storage.BlobStore;
-import coffer.node.storage.ReadTarget;
-import java.util.function.Supplier;
-import java.util.concurrent.atomic.AtomicReference;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.placement.PieceId;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.CiphertextBuffers;
+import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
@@ -35,7 +33,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -303,7 +303,8 @@ public final class ChunkHandler implements PeerHandler {
         return;
       }
       // A shard gets only every k-th chunk of a slow client.
-      int turns = PieceId.parse(next.getKey()) instanceof PieceId.Shard shard ? shard.code().data() : 1;
+      int turns =
+          PieceId.parse(next.getKey()) instanceof PieceId.Shard shard ? shard.code().data() : 1;
       if (idle >= turns * IDLE.toNanos()) {
         eldest.remove();
         LOG.info("abandoned blob {}: its writer has stopped", next.getKey());
@@ -320,8 +321,8 @@ public final class ChunkHandler implements PeerHandler {
   }
 
   /**
-   * Abandons the pieces of a blob that the index refers to if they had no calls for {@link #IDLE_REFERENCED}, so
-   * that it can be fetched from others. Ignores all other blobs.
+   * Abandons the pieces of a blob that the index refers to if they had no calls for {@link
+   * #IDLE_REFERENCED}, so that it can be fetched from others. Ignores all other blobs.
    */
   public void abandonIdle(String blobId) {
     synchronized (open) {

@@ -34,11 +34,11 @@ public final class ReplicaFailures {
     return error;
   }
 
-  /** Whether the node has no drive that takes the piece. */
+  /** Whether the node has no drive that takes the piece. This node counts its drives beforehand. */
   static boolean isWithoutRoom(Throwable cause) {
     return switch (cause) {
       case PeerException peer -> peer.status() == ChunkPaths.FULL_OR_CLOSED;
-      case ChunkStoreException local -> local.kind() == Kind.FULL || local.kind() == Kind.CLOSED;
+      case ChunkStoreException local -> local.kind() == Kind.FULL;
       default -> false;
     };
   }

@@ -56,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 final class CodedCluster {
   static final Scope REGION = new Scope.Region();
   static final int CHUNK = BlobStore.CHUNK_BYTES;
-  private static final byte[] RANDOM = new byte[48 << 20];
+  private static final byte[] RANDOM = new byte[44 << 20];
 
   static {
     new Random(51).nextBytes(RANDOM);
@@ -141,7 +141,8 @@ final class CodedCluster {
             new CiphertextBuffers(32L * CHUNK),
             new StripeMemory(memory),
             new StripeMemory(memory),
-            new StripeMemory(memory), new CodingCounts());
+            new StripeMemory(memory),
+            new CodingCounts());
     for (int number = 0; number < zones * nodesEach; number++) {
       nodes.add(new Node("zone" + number % zones, drives));
     }

@@ -147,6 +147,48 @@ final class ReplicatedBlobTest {
     assertFalse(lateCalls.contains("abandon"));
   }
 
+  /** Three copies on one node, whose drives answer when the test lets them. */
+  private CompletableFuture<Void> onOneNode() {
+    var node = NODES.getLast();
+    return append(
+        new ReplicatedBlob(
+            "blob",
+            OptionalInt.of(1),
+            new CopyPlan(List.of(node, node, node), List.of(), new CopyQuorum(3, 1, 1)),
+            target -> new PieceWriter.Remote(calls, target, "blob", OptionalLong.empty()),
+            stragglers));
+  }
+
+  private void refuse(int status) {
+    unanswered
+        .remove()
+        .completeExceptionally(new PeerException(PeerException.Kind.REFUSED, status, ""));
+  }
+
+  @Test
+  void copiesOnOneNodeNeedTwoDrivesAndWaitForTheThirdWithPatience() {
+    var written = onOneNode();
+    answer();
+    pass(Duration.ofMinutes(1));
+    assertFalse(written.isDone());
+    answer();
+    assertFalse(written.isDone());
+    pass(Stragglers.WAIT_MAX);
+    assertTrue(written.isDone() && !written.isCompletedExceptionally());
+  }
+
+  @Test
+  void oneCopySufficesOnlyIfTheNodeHasNoOtherDrive() {
+    for (int status : List.of(ChunkPaths.FULL_OR_CLOSED, ChunkPaths.BUSY)) {
+      var written = onOneNode();
+      refuse(status);
+      refuse(status);
+      answer();
+      assertTrue(written.isDone());
+      assertEquals(status == ChunkPaths.BUSY, written.isCompletedExceptionally());
+    }
+  }
+
   @Test
   void arraysAreReusedOnceWhenEveryReplicaHasThem() {
     var blob = blob(3);
