@@ -5,6 +5,7 @@ import coffer.kms.actor.OpenedKeys;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.metrics.Metrics;
 import coffer.node.peer.tls.EndpointTls;
+import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.repair.Healing.Progress;
 import java.security.cert.X509Certificate;
 import java.util.Map;
@@ -30,6 +31,17 @@ final class NodeMetrics {
                     Collectors.toMap(
                         replica -> replica.group(),
                         replica -> replica.log().leadership().leader() ? 1L : 0L)));
+    if (base.blobs() instanceof LayoutBlobStore blobs) {
+      metrics.counter(
+          "coffer_coded_writes_total",
+          "Blobs that were to be erasure-coded, by the form in which this node wrote them.",
+          "form",
+          blobs.counts()::writes);
+      metrics.counter(
+          "coffer_decoded_reads_total",
+          "Stripes that this node decoded for clients.",
+          blobs.counts()::decodings);
+    }
     metrics.gauge(
         "coffer_feature_level",
         "The stored feature level of the cluster.",

@@ -2,13 +2,14 @@ package coffer.node.object;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import coffer.node.bucket.SampleBucket;
 import coffer.store.Failure;
+import coffer.store.StoreException;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import coffer.store.StoreException;
 import org.junit.jupiter.api.Test;
-import coffer.node.bucket.SampleBucket;
-import java.util.List;
 
 final class RedundancyTagTest {
   private static final String TAG = "coffer:redundancy";
