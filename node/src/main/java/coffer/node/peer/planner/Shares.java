@@ -15,6 +15,11 @@ final class Shares {
   static final double TOLERANCE = 0.04;
 
   private static final double TOLERANCE_WHEN_FULL = 0.01;
+  private static final double FILL_WITH_FAILED_DRIVE = 0.8;
+
+  /** Its size is not known; this is a multiple of the average working drive of its node. */
+  private static final double FAILED_DRIVE_SIZE_MAX = 3;
+
   private static final double ROUNDING = 1e-6;
   private static final double SLOT_BYTES_MAX = 1e24;
   private static final int BISECTIONS = 56;
@@ -30,23 +35,34 @@ final class Shares {
   }
 
   static Shares of(Domains domains, Limits limits, int width) {
-    return of(domains, limits, width, _ -> Integer.MAX_VALUE);
+    return of(domains, limits, width, _ -> Integer.MAX_VALUE, new double[domains.nodes()]);
   }
 
-  /** The shares if no full node gets more slots than it has, unless nobody else can take them. */
-  static Shares sparingFullNodes(Domains domains, Limits limits, int width, Rows now) {
-    var sparing =
-        of(
-            domains,
-            limits,
-            width,
-            node -> domains.node(node).state() == State.FULL ? now.total(node) : Integer.MAX_VALUE);
+  /**
+   * The shares with regard to the slots that nodes have now. A full node gets no more, unless nobody
+   * else can take them. A node with a failed drive keeps its slots while it has room: it rebuilds
+   * that drive's pieces anyway, and the drive will probably be replaced.
+   */
+  static Shares startingFrom(Rows now, Domains domains, Limits limits, int width) {
+    double slotBytes = Math.max(1, (double) domains.topology().usedBytes() / Math.max(1, width));
+    var kept = new double[domains.nodes()];
+    for (int node = 0; node < kept.length; node++) {
+      double room = domains.node(node).slotsFor(slotBytes / FILL_WITH_FAILED_DRIVE);
+      kept[node] = isFull(domains, node) ? 0 : Math.min(now.total(node), room * Partitions.COUNT);
+    }
+    IntUnaryOperator slotsMax = node -> isFull(domains, node) ? now.total(node) : Integer.MAX_VALUE;
+    var sparing = of(domains, limits, width, slotsMax, kept);
     return DoubleStream.of(sparing.shares).sum() + ROUNDING >= sparing.slots
         ? sparing
         : of(domains, limits, width);
   }
 
-  private static Shares of(Domains domains, Limits limits, int width, IntUnaryOperator slotsMax) {
+  private static boolean isFull(Domains domains, int node) {
+    return domains.node(node).state() == State.FULL;
+  }
+
+  private static Shares of(
+      Domains domains, Limits limits, int width, IntUnaryOperator slotsMax, double[] kept) {
     var most = new double[domains.nodes()];
     Arrays.setAll(
         most, node -> Math.min(limits.ofNode(node) * Partitions.COUNT, slotsMax.applyAsInt(node)));
@@ -54,9 +70,9 @@ final class Shares {
     for (int domain = 0; domain < domains.size(); domain++) {
       int current = domain;
       var nodes = IntStream.of(all).filter(node -> domains.of(node) == current).toArray();
-      pour(domains, nodes, limits.ofDomain(domain) * Partitions.COUNT, most);
+      pour(domains, nodes, limits.ofDomain(domain) * Partitions.COUNT, most, kept);
     }
-    pour(domains, all, width * Partitions.COUNT, most);
+    pour(domains, all, width * Partitions.COUNT, most, kept);
     return new Shares(domains, width * Partitions.COUNT, most);
   }
 
@@ -64,8 +80,9 @@ final class Shares {
    * Water-filling: divides slots among nodes by capacity.
    *
    * @param most the limit of each node, which is replaced by its part
+   * @param kept the slots that each node would keep on account of its failed drives
    */
-  private static void pour(Domains domains, int[] nodes, int slots, double[] most) {
+  private static void pour(Domains domains, int[] nodes, int slots, double[] most, double[] kept) {
     if (IntStream.of(nodes).mapToDouble(node -> most[node]).sum() <= slots) {
       return;
     }
@@ -76,7 +93,7 @@ final class Shares {
       double slotBytes = Math.sqrt(fits * exceeds);
       double room = 0;
       for (int node : nodes) {
-        room += room(domains.node(node), slotBytes, most[node]);
+        room += Math.min(most[node], room(domains.node(node), slotBytes, kept[node]));
       }
       if (room >= slots) {
         fits = slotBytes;
@@ -85,12 +102,14 @@ final class Shares {
       }
     }
     for (int node : nodes) {
-      most[node] = room(domains.node(node), fits, most[node]);
+      most[node] = Math.min(most[node], room(domains.node(node), fits, kept[node]));
     }
   }
 
-  private static double room(Node node, double slotBytes, double most) {
-    return Math.min(most, node.slotsFor(slotBytes) * Partitions.COUNT);
+  private static double room(Node node, double slotBytes, double kept) {
+    double working = node.slotsFor(slotBytes) * Partitions.COUNT;
+    double failed = FAILED_DRIVE_SIZE_MAX * (node.drives() - node.workingDrives());
+    return Math.clamp(kept, working, working * (1 + failed / Math.max(1, node.workingDrives())));
   }
 
   double of(int node) {
@@ -110,7 +129,7 @@ final class Shares {
   /** Whether all nodes are close enough to their shares. */
   boolean areMetBy(Rows rows) {
     for (int node = 0; node < shares.length; node++) {
-      var tolerance = domains.node(node).state() == State.FULL ? TOLERANCE_WHEN_FULL : TOLERANCE;
+      var tolerance = isFull(domains, node) ? TOLERANCE_WHEN_FULL : TOLERANCE;
       if (Math.abs(rows.total(node) - shares[node]) > Math.max(1, tolerance * shares[node])) {
         return false;
       }

@@ -31,7 +31,7 @@ final class Tables {
     var rows = within(domains, limits, before);
     var shares =
         current.isPresent()
-            ? Shares.sparingFullNodes(domains, limits, width, rows)
+            ? Shares.startingFrom(rows, domains, limits, width)
             : Shares.of(domains, limits, width);
     if (current.filter(table -> table.width() == shape.width()).isPresent()
         && isUnchanged(domains, shape, before, rows, stuck)

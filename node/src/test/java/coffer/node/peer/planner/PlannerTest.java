@@ -103,12 +103,25 @@ final class PlannerTest {
   }
 
   @Test
+  void failedDriveMovesNothingWhileItsNodeHasRoom() {
+    var layout = first(twelve);
+    var failed = changing(twelve, "a0", node -> working(node, 3));
+    assertSame(layout, next(layout, failed));
+    assertSame(layout, next(layout, filled(failed, layout, 28 * DRIVE_BYTES)));
+
+    var crowded = filled(failed, layout, 40 * DRIVE_BYTES);
+    var next = next(layout, crowded);
+    assertEquals(3 * 3.0 / 15, slots(next, "a0"), 0.001);
+    assertSame(next, next(next, filled(failed, next, 28 * DRIVE_BYTES)));
+  }
+
+  @Test
   void otherNodesStandInForMissingDrives() {
     var three = Topologies.of(3, 1, 4);
     var layout = first(three);
     var next = next(layout, changing(three, "a0", node -> working(node, 2)));
-    assertEquals(1.8, slots(next, "a0"), 0.001);
-    assertEquals(1.2 / 9, Movement.between(layout, next).written(), 0.001);
+    assertEquals(2, slots(next, "a0"));
+    assertEquals(1.0 / 9, Movement.between(layout, next).written(), 0.001);
     assertEquals(3, slots(next(next, three), "a0"));
   }
 

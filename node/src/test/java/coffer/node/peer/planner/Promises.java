@@ -7,6 +7,7 @@ import coffer.node.peer.planner.Topology.Node;
 import coffer.node.peer.planner.Topology.State;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -49,8 +50,9 @@ public final class Promises {
           throw new AssertionError("would not survive " + domain.apply(node) + ": " + row);
         }
       }
-      for (var stuck : nodes.values()) {
-        if (byNode.getOrDefault(stuck.id(), 0) > usable(stuck)) {
+      for (var held : byNode.entrySet()) {
+        var stuck = Objects.requireNonNull(nodes.get(held.getKey()));
+        if (held.getValue() > usable(stuck)) {
           checkNobodyCanTake(stuck, byNode, byDomain, most);
         }
       }
