@@ -23,6 +23,7 @@ final class Domains {
   private final Topology topology;
   private final Kind kind;
   private final int[] domainOfNode;
+  private final List<Capacity> capacities;
   private final int size;
   private final Map<String, Integer> numbers = new HashMap<>();
 
@@ -46,6 +47,7 @@ final class Domains {
       numbers.put(node.id(), numbers.size());
     }
     size = domains.size();
+    capacities = topology.nodes().stream().map(Capacity::new).toList();
   }
 
   private static List<Node> staying(Topology topology) {
@@ -78,6 +80,10 @@ final class Domains {
 
   Node node(int node) {
     return topology.nodes().get(node);
+  }
+
+  Capacity capacity(int node) {
+    return capacities.get(node);
   }
 
   /** The number of a node, or -1 if it has been removed. */

@@ -33,7 +33,7 @@ public record Outlook(
       var ofNode = loads.get(node.id());
       if (ofNode != null && node.usableDrives() > 0) {
         double slots = Math.min(ofNode * needed, node.workingDrives());
-        usable = Math.min(usable, node.slotBytesFor(slots) * needed);
+        usable = Math.min(usable, new Capacity(node).slotBytes(slots) * needed);
         load += slots / needed;
       }
     }

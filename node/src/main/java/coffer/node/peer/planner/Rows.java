@@ -3,6 +3,7 @@ package coffer.node.peer.planner;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.SlotTable;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** A table in the making: how many slots of each partition each node has, without their order. */
 final class Rows {
@@ -27,6 +28,20 @@ final class Rows {
         int node = domains.numberOf(table.get().node(row, slot));
         if (node >= 0) {
           rows.add(row, node, 1);
+        }
+      }
+    }
+    return rows;
+  }
+
+  /** A copy without the slots that exceed the limits of their nodes. */
+  Rows cutTo(Limits limits) {
+    var rows = new Rows(domains);
+    for (int row = 0; row < Partitions.COUNT; row++) {
+      var slots = byNode[row];
+      for (int node = 0; node < slots.length; node++) {
+        if (slots[node] > 0) {
+          rows.add(row, node, Math.min(slots[node], limits.ofNode(node)));
         }
       }
     }
@@ -63,6 +78,12 @@ final class Rows {
   /** The slots of a node in all rows. */
   int total(int node) {
     return totals[node];
+  }
+
+  /** Whether no domain exceeds its limit. */
+  boolean areWithin(Limits limits) {
+    var peaks = peaks(byDomain);
+    return IntStream.range(0, peaks.length).allMatch(at -> peaks[at] <= limits.ofDomain(at));
   }
 
   /** The most slots that each node and domain has in any row. */

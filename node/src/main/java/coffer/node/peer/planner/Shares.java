@@ -1,7 +1,6 @@
 package coffer.node.peer.planner;
 
 import coffer.node.peer.placement.Partitions;
-import coffer.node.peer.planner.Topology.Node;
 import coffer.node.peer.planner.Topology.State;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -16,10 +15,6 @@ final class Shares {
 
   private static final double TOLERANCE_WHEN_FULL = 0.01;
   private static final double FILL_WITH_FAILED_DRIVE = 0.8;
-
-  /** Its size is not known; this is a multiple of the average working drive of its node. */
-  private static final double FAILED_DRIVE_SIZE_MAX = 3;
-
   private static final double ROUNDING = 1e-6;
   private static final double SLOT_BYTES_MAX = 1e24;
   private static final int BISECTIONS = 56;
@@ -47,7 +42,7 @@ final class Shares {
     double slotBytes = Math.max(1, (double) domains.topology().usedBytes() / Math.max(1, width));
     var kept = new double[domains.nodes()];
     for (int node = 0; node < kept.length; node++) {
-      double room = domains.node(node).slotsFor(slotBytes / FILL_WITH_FAILED_DRIVE);
+      double room = domains.capacity(node).slots(slotBytes / FILL_WITH_FAILED_DRIVE);
       kept[node] = isFull(domains, node) ? 0 : Math.min(now.total(node), room * Partitions.COUNT);
     }
     IntUnaryOperator slotsMax = node -> isFull(domains, node) ? now.total(node) : Integer.MAX_VALUE;
@@ -93,7 +88,7 @@ final class Shares {
       double slotBytes = Math.sqrt(fits * exceeds);
       double room = 0;
       for (int node : nodes) {
-        room += Math.min(most[node], room(domains.node(node), slotBytes, kept[node]));
+        room += Math.min(most[node], room(domains.capacity(node), slotBytes, kept[node]));
       }
       if (room >= slots) {
         fits = slotBytes;
@@ -102,14 +97,12 @@ final class Shares {
       }
     }
     for (int node : nodes) {
-      most[node] = Math.min(most[node], room(domains.node(node), fits, kept[node]));
+      most[node] = Math.min(most[node], room(domains.capacity(node), fits, kept[node]));
     }
   }
 
-  private static double room(Node node, double slotBytes, double kept) {
-    double working = node.slotsFor(slotBytes) * Partitions.COUNT;
-    double failed = FAILED_DRIVE_SIZE_MAX * (node.drives() - node.workingDrives());
-    return Math.clamp(kept, working, working * (1 + failed / Math.max(1, node.workingDrives())));
+  private static double room(Capacity capacity, double slotBytes, double kept) {
+    return capacity.slotsNear(kept / Partitions.COUNT, slotBytes) * Partitions.COUNT;
   }
 
   double of(int node) {
@@ -121,7 +114,7 @@ final class Shares {
     double slotBytes = rawBytes * Partitions.COUNT / Math.max(1, slots);
     return IntStream.range(0, shares.length)
         .mapToDouble(
-            node -> slotBytes / domains.node(node).slotBytesFor(shares[node] / Partitions.COUNT))
+            node -> slotBytes / domains.capacity(node).slotBytes(shares[node] / Partitions.COUNT))
         .max()
         .orElseThrow();
   }

@@ -28,7 +28,7 @@ final class StuckSlots {
 
   static Rows of(Domains domains, Shape shape, Rows before) {
     var slots = new StuckSlots(domains, shape);
-    for (int row = 0; row < Partitions.COUNT; row++) {
+    for (int row = 0; slots.count > 0 && row < Partitions.COUNT; row++) {
       slots.choose(row, before);
     }
     return slots.stuck;

@@ -28,14 +28,14 @@ final class Tables {
     var before = Rows.of(domains, current);
     var limits = limits(domains, shape, before);
     var stuck = StuckSlots.of(domains, shape, before);
-    var rows = within(domains, limits, before);
+    var rows = before.cutTo(limits);
     var shares =
         current.isPresent()
             ? Shares.startingFrom(rows, domains, limits, width)
             : Shares.of(domains, limits, width);
     if (current.filter(table -> table.width() == shape.width()).isPresent()
         && isUnchanged(domains, shape, before, rows, stuck)
-        && limits.allow(rows.peaks())
+        && rows.areWithin(limits)
         && shares.areMetBy(rows)) {
       return current.orElseThrow();
     }
@@ -59,8 +59,11 @@ final class Tables {
   private static Limits limits(Domains domains, Shape shape, Rows before) {
     var topology = domains.topology();
     double rawBytes = Math.max((double) topology.usedBytes(), FILL_MIN * topology.capacityBytes());
-    double lowest = lowestFill(domains, shape, rawBytes);
     var choices = Limits.choices(domains, shape);
+    if (Shares.of(domains, choices.getFirst(), shape.placeable(domains)).fill(rawBytes) <= FILL_TO_RETURN) {
+      return choices.getFirst();
+    }
+    double lowest = lowestFill(domains, shape, rawBytes);
     var peaks = before.peaks();
     for (var limits : choices) {
       var shares = Shares.of(domains, limits, shape.placeable(domains));
@@ -73,19 +76,6 @@ final class Tables {
       }
     }
     return choices.getLast();
-  }
-
-  /** The slots that are within the limits of their nodes. */
-  private static Rows within(Domains domains, Limits limits, Rows before) {
-    var rows = new Rows(domains);
-    for (int row = 0; row < Partitions.COUNT; row++) {
-      for (int node = 0; node < domains.nodes(); node++) {
-        if (before.ofNode(row, node) > 0) {
-          rows.add(row, node, Math.min(before.ofNode(row, node), limits.ofNode(node)));
-        }
-      }
-    }
-    return rows;
   }
 
   /** Whether each slot is within the limits or stuck where it is. */

@@ -27,13 +27,13 @@ public record Topology(List<Node> nodes) {
   /**
    * @param driveBytes for each drive that works, even if it is full: what it holds and what it can
    *     still take. Unlike the size of its file system this leaves out other people's files, and
-   *     unlike its free space it stays the same while data moves. Sorted, the largest first.
+   *     unlike its free space it stays the same while data moves.
    * @param drives as configured, with the data folder; they decide the code
    */
   public record Node(
       String id, String zone, List<Long> driveBytes, long usedBytes, int drives, State state) {
     public Node {
-      driveBytes = driveBytes.stream().sorted(Comparator.reverseOrder()).toList();
+      driveBytes = List.copyOf(driveBytes);
       if (usedBytes < 0 || driveBytes.stream().anyMatch(bytes -> bytes < 0)) {
         throw new IllegalArgumentException("node " + id + " has a negative number of bytes");
       }
@@ -72,32 +72,6 @@ public record Topology(List<Node> nodes) {
     /** A copy in another state. */
     public Node in(State other) {
       return new Node(id, zone, driveBytes, usedBytes, drives, other);
-    }
-
-    /**
-     * The slots of the average partition that it has room for. A drive takes at most one of them,
-     * however large it is.
-     *
-     * @param slotBytes the bytes of one slot of every partition
-     */
-    double slotsFor(double slotBytes) {
-      double slots = 0;
-      for (long bytes : driveBytes) {
-        slots += Math.min(1, (double) Math.max(1, bytes) / slotBytes);
-      }
-      return slots;
-    }
-
-    /** The inverse of {@link #slotsFor}; slots without a working drive take no room. */
-    double slotBytesFor(double slots) {
-      double slotBytes = Double.POSITIVE_INFINITY;
-      double smaller = 0;
-      for (int larger = driveBytes.size() - 1; larger >= 0; larger--) {
-        smaller += (double) Math.max(1, driveBytes.get(larger));
-        double left = Math.min(slots, driveBytes.size()) - larger;
-        slotBytes = left > 1e-9 ? Math.min(slotBytes, smaller / left) : slotBytes;
-      }
-      return slotBytes;
     }
 
     /** The drives that can be given slots. */
