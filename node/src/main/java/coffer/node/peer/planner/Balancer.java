@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -42,7 +43,10 @@ final class Balancer {
     Numbering.shuffle(shuffledRows, random);
   }
 
-  void balance(int width) {
+  /**
+   * @param closeEnough whether the rest of the way to the quotas is not worth moving data for
+   */
+  void balance(int width, BooleanSupplier closeEnough) {
     for (int row : shuffledRows) {
       trim(row, width);
     }
@@ -52,15 +56,20 @@ final class Balancer {
         rows.add(row, node != NOBODY ? node : leastLoaded(row), 1);
       }
     }
-    for (boolean freeOnly : new boolean[] {true, false}) {
-      boolean moved = true;
-      while (moved) {
-        moved = moveDirectly(freeOnly);
-      }
-      do {
-        moved = moveAlong(shortestChain(freeOnly), freeOnly);
-      } while (moved);
+    boolean moved = true;
+    while (moved) {
+      moved = moveDirectly(true);
     }
+    do {
+      moved = moveAlong(shortestChain(true), true);
+    } while (moved);
+    // From here on, each move costs bytes.
+    do {
+      moved = !closeEnough.getAsBoolean() && moveDirectly(false);
+    } while (moved);
+    do {
+      moved = !closeEnough.getAsBoolean() && moveAlong(shortestChain(false), false);
+    } while (moved);
   }
 
   private void trim(int row, int width) {

@@ -18,7 +18,11 @@ final class Capacity {
   private final double failedFactor;
 
   Capacity(Topology.Node node) {
-    drives = node.driveBytes().stream().mapToDouble(bytes -> Math.max(1.0, bytes.doubleValue())).sorted().toArray();
+    drives =
+        node.driveBytes().stream()
+            .mapToDouble(bytes -> Math.max(1.0, bytes.doubleValue()))
+            .sorted()
+            .toArray();
     sum = Arrays.stream(drives).sum();
     int failed = node.drives() - drives.length;
     failedFactor = 1 + FAILED_DRIVE_SIZE_MAX * failed / Math.max(1, drives.length);

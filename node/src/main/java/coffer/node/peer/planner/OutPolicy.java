@@ -22,7 +22,7 @@ public record OutPolicy(Duration outAfter) {
   /** For so long, the data of a node that is out may still be on its way to the others. */
   private static final Duration REBUILDING = Duration.ofDays(1);
 
-  /** So many nodes can always fail by chance; beyond that, a third of all. */
+  /** So many nodes can always fail by chance; beyond that, a fifth of all. */
   private static final int AWAY_BY_CHANCE = 2;
 
   /** Whether a node answers, and for how long that has been so. */
@@ -35,7 +35,7 @@ public record OutPolicy(Duration outAfter) {
     WAITING("it has not been away for long"),
     MAINTENANCE("maintenance is on"),
     ZONE_AWAY("its whole zone is away"),
-    TOO_MANY_AWAY("more than a third of the nodes are away"),
+    TOO_MANY_AWAY("more than a fifth of the nodes are away"),
     NO_PLACE("too few other nodes are left to take its data"),
     NO_ROOM("its data would fill the other nodes");
 
@@ -121,7 +121,7 @@ public record OutPolicy(Duration outAfter) {
   private static boolean areTooManyAway(Topology topology, Map<String, Presence> presence) {
     var in = topology.nodes().stream().filter(node -> node.state() != State.OUT).toList();
     long away = in.stream().filter(node -> awayFor(node, presence).isPresent()).count();
-    return away > AWAY_BY_CHANCE && away * 3 > in.size();
+    return away > AWAY_BY_CHANCE && away * 5 > in.size();
   }
 
   private static Verdict bySpace(Domains domains, Optional<Code> code, double rawBytes) {

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /** The number of slots that each node should have: by capacity, as far as the limits allow. */
 final class Shares {
   /** How far a node may be from its share before anything moves. */
-  static final double TOLERANCE = 0.04;
+  static final double TOLERANCE = 0.03;
 
   private static final double TOLERANCE_WHEN_FULL = 0.01;
   private static final double FILL_WITH_FAILED_DRIVE = 0.8;
@@ -34,9 +34,9 @@ final class Shares {
   }
 
   /**
-   * The shares with regard to the slots that nodes have now. A full node gets no more, unless nobody
-   * else can take them. A node with a failed drive keeps its slots while it has room: it rebuilds
-   * that drive's pieces anyway, and the drive will probably be replaced.
+   * The shares with regard to the slots that nodes have now. A full node gets no more, unless
+   * nobody else can take them. A node with a failed drive keeps its slots while it has room: it
+   * rebuilds that drive's pieces anyway, and the drive will probably be replaced.
    */
   static Shares startingFrom(Rows now, Domains domains, Limits limits, int width) {
     double slotBytes = Math.max(1, (double) domains.topology().usedBytes() / Math.max(1, width));
@@ -119,11 +119,12 @@ final class Shares {
         .orElseThrow();
   }
 
-  /** Whether all nodes are close enough to their shares. */
-  boolean areMetBy(Rows rows) {
+  /** Whether all nodes are off their shares by no more than this part of the tolerance. */
+  boolean areMetBy(Rows rows, double part) {
     for (int node = 0; node < shares.length; node++) {
       var tolerance = isFull(domains, node) ? TOLERANCE_WHEN_FULL : TOLERANCE;
-      if (Math.abs(rows.total(node) - shares[node]) > Math.max(1, tolerance * shares[node])) {
+      if (Math.abs(rows.total(node) - shares[node])
+          > Math.max(1, part * tolerance * shares[node])) {
         return false;
       }
     }

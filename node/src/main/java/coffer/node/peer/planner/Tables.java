@@ -36,12 +36,12 @@ final class Tables {
     if (current.filter(table -> table.width() == shape.width()).isPresent()
         && isUnchanged(domains, shape, before, rows, stuck)
         && rows.areWithin(limits)
-        && shares.areMetBy(rows)) {
+        && shares.areMetBy(rows, 1)) {
       return current.orElseThrow();
     }
     var random = new Random(seed);
     new Balancer(domains, limits, shares.rounded(limits, rows), before, rows, random)
-        .balance(width);
+        .balance(width, () -> shares.areMetBy(rows, 0.5));
     rows.addAll(stuck);
     return Numbering.table(domains, shape, rows, current, random);
   }
@@ -60,7 +60,8 @@ final class Tables {
     var topology = domains.topology();
     double rawBytes = Math.max((double) topology.usedBytes(), FILL_MIN * topology.capacityBytes());
     var choices = Limits.choices(domains, shape);
-    if (Shares.of(domains, choices.getFirst(), shape.placeable(domains)).fill(rawBytes) <= FILL_TO_RETURN) {
+    if (Shares.of(domains, choices.getFirst(), shape.placeable(domains)).fill(rawBytes)
+        <= FILL_TO_RETURN) {
       return choices.getFirst();
     }
     double lowest = lowestFill(domains, shape, rawBytes);

@@ -1,6 +1,5 @@
 package coffer.node.peer.planner;
 
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,24 +40,6 @@ public record Topology(List<Node> nodes) {
         throw new IllegalArgumentException(
             "node %s cannot have %d of %d drives working".formatted(id, driveBytes.size(), drives));
       }
-    }
-
-    /** A node whose working drives are of one size. */
-    public Node(
-        String id,
-        String zone,
-        long capacityBytes,
-        long usedBytes,
-        int drives,
-        int workingDrives,
-        State state) {
-      this(
-          id,
-          zone,
-          Collections.nCopies(workingDrives, capacityBytes / Math.max(1, workingDrives)),
-          usedBytes,
-          drives,
-          state);
     }
 
     public long capacityBytes() {

@@ -60,10 +60,12 @@ final class OutPolicyTest {
 
   @Test
   void manyNodesAtOnceAreExpectedBack() {
-    away(LONG, "a0", "a1", "b0", "b1");
+    away(LONG, "a0", "b0");
     assertEquals(List.of(Verdict.OUT), verdicts("a0"));
     away(ofSeconds(5), "c0");
     assertEquals(List.of(Verdict.TOO_MANY_AWAY), verdicts("a0"));
+    topology = Topologies.of(3, 5, 4);
+    assertEquals(List.of(Verdict.OUT), verdicts("a0"));
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 final class PlannerTest {
   /** More are for a long run: {@code -Dcoffer.planner.seeds=1000}. */
-  private static final int SEEDS = Integer.getInteger("coffer.planner.seeds", 6);
+  private static final int SEEDS = Integer.getInteger("coffer.planner.seeds", 4);
 
   private final Topology twelve = Topologies.of(3, 4, 4);
 

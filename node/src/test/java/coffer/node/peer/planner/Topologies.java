@@ -1,5 +1,7 @@
 package coffer.node.peer.planner;
 
+import static java.util.Collections.nCopies;
+
 import coffer.node.peer.planner.Topology.Node;
 import coffer.node.peer.planner.Topology.State;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ final class Topologies {
   }
 
   static Node node(String id, int drives) {
-    return new Node(id, id.substring(0, 1), drives * DRIVE_BYTES, 0, drives, drives, State.SERVING);
+    return new Node(id, id.substring(0, 1), nCopies(drives, DRIVE_BYTES), 0, drives, State.SERVING);
   }
 
   static Topology plus(Topology topology, Node... more) {
@@ -45,24 +47,12 @@ final class Topologies {
   }
 
   static Node sized(Node node, double capacityBytes, double usedBytes) {
-    return new Node(
-        node.id(),
-        node.zone(),
-        (long) capacityBytes,
-        (long) usedBytes,
-        node.drives(),
-        node.workingDrives(),
-        node.state());
+    var drives = nCopies(node.workingDrives(), (long) (capacityBytes / node.workingDrives()));
+    return new Node(node.id(), node.zone(), drives, (long) usedBytes, node.drives(), node.state());
   }
 
-  static Node working(Node node, int drives) {
-    return new Node(
-        node.id(),
-        node.zone(),
-        drives * DRIVE_BYTES,
-        node.usedBytes(),
-        node.drives(),
-        drives,
-        node.state());
+  static Node working(Node node, int count) {
+    var drives = nCopies(count, DRIVE_BYTES);
+    return new Node(node.id(), node.zone(), drives, node.usedBytes(), node.drives(), node.state());
   }
 }
