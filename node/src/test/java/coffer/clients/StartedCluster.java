@@ -32,14 +32,17 @@ final class StartedCluster implements AutoCloseable {
   private final Path folder;
   private final int zones;
   private final int nodes;
+  private final int drives;
   private final int port;
   private final String javaOptions;
 
-  private StartedCluster(Path folder, int zones, int nodes, int port, String javaOptions) {
+  private StartedCluster(
+      Path folder, int zones, int nodes, int drives, int port, String javaOptions) {
     this.javaOptions = javaOptions;
     this.folder = folder;
     this.zones = zones;
     this.nodes = nodes;
+    this.drives = drives;
     this.port = port;
   }
 
@@ -48,11 +51,24 @@ final class StartedCluster implements AutoCloseable {
   }
 
   static StartedCluster start(int zones, int nodes, String javaOptions) throws Exception {
+    return start(zones, nodes, 1, javaOptions);
+  }
+
+  /**
+   * @param drives of each node, with its data folder
+   */
+  static StartedCluster withDrives(int zones, int nodes, int drives) throws Exception {
+    return start(zones, nodes, drives, "");
+  }
+
+  private static StartedCluster start(int zones, int nodes, int drives, String javaOptions)
+      throws Exception {
     var cluster =
         new StartedCluster(
             Files.createTempDirectory("coffer-cluster"),
             zones,
             nodes,
+            drives,
             // Three between nodes for each one for clients.
             FreePorts.inARow(3 * zones * nodes),
             javaOptions);
@@ -73,6 +89,8 @@ final class StartedCluster implements AutoCloseable {
         Integer.toString(zones),
         "--nodes",
         Integer.toString(nodes),
+        "--drives",
+        Integer.toString(drives),
         "--port",
         Integer.toString(port));
   }
