@@ -24,7 +24,9 @@ final class Codes {
       case Coding.Off _ -> Optional.empty();
       case Coding.Fixed(var code) when refusal(domains, code).isEmpty() -> Optional.of(code);
       case Coding.Fixed _, Coding.Automatic _ ->
-          current.filter(code -> isWorthKeeping(domains, code)).or(() -> automatic(domains));
+          current
+              .filter(code -> isWorthKeeping(domains, code) || savesNeededRoom(domains, code))
+              .or(() -> automatic(domains));
     };
   }
 
@@ -70,6 +72,19 @@ final class Codes {
           && !automatic(domains).equals(Optional.of(FIVE_FOUR));
     }
     return code.equals(TWO_TWO) && automatic(domains).equals(Optional.of(THREE_TWO));
+  }
+
+  /** Whether the code still keeps the promise, and the data would not fit in the automatic one. */
+  private static boolean savesNeededRoom(Domains domains, Code code) {
+    var next =
+        automatic(domains)
+            .map(other -> Shape.ofShards(domains, other))
+            .orElseGet(() -> Shape.ofCopies(domains, Optional.empty()));
+    double growth = (double) (next.width() * code.data()) / (next.needed() * code.width());
+    double rawBytes = growth * (double) domains.topology().usedBytes();
+    return growth > 1
+        && refusal(domains, code).isEmpty()
+        && Tables.lowestFill(domains, next, rawBytes) > Tables.FILL_TO_RETURN;
   }
 
   static Optional<String> refusal(Domains domains, Code code) {

@@ -12,7 +12,7 @@ final class Tables {
   static final double FILL_MAX = 0.9;
 
   /** They spread again only well below that, or they would go back and forth. */
-  private static final double FILL_TO_RETURN = 0.8;
+  static final double FILL_TO_RETURN = 0.8;
 
   private static final double GAIN_TO_LEAVE = 1.1;
   private static final double LOSS_TO_RETURN = 1.05;

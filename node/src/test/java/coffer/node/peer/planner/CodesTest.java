@@ -79,6 +79,20 @@ final class CodesTest {
   }
 
   @Test
+  void cheaperCodeIsKeptWhileTheNextWouldNotFit() {
+    var current = Optional.of(new Code(4, 2));
+    assertEquals("5+4", choose(fiveOfSix(4, 0.5), Coding.AUTOMATIC, current));
+    assertEquals("4+2", choose(fiveOfSix(4, 0.6), Coding.AUTOMATIC, current));
+    assertEquals("3+2", choose(fiveOfSix(1, 0.7), Coding.AUTOMATIC, current));
+  }
+
+  private static Topology fiveOfSix(int drives, double fill) {
+    var nodes = Topologies.of(1, 6, drives).with(Set.of("a0"), State.LEAVING).nodes().stream();
+    return new Topology(
+        nodes.map(node -> Topologies.sized(node, drives * 1e12, drives * 1e12 * fill)).toList());
+  }
+
+  @Test
   void onlyLeavingChangesTheCode() {
     var six = Topologies.of(1, 6, 1);
     for (var state : State.values()) {

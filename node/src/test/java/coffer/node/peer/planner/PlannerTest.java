@@ -193,11 +193,14 @@ final class PlannerTest {
       int zones = 1 + random.nextInt(4);
       var topology = Topologies.of(zones, 1 + random.nextInt(4), 1 + random.nextInt(4));
       var layout = Planner.plan(Optional.empty(), topology, coding);
+      var first = layout;
       for (int step = 0; step < 10; step++) {
         topology =
             changed(
                 topology, Character.toString('a' + random.nextInt(zones)) + (10 + step), random);
-        layout = Planner.plan(Optional.of(layout), topology, coding);
+        // Even a hint that is out of date must do no harm.
+        var back = Map.of(topology.nodes().getFirst().id(), step % 3 == 0 ? first : layout);
+        layout = Planner.plan(Optional.of(layout), topology, coding, back);
         Promises.check(layout, topology);
         assertSame(
             layout, Planner.plan(Optional.of(layout), topology, coding), seed + " " + topology);
@@ -226,11 +229,7 @@ final class PlannerTest {
           case 1 -> topology.nodes().size() > 1 ? minus(topology, id) : topology;
           case 2 ->
               changing(topology, id, node -> working(node, random.nextInt(node.drives() + 1)));
-          case 3 ->
-              changing(
-                  topology,
-                  id,
-                  node -> sized(node, random.nextInt(8) * 1e12, random.nextInt(8) * 1e12));
+          case 3 -> changing(topology, id, node -> withAnyDrives(node, random));
           default -> topology.with(Set.of(id), State.values()[random.nextInt(4)]);
         };
     return changed.nodes().stream().allMatch(node -> node.state() == State.LEAVING)
@@ -238,6 +237,12 @@ final class PlannerTest {
             .with(Set.of(id), State.SERVING)
             .with(Set.of(changed.nodes().getFirst().id()), State.SERVING)
         : changed;
+  }
+
+  private static Node withAnyDrives(Node node, Random random) {
+    var drives = node.driveBytes().stream().map(_ -> random.nextInt(4) * DRIVE_BYTES).toList();
+    long used = random.nextInt(8) * DRIVE_BYTES;
+    return new Node(node.id(), node.zone(), drives, used, node.drives(), node.state());
   }
 
   private static Layout first(Topology topology) {
