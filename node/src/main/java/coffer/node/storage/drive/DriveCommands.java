@@ -1,5 +1,6 @@
 package coffer.node.storage.drive;
 
+import coffer.kms.stage.Reason;
 import coffer.node.storage.drive.DriveStatus.State;
 import coffer.node.storage.drive.KnownDrive.Role;
 import java.nio.file.InvalidPathException;
@@ -92,7 +93,15 @@ final class DriveCommands {
       throw new DriveException(
           "the data folder is replaced at its own path, " + old.folder.path() + ": mount it there");
     }
-    return succeed(old, path);
+    try {
+      return succeed(old, path);
+    } catch (DriveException refused) {
+      throw old.state() == State.FAILING && path.equals(old.folder.path())
+          ? new DriveException(
+              "%s. To use it as a new drive, first empty %s"
+                  .formatted(Reason.of(refused), old.folder.isData() ? old.folder.chunks() : path))
+          : refused;
+    }
   }
 
   /**

@@ -130,11 +130,22 @@ final class DriveList {
       }
       drive.watch.start(drive.folder.isData() && !setup.standalone());
     }
-    long deadline = deadline(set.patience.hung());
+    awaitTried(awaited);
     for (var drive : awaited) {
-      if (!DriveSet.isDoneBy(drive.watch.tried, deadline) && drive.open() == null) {
+      if (!drive.watch.tried.isDone() && drive.open() == null) {
         drive.takeOut(State.HUNG, "its store has not opened yet");
       }
+    }
+  }
+
+  /** Waits as long as one drive after another opens: many may share a slow disk or few cores. */
+  private void awaitTried(List<Drive> drives) {
+    var waiting = new ArrayList<>(drives.stream().map(drive -> drive.watch.tried).toList());
+    while (!waiting.isEmpty()
+        && DriveSet.isDoneBy(
+            CompletableFuture.anyOf(waiting.toArray(CompletableFuture<?>[]::new)),
+            deadline(set.patience.hung()))) {
+      waiting.removeIf(CompletableFuture::isDone);
     }
   }
 
@@ -244,9 +255,9 @@ final class DriveList {
       set.becomeSeveral();
     }
     drives.forEach(drive -> drive.watch.start(true));
-    long deadline = deadline(set.patience.hung());
+    awaitTried(drives);
     for (var drive : drives) {
-      boolean tried = DriveSet.isDoneBy(drive.watch.tried, deadline);
+      boolean tried = drive.watch.tried.isDone();
       if (drive.open() == null) {
         drives.forEach(this::stop);
         throw Recognition.refusal(

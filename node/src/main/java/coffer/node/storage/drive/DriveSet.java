@@ -213,7 +213,7 @@ final class DriveSet {
     }
   }
 
-  /** Waits until the deadline of {@link System#nanoTime} at most; empty without an answer. */
+  /** Waits until the deadline of {@link System#nanoTime} at most; returns whether it is done. */
   static <T extends @Nullable Object> boolean isDoneBy(CompletableFuture<T> answer, long deadline) {
     try {
       answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);

@@ -37,6 +37,7 @@ final class DriveWatch {
   private final Drive drive;
   private final DriveSet set;
   private final Thread thread;
+  private final CompletableFuture<Void> finished = new CompletableFuture<>();
   private final AtomicInteger faults = new AtomicInteger();
 
   private volatile long lookingSince = IDLE;
@@ -107,7 +108,8 @@ final class DriveWatch {
     stopped = true;
     drive.close();
     wake();
-    return closed;
+    // The thread may be opening the store just now.
+    return thread.getState() == Thread.State.NEW ? closed : finished.thenCompose(_ -> closed);
   }
 
   private void run() {
@@ -123,8 +125,8 @@ final class DriveWatch {
       tried.complete(null);
       LockSupport.parkNanos(this, set.patience.look().toNanos());
     }
-    // It may have been opening meanwhile.
     drive.close();
+    finished.complete(null);
   }
 
   private void failed(Exception failure) {

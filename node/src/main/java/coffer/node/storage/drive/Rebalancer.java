@@ -33,10 +33,10 @@ final class Rebalancer implements AutoCloseable {
   private static final int MOVES_MAX = 8;
 
   /** Passes that move nothing take at most one part in so many of the time. */
-  private static final int PAUSES = 10;
+  private static final int PAUSES = 50;
 
-  /** They are repeated after at most 32 looks at the drives, unless they take long. */
-  private static final int IDLE_PASSES_MAX = 6;
+  /** An operator waits for a drain: its pauses are shorter, and end growing after so many. */
+  private static final int DRAIN_PAUSES = 6;
 
   private final DriveSet set;
   private final DriveList list;
@@ -82,15 +82,21 @@ final class Rebalancer implements AutoCloseable {
         }
         if (isNeeded()) {
           long since = System.nanoTime();
-          idlePasses = passOrWarn() ? 0 : Math.min(IDLE_PASSES_MAX, idlePasses + 1);
+          idlePasses = passOrWarn() ? 0 : Math.min(PAUSES, idlePasses + 1);
           long now = System.nanoTime();
-          long pause = set.patience.pauseAfter(idlePasses).toNanos();
-          dueAt = idlePasses == 0 ? now : now + Math.max(pause, PAUSES * (now - since));
+          dueAt = idlePasses == 0 ? now : now + pauseNanos(idlePasses, now - since);
         }
       }
     } catch (InterruptedException closing) {
       LOG.trace("no more moves");
     }
+  }
+
+  private long pauseNanos(int idlePasses, long passNanos) {
+    boolean drains = set.all().stream().anyMatch(drive -> drive.state() == State.DRAINING);
+    int most = drains ? DRAIN_PAUSES : PAUSES;
+    return Math.max(
+        set.patience.pauseAfter(Math.min(idlePasses, most)).toNanos(), most * passNanos);
   }
 
   private boolean isNeeded() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Optional;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.Folders;
 import coffer.node.storage.BlobId;
@@ -218,6 +219,8 @@ final class DriveFaultsTest extends DrivesFixture {
     open("b");
     assertEquals(State.FAILING, status("b").state());
     assertTrue(status("b").reason().contains("lost acknowledged writes"), status("b").reason());
+    assertRefused("first empty", () -> drives().replace(status("b").id(), Optional.empty()));
+    assertEquals(State.FAILING, status("b").state());
 
     standalone = false;
     open("b");

@@ -144,6 +144,21 @@ final class DriveListTest extends DrivesFixture {
   }
 
   @Test
+  void nodeThatIsBackAtOneDriveMakesNoStoreInAnEmptyMountPoint() throws IOException {
+    openSettled("b").drain(path("b").toString());
+    awaitState("b", State.DRAINED);
+    drives().forget(path("b").toString());
+    open();
+    assertFalse(set().isSeveral());
+    drives().close();
+    unmount("data/chunks");
+
+    open();
+    assertEquals(List.of(State.EMPTY), states());
+    assertEquals(List.of(), Folders.list(path("data/chunks")));
+  }
+
+  @Test
   void damagedListIsRefusedAndALostOneIsMadeAgain() throws IOException {
     open("b");
     var pieces = writeBlobs(6);

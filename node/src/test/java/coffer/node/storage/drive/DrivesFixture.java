@@ -62,7 +62,7 @@ abstract class DrivesFixture {
 
   /** Ticks fast, for tests in which pauses and hangs must end. */
   void impatient(Duration hung) {
-    patience = new Patience(LOOK, LOOK, Duration.ofMillis(200), hung, Duration.ofSeconds(1));
+    patience = new Patience(LOOK, LOOK, Duration.ofMillis(600), hung, Duration.ofSeconds(2));
   }
 
   @AfterEach
