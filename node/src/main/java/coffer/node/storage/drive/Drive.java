@@ -3,6 +3,7 @@ package coffer.node.storage.drive;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.runtime.rocksdb.DatabaseState;
+import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.drive.DriveStatus.State;
 import coffer.node.storage.drive.KnownDrive.Role;
 import java.time.Duration;
@@ -110,7 +111,8 @@ final class Drive implements DriveChoice.Seat {
 
   @Override
   public long freeBytes() {
-    return gauge.space().freeBytes();
+    var space = gauge.space();
+    return Math.max(0, space.freeBytes() - FreeSpace.reserveOf(space.totalBytes()));
   }
 
   @Override

@@ -34,6 +34,7 @@ public record DriveChoice<T extends DriveChoice.Seat>(List<T> seats, boolean sta
 
     long totalBytes();
 
+    /** What pieces may use, without the reserve. */
     long freeBytes();
 
     /** Whether it is in service and not full. */
