@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
     usageHelpWidth = 100)
 final class LayoutCommand implements Runnable {
   private static final int DRIVES_MAX = 1000;
+  private static final long NODE_BYTES_MAX = 1L << 52;
   private static final int ADDED_MAX = 1000;
 
   @Parameters(arity = "0..1", hidden = true)
@@ -119,7 +120,11 @@ final class LayoutCommand implements Runnable {
       throw new StartException(
           "--add-node needs 1 to " + Count.of(DRIVES_MAX, "drive") + ", not " + parts[2]);
     }
-    return new Question.Layout.NewNode(parts[0], Quantities.bytes("--add-node", parts[1]), drives);
+    long bytes = Quantities.bytes("--add-node", parts[1]);
+    if (bytes > NODE_BYTES_MAX) {
+      throw new StartException("--add-node needs a size of at most 4096TiB, not " + parts[1]);
+    }
+    return new Question.Layout.NewNode(parts[0], bytes, drives);
   }
 
   /** The answer of the node that serves a folder; throws its refusal. */

@@ -89,7 +89,7 @@ final class LayoutKeeper {
             StatusPage.place(node),
             is == Verdict.OUT ? "out" : "away, but not out",
             is.reason());
-      } else if (is == null && was == Verdict.OUT) {
+      } else if (is == null && was == Verdict.OUT && node.state() == Member.State.ACTIVE) {
         LOG.info("node {} is no longer out", StatusPage.place(node));
       }
     }

@@ -36,7 +36,7 @@ final class PlanText {
   }
 
   /** What the recovery does, and what it may lose. */
-  static List<String> consequences(RecoveryPlan plan) {
+  static List<String> consequences(RecoveryPlan plan, List<LayoutLoss> losses) {
     var lines = new ArrayList<>(List.of("", "The recovery will:"));
     for (var group : plan.lost()) {
       lines.add(
@@ -51,7 +51,10 @@ final class PlanText {
         lines.add("  ALL directory buckets of " + zone + ", since none of its nodes answers");
       }
     }
-    lines.add("  objects whose copies were all on lost nodes; coffer check lists them afterwards");
+    losses.forEach(loss -> lines.add("  " + loss.text()));
+    lines.add(
+        "  objects with no copy or too few shards on the survivors; coffer check lists them"
+            + " afterwards");
     lines.add(
         "A fenced node never serves its data again. If the lost nodes can be started, do that");
     lines.add("instead. If they are still running and only unreachable, stop them first.");

@@ -66,7 +66,7 @@ final class QuorumRecovery {
         .anyMatch(group -> group.empty() && group.name().equals(RecoveryPlan.REGION))) {
       throw new StartException("no survivor has the index of the region: restore a backup");
     }
-    PlanText.consequences(plan).forEach(operator::tell);
+    PlanText.consequences(plan, losses(plan)).forEach(operator::tell);
     operator.requireConsent();
     var confirmed = plan(nodeId, patience, plan::equivalent);
     if (!confirmed.equivalent(plan)) {
@@ -121,6 +121,18 @@ final class QuorumRecovery {
                   + " again")
               .formatted(String.join(" and ", plan.silentZones())));
     }
+  }
+
+  /** By the layouts that the region's new leader has. */
+  private List<LayoutLoss> losses(RecoveryPlan plan) {
+    var asked =
+        plan.lost().stream()
+            .filter(group -> group.name().equals(RecoveryPlan.REGION))
+            .map(LostGroup::source)
+            .findFirst()
+            .orElse(plan.survivors().getFirst());
+    var lost = plan.removed().stream().map(Member::nodeId).toList();
+    return List.of(StatusPage.parse(call(asked, RecoveryHandler.LOSS, lost), LayoutLoss[].class));
   }
 
   private void carryOut(RecoveryPlan plan) {
@@ -182,10 +194,10 @@ final class QuorumRecovery {
         .isPresent();
   }
 
-  private void call(Survivor survivor, String step, Object argument) {
+  private byte[] call(Survivor survivor, String step, Object argument) {
     var body = StatusPage.json(argument).getBytes(StandardCharsets.UTF_8);
     try {
-      calls
+      return calls
           .call(survivor.self(), RecoveryHandler.PATH + step, body, CALL_MAX)
           .toCompletableFuture()
           .join();

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -21,6 +22,9 @@ public final class RecoveryHandler implements PeerHandler {
 
   /** Answers with a {@link Survivor}. */
   static final String HOLDINGS = "holdings";
+
+  /** Takes a list of node ids, and answers with a list of {@link LayoutLoss}es. */
+  static final String LOSS = "loss";
 
   /** Takes a list of ids for the {@link Fence}. */
   static final String FENCE = "fence";
@@ -60,6 +64,11 @@ public final class RecoveryHandler implements PeerHandler {
       return switch (call.path()) {
         case HOLDINGS ->
             new Answer.Whole(StatusPage.json(holdings()).getBytes(StandardCharsets.UTF_8));
+        case LOSS -> {
+          var lost = Set.copyOf(List.of(StatusPage.parse(call.body(), String[].class)));
+          var losses = LayoutLoss.of(index.view().map(), lost);
+          yield new Answer.Whole(StatusPage.json(losses).getBytes(StandardCharsets.UTF_8));
+        }
         case FENCE -> {
           fence.add(List.of(StatusPage.parse(call.body(), String[].class)));
           yield DONE;

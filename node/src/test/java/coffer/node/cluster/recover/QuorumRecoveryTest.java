@@ -109,6 +109,9 @@ final class QuorumRecoveryTest {
   private final class Nodes implements FakePeerCalls {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
+      if (path.endsWith(RecoveryHandler.LOSS)) {
+        return CompletableFuture.completedFuture("[]".getBytes(StandardCharsets.UTF_8));
+      }
       if (!path.endsWith(RecoveryHandler.HOLDINGS)) {
         steps.add(path);
       }

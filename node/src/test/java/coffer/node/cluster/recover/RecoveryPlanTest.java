@@ -84,7 +84,7 @@ final class RecoveryPlanTest {
     var plan = plan("a1", "b1", "b2");
     assertEquals(List.of("zone/a"), lost(plan));
     assertEquals(Set.of("a2", "a3", "A2", "A3"), plan.fenced());
-    assertFalse(String.join("\n", PlanText.consequences(plan)).contains("ALL"));
+    assertFalse(String.join("\n", PlanText.consequences(plan, List.of())).contains("ALL"));
   }
 
   @Test
@@ -92,7 +92,7 @@ final class RecoveryPlanTest {
     var plan = plan("a1", "a2");
     assertEquals(List.of("region"), lost(plan));
     assertEquals(Set.of("a3", "b1", "b2", "c1", "B1", "C1"), plan.fenced());
-    var text = String.join("\n", PlanText.consequences(plan));
+    var text = String.join("\n", PlanText.consequences(plan, List.of()));
     assertTrue(text.contains("ALL directory buckets of b") && text.contains("of c"), text);
   }
 
