@@ -47,6 +47,7 @@ final class ChunkSearch {
   private @Nullable Way current;
 
   private boolean locating;
+  private boolean retried;
   private boolean hasMemory;
 
   /** Set when a shard was not in its slot: the blob may be in copies, or of another code. */
@@ -107,7 +108,12 @@ final class ChunkSearch {
   }
 
   private void locate() {
-    if (!lookups.goOn()) {
+    boolean pending = lookups.goOn();
+    if (!pending && !retried && excluded.removeIf(lookups::hasReached)) {
+      // One call that failed must not break a download, if its node answers again.
+      retried = true;
+      next();
+    } else if (!pending) {
       unreached.addAll(lookups.failures());
       fail(unreached.isEmpty() ? StorageFailures.lost() : unavailable());
     } else if (!locating) {

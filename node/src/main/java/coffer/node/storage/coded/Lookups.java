@@ -61,6 +61,11 @@ final class Lookups {
     }
   }
 
+  /** Whether the piece's node has answered when all were asked. */
+  boolean hasReached(PlacedPiece piece) {
+    return reached.stream().anyMatch(piece::isOn);
+  }
+
   /** Why nodes that may have pieces did not say so. */
   List<Throwable> failures() {
     return failures;

@@ -29,9 +29,10 @@ final class ShardLanes {
 
   /**
    * How long the first stripe waits for its quorum once k shards have it. Less than the timeout of
-   * a call, since copies need no node that hangs.
+   * a call, since copies need no node that hangs. Twice the time so far is added, since on a busy
+   * cluster copies would only be slower.
    */
-  static final Duration FIRST_STRIPE_MAX = Duration.ofSeconds(3);
+  static final Duration FIRST_STRIPE_WAIT = Duration.ofSeconds(3);
 
   /** Completes when the first stripe is settled; if it is the only one, when it is flushed. */
   final CompletableFuture<Void> underWay = new CompletableFuture<>();
@@ -44,6 +45,7 @@ final class ShardLanes {
   private final Turns turns;
   private final Runnable progressed;
   private final Map<Integer, ShardLane> lanes = new HashMap<>();
+  private final long begun;
   private int settled;
   private boolean single;
   private boolean timed;
@@ -63,6 +65,7 @@ final class ShardLanes {
     this.parts = parts;
     this.turns = turns;
     this.progressed = progressed;
+    begun = parts.resources().nanoTime().getAsLong();
     for (var shard : plan.shards()) {
       var patience = parts.stragglers().with(shard.node());
       lanes.put(
@@ -119,11 +122,12 @@ final class ShardLanes {
       underWay.complete(null);
     } else if (!timed && live(hasFirst).size() >= quorum.code().data()) {
       timed = true;
+      long soFar = parts.resources().nanoTime().getAsLong() - begun;
       Runnable giveUp = () -> giveUp(live(hasFirst.negate()));
       parts
           .resources()
           .timer()
-          .unless(underWay, FIRST_STRIPE_MAX.toNanos(), () -> turns.run(giveUp));
+          .unless(underWay, FIRST_STRIPE_WAIT.toNanos() + 2 * soFar, () -> turns.run(giveUp));
     }
     if (holds(ShardLane::isFlushed) && live(lane -> !lane.isFlushed() && awaits(lane)).isEmpty()) {
       durable.complete(null);

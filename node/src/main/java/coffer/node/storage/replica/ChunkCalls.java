@@ -1,6 +1,7 @@
 package coffer.node.storage.replica;
 
 import coffer.kms.stage.StageFailure;
+import coffer.kms.stage.Timeouts;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
@@ -38,7 +39,15 @@ public final class ChunkCalls {
   static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
   static final Duration FINISH_TIMEOUT = Duration.ofSeconds(10);
-  static final Duration READ_TIMEOUT = Duration.ofMillis(1500);
+
+  /**
+   * Long, since readers try other pieces beside a slow one, and may have none on a busy cluster.
+   */
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
+  /** A node whose read takes longer is avoided like one that timed out. */
+  private static final long READ_SLOW_NANOS = Duration.ofMillis(1500).toNanos();
+
   private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
   private static final long SLOW_NANOS = Duration.ofSeconds(3).toNanos();
   private static final byte[] NO_BYTES = {};
@@ -164,7 +173,9 @@ public final class ChunkCalls {
   /** Reads one chunk. */
   CompletionStage<byte[]> read(Member from, String blobId, int chunk) {
     var path = path(ChunkPaths.READ, blobId, String.valueOf(chunk));
-    return call(from, path, NO_BYTES, READ_TIMEOUT);
+    var read = call(from, path, NO_BYTES, READ_TIMEOUT).toCompletableFuture();
+    Timeouts.SHARED.unless(read, READ_SLOW_NANOS, () -> avoid(peer(from)));
+    return read;
   }
 
   /**
@@ -251,10 +262,14 @@ public final class ChunkCalls {
                 peer.slow = false;
               } else if (StageFailure.cause(failed) instanceof PeerException failure
                   && failure.kind() == PeerException.Kind.UNKNOWN) {
-                peer.slowUntil = nanoTime.getAsLong() + SLOW_NANOS;
-                peer.slow = true;
+                avoid(peer);
               }
             });
+  }
+
+  private void avoid(Peer peer) {
+    peer.slowUntil = nanoTime.getAsLong() + SLOW_NANOS;
+    peer.slow = true;
   }
 
   private static CompletionStage<byte[]> attempt(Supplier<CompletionStage<byte[]>> call) {

@@ -168,13 +168,25 @@ final class CodedBlobTest {
     cluster.node(2).hangs = path -> path.contains("0504");
     var upload = cluster.upload(gateway, 2 * STRIPE);
     assertFalse(upload.isDone());
-    cluster.pass(ShardLanes.FIRST_STRIPE_MAX);
+    cluster.pass(ShardLanes.FIRST_STRIPE_WAIT);
     assertEquals(3, cluster.copies(get(upload)));
     assertEquals(3, cluster.copies(cluster.write(STRIPE)));
     cluster.node(2).resume();
     assertEquals(0, cluster.shards(get(upload)));
     get(cluster.download(cluster.node(1), get(upload), 2 * STRIPE));
     cluster.assertIdle();
+  }
+
+  @Test
+  void busyClusterGetsMoreTimeForTheFirstStripe() {
+    cluster.node(1).hangs = path -> true;
+    cluster.node(2).hangs = path -> true;
+    var upload = cluster.upload(gateway, STRIPE);
+    cluster.pass(Duration.ofSeconds(2));
+    cluster.node(1).resume();
+    cluster.pass(ShardLanes.FIRST_STRIPE_WAIT.plusSeconds(3));
+    cluster.node(2).resume();
+    assertEquals(9, cluster.shards(get(upload)));
   }
 
   @Test

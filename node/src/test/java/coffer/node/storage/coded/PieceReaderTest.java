@@ -211,6 +211,16 @@ final class PieceReaderTest {
   }
 
   @Test
+  void failedReadIsRepeatedWhenThereIsNoOtherWay() {
+    var blob = written(LENGTH);
+    IntStream.range(5, 9).forEach(node -> cluster.node(node).down = true);
+    var failures = new AtomicInteger(1);
+    cluster.node(1).refuses = path -> path.endsWith("/1") && failures.getAndDecrement() > 0;
+    get(download(blob));
+    assertTrue(failures.get() < 0);
+  }
+
+  @Test
   void slowShardIsDecodedAroundAfterOneWait() {
     var blob = written(LENGTH);
     cluster.node(1).hangs = path -> true;
