@@ -61,7 +61,10 @@ final class DeletedRecords {
       for (int chunk = 0; chunk < blob.chunks(); chunk++) {
         var place = blob.place(chunk);
         if (place != null) {
-          DurableFile.createFolders(folder);
+          // Creates no parent: a store that is gone must not reappear in its mount point.
+          if (Files.isDirectory(folder.resolveSibling(""))) {
+            DurableFile.createFolders(folder);
+          }
           var entry = entry(blob.id(), place).array();
           Files.write(
               file(place.file()), entry, StandardOpenOption.CREATE, StandardOpenOption.APPEND);

@@ -138,6 +138,7 @@ final class PieceMoves {
     var writer = writes.move(piece, held.storedBytes(), destinations);
     boolean finished = false;
     try {
+      var to = writer.awaitDrive();
       read(from, held, bytes -> DriveSet.await(writer.append(bytes, bytes.length)));
       var finish =
           piece instanceof PieceId.Shard
@@ -146,7 +147,7 @@ final class PieceMoves {
       // Not to be interrupted: the source may be gone already, so the target must not be abandoned.
       finish.toCompletableFuture().join();
       finished = true;
-      places.put(piece, writer.drive());
+      places.put(piece, to);
       moved.incrementAndGet();
       return Optional.empty();
     } catch (RuntimeException failure) {

@@ -54,9 +54,9 @@ final class PieceWriter implements BlobWriter {
     return new PieceWriter(piece, CompletableFuture.failedFuture(why), _ -> {});
   }
 
-  /** Its drive; call once it has finished. */
-  OpenDrive drive() {
-    return target.join().drive();
+  /** Blocks until its drive is chosen; throws if there is none. */
+  OpenDrive awaitDrive() {
+    return DriveSet.await(target).drive();
   }
 
   @Override

@@ -85,7 +85,10 @@ final class PieceWrites {
     return claimed(
         piece,
         claim ->
-            lookUp(piece)
+            // A deletion that began before the claim cannot mark it, and must have ended.
+            set.searches
+                .afterThose()
+                .thenCompose(_ -> lookUp(piece))
                 .thenApply(
                     found -> {
                       var candidates = open(destinations);
@@ -207,11 +210,14 @@ final class PieceWrites {
   /** Deletes from the drives in service; a sweep finds what was on the others. */
   CompletionStage<Void> delete(List<String> ids, boolean wholeBlobs) {
     var checked = PieceReads.checked(ids);
+    // In this order, a move either waits for the deletion or learns of it.
+    var search = set.searches.begin();
     set.claims.deleting(checked, wholeBlobs);
     return set.askAll(
             drive ->
                 drive.callInParts(
                     Manner.WORK, checked, wholeBlobs ? LocalBlobs::deleteAll : LocalBlobs::delete))
+        .whenComplete((_, _) -> search.end())
         .thenAccept(_ -> {});
   }
 

@@ -56,11 +56,18 @@ final class DriveFaultsTest extends DrivesFixture {
     unmount("b");
     // As a write that arrives before the drive is missed.
     send(store.disk.begin(newBlob(BlobId.Lane.FILE), length())).handle((_, _) -> true).join();
+    store
+        .disk
+        .delete(pieces.subList(pieces.size() - 1, pieces.size()))
+        .handle((_, _) -> true)
+        .toCompletableFuture()
+        .join();
+    pieces.removeLast();
     awaitState("b", State.EMPTY);
     store.closed.join();
 
     assertEquals(List.of(1, 1, 1), List.of(changes.get(), drives.drives(), drives.drivesAbsent()));
-    assertEquals(pieces.size() - away.size(), drives.catalogue().totals().blobs());
+    assertEquals(pieces.size() + 1 - away.size(), drives.catalogue().totals().blobs());
     assertEquals(List.of(), DriveSet.await(drives.pieces(away)));
     assertEquals(Kind.CLOSED, failure(drives.read(away.getFirst(), 0)));
     assertReadable(writeBlobs(6));

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
@@ -135,13 +136,19 @@ final class RebalancerTest extends DrivesFixture {
     var drives = openSettled("b");
     var piece = newBlob(BlobId.Lane.FILE);
     plant(piece, "b");
-    var search = set().searches.begin();
+    var search = new CompletableFuture<Searches.Generation>();
+    hardware.before =
+        (_, call) -> {
+          if (call.equals("finish")) {
+            search.complete(set().searches.begin());
+          }
+        };
 
     drives.drain(name("b"));
     await(() -> holders(piece).size() == 2);
     LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
     assertEquals(List.of("data", "b"), holders(piece));
-    search.end();
+    search.join().end();
     awaitState("b", State.DRAINED);
   }
 
