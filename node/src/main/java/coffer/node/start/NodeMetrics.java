@@ -6,6 +6,7 @@ import coffer.kms.rootkey.RootKeySource;
 import coffer.metrics.Metrics;
 import coffer.node.peer.tls.EndpointTls;
 import coffer.node.storage.coded.LayoutBlobStore;
+import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.Healing.Progress;
 import java.security.cert.X509Certificate;
 import java.util.Map;
@@ -59,6 +60,14 @@ final class NodeMetrics {
         "coffer_expiry_paused",
         "Whether expiry is paused, because the clock of this node is not trusted.",
         () -> base.time().reading().paused() ? 1 : 0);
+    metrics.counter(
+        "coffer_runs_healed_total",
+        "Copies and shards that repair has built.",
+        healed(base, Progress::healed));
+    metrics.counter(
+        "coffer_bytes_healed_total",
+        "Bytes of the copies and shards that repair has built.",
+        healed(base, Progress::bytes));
     base.others().ifPresent(others -> register(metrics, others));
   }
 
@@ -125,15 +134,14 @@ final class NodeMetrics {
         "coffer_peers_reachable",
         "Other nodes that answered the last call.",
         others.health()::reached);
-    metrics.counter(
-        "coffer_runs_healed_total", "Blobs copied from other nodes.", of(others, Progress::healed));
-    metrics.counter(
-        "coffer_bytes_healed_total",
-        "Bytes of blobs copied from other nodes.",
-        of(others, Progress::bytes));
   }
 
-  private static LongSupplier of(ClusterServices others, ToLongFunction<Progress> field) {
-    return () -> field.applyAsLong(others.progress());
+  private static LongSupplier healed(NodeComponents base, ToLongFunction<Progress> field) {
+    return () ->
+        base.others()
+            .map(ClusterServices::progress)
+            .or(() -> base.repair().flatMap(StandaloneHealing::healing).map(Healing::progress))
+            .map(field::applyAsLong)
+            .orElse(0L);
   }
 }
