@@ -27,8 +27,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -65,6 +67,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final Departure departure;
   private final AppliedBlobs applied = new AppliedBlobs();
   private final Shortfall shortfall = new Shortfall();
+  private final AtomicBoolean comparing = new AtomicBoolean();
   private final AtomicLong suspected = new AtomicLong();
   private volatile Supplier<Optional<Instant>> scrubbed = Optional::empty;
   private Consumer<String> leftOpen = blobId -> {};
@@ -192,7 +195,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   /** Starts the repair, with a comparison. */
   public void start() {
     parts.local().catalogue().onCorrection(blobId -> schedule.again());
-    parts.local().onServiceChange(this::drivesChanged);
+    parts.local().onServiceChange(this::compareForDrives);
     repeat("checking new blobs", this::followUp);
     repeat("healing", this::compare);
     repeat("deleting surplus pieces", deletions::run);
@@ -220,6 +223,16 @@ public final class Healing implements DamageReports, AutoCloseable {
     schedule.atOnce();
     deletions.soon();
     sweep.ifPresent(ClusterSweep::request);
+  }
+
+  /** Until a drive is rebuilt, every second counts. */
+  private void compareForDrives() {
+    drivesChanged();
+    try {
+      threads.execute(new RepeatedTask("healing", this::compare));
+    } catch (RejectedExecutionException closed) {
+      // The drives outlive the repair.
+    }
   }
 
   void drivesChanged() {
@@ -332,10 +345,15 @@ public final class Healing implements DamageReports, AutoCloseable {
 
   private void compare() {
     schedule.mapIs(view.map(), clock.instant());
+    if (!comparing.compareAndSet(false, true)) {
+      return;
+    }
     try {
       comparisons.run();
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
+    } finally {
+      comparing.set(false);
     }
   }
 
