@@ -1,0 +1,112 @@
+package coffer.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.runtime.Folders;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** A standalone node with six drives loses its data folder and mirrors. */
+@Timeout(300)
+@Tag("slow")
+final class MirrorIT {
+  private static final String BUCKET = "kept";
+  private static final int WRITERS = 4;
+  private static final int OBJECTS_MIN = 100;
+
+  @TempDir Path root;
+
+  private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+
+  private Path drive(int number) {
+    return root.resolve("d" + number);
+  }
+
+  private void put(S3Client s3, String key) {
+    s3.putObject(b -> b.bucket(BUCKET).key(key), RequestBody.fromString(key));
+    acknowledged.add(key);
+  }
+
+  private void writeUntilKilled(StartedServer server, String prefix) {
+    try (var s3 = server.s3()) {
+      for (int number = 0; ; number++) {
+        put(s3, prefix + number);
+      }
+    } catch (SdkException killed) {
+      // What it has acknowledged is checked.
+    }
+  }
+
+  private void assertAllReadable(StartedServer server) {
+    try (var s3 = server.s3()) {
+      for (var key : acknowledged) {
+        assertEquals(key, s3.getObjectAsBytes(b -> b.bucket(BUCKET).key(key)).asUtf8String());
+      }
+    }
+  }
+
+  private static String status(StartedServer server) throws Exception {
+    return StoredData.coffer("status", "--url", server.endpoint().toString());
+  }
+
+  @Test
+  void everyAcknowledgedObjectSurvivesAKillAndTheLossOfTheDataFolder() throws Exception {
+    var drives = new ArrayList<String>();
+    for (int number = 1; number < 6; number++) {
+      drives.addAll(List.of("--drive", drive(number).toString()));
+    }
+    try (var server = StartedServer.startIn(drive(0), drives.toArray(String[]::new))) {
+      try (var s3 = server.s3()) {
+        s3.createBucket(b -> b.bucket(BUCKET));
+      }
+      var writers = new ArrayList<Thread>();
+      for (int writer = 0; writer < WRITERS; writer++) {
+        var prefix = writer + "/";
+        writers.add(Thread.ofPlatform().start(() -> writeUntilKilled(server, prefix)));
+      }
+      while (acknowledged.size() < OBJECTS_MIN && writers.getFirst().isAlive()) {
+        Thread.sleep(Duration.ofMillis(10));
+      }
+      server.kill();
+      for (var writer : writers) {
+        writer.join();
+      }
+      assertTrue(acknowledged.size() >= OBJECTS_MIN);
+      Folders.delete(drive(0));
+      Files.createDirectory(drive(0));
+      Folders.delete(drive(1));
+
+      server.startAgain();
+      assertAllReadable(server);
+      assertTrue(status(server).contains("RUNNING_FROM_MIRROR"));
+      assertEquals(List.of(), Folders.list(drive(0)));
+      assertFalse(Files.exists(drive(1)));
+
+      // The mirror that it runs from fails too, while it runs.
+      try (var s3 = server.s3()) {
+        put(s3, "from the first mirror");
+      }
+      Files.move(drive(2), root.resolve("unmounted"));
+      while (server.output().stream().noneMatch(line -> line.contains("MIRROR " + drive(3)))
+          || !status(server).contains("RUNNING_FROM_MIRROR")) {
+        Thread.sleep(Duration.ofMillis(200));
+      }
+      assertAllReadable(server);
+      assertFalse(Files.exists(drive(2)));
+    }
+  }
+}
