@@ -12,15 +12,10 @@ import java.util.function.Consumer;
  * The course of a drain, from repeated looks at its drive. Pure but for the lines that it prints.
  */
 public final class DrainWatch {
-  /** A drain may have to wait for a new layout, and for the repair that follows from it. */
-  static final Duration PATIENCE = Duration.ofMinutes(1);
-
   private static final Duration LINE_PAUSE = Duration.ofSeconds(5);
 
   private final Consumer<String> out;
-  private long fewest = Long.MAX_VALUE;
   private long mostBytes;
-  private Duration movedAt = Duration.ZERO;
   private Duration shownAt = LINE_PAUSE.negated();
   private String shown = "";
 
@@ -45,16 +40,12 @@ public final class DrainWatch {
     if (!drive.is(State.DRAINING)) {
       throw new StartException("the drain of " + drive.folder() + " was cancelled");
     }
-    if (drive.pieces() < fewest || drive.reason().isEmpty()) {
-      movedAt = elapsed;
-    }
-    fewest = Math.min(fewest, drive.pieces());
     mostBytes = Math.max(mostBytes, drive.storedBytes());
-    if (elapsed.minus(movedAt).compareTo(PATIENCE) >= 0) {
+    if (drive.stuck()) {
       throw new StartException(
-          ("%s cannot be moved off %s: %s. The node keeps trying; \"coffer drive add\" with this"
+          ("the drain of %s is stuck: %s. The node keeps trying; \"coffer drive add\" with this"
                   + " folder cancels the drain")
-              .formatted(Count.of(drive.pieces(), "piece"), drive.folder(), drive.reason()));
+              .formatted(drive.folder(), drive.reason()));
     }
     show(drive, elapsed);
     return false;

@@ -37,7 +37,7 @@ public record DriveReport(
         drive.state().label(),
         drive.state().isFault(),
         drive.leaving(),
-        drive.state() == State.DRAINING && !drive.reason().isEmpty(),
+        drive.stuck(),
         drive.totalBytes(),
         drive.freeBytes(),
         drive.pieces(),

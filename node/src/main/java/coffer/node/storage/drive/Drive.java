@@ -57,6 +57,7 @@ final class Drive implements DriveChoice.Seat {
   private volatile Condition condition;
   private volatile Catalogue.Totals lastTotals = new Catalogue.Totals(0, 0);
   private volatile String stuck = "";
+  private volatile DrainProgress progress = DrainProgress.NONE;
   private @Nullable Finding fault;
 
   Drive(KnownDrive known, boolean isData, DriveSet set) {
@@ -136,6 +137,10 @@ final class Drive implements DriveChoice.Seat {
   }
 
   void measured(Gauge now) {
+    var serving = open;
+    if (serving != null && known.role() == Role.DRAINING) {
+      progress = progress.with(serving.blobs.catalogue().totals().blobs(), set.setup.clock().instant());
+    }
     update(
         () -> {
           gauge = now;
@@ -254,7 +259,8 @@ final class Drive implements DriveChoice.Seat {
         totals.blobs(),
         totals.storedBytes(),
         measured.fileSystem(),
-        errors.get());
+        errors.get(),
+ now.state() == State.DRAINING && !stuck.isEmpty() && progress.hasStalled(now.since(), set.setup.clock().instant()));
   }
 
   @Override

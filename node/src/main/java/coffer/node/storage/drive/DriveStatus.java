@@ -9,12 +9,13 @@ import java.util.Locale;
  * last that were seen; those never seen since the start are 0, except for its size.
  *
  * @param id 8 hex digits
- * @param reason why it is out of service, or why a drain cannot finish; else empty
+ * @param reason why it is out of service, or why its drain has to wait; else empty
  * @param since when it got this state, or when the node started
  * @param leaving whether an operator has drained it, whatever its state is now
  * @param totalBytes the size of its file system
  * @param fileSystem the same text for folders on one file system; empty if it is not known
  * @param errors calls that failed with an I/O error since the node started
+ * @param stuck whether its drain has a reason to wait, and no piece has gone for some minutes
  */
 public record DriveStatus(
     String id,
@@ -29,7 +30,8 @@ public record DriveStatus(
     long pieces,
     long storedBytes,
     String fileSystem,
-    long errors) {
+    long errors,
+    boolean stuck) {
 
   /** The state of a drive. */
   public enum State {

@@ -15,8 +15,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class DrainWatchTest {
-  private static final long PATIENCE = DrainWatch.PATIENCE.toSeconds();
-
   private final List<String> lines = new ArrayList<>();
   private final DrainWatch watch = new DrainWatch(lines::add);
 
@@ -35,8 +33,8 @@ final class DrainWatchTest {
     assertFalse(look(0, State.DRAINING, 2048, ""));
     assertFalse(look(1, State.DRAINING, 2000, ""));
     assertFalse(look(6, State.DRAINING, 512, ""));
-    assertFalse(look(10 * PATIENCE, State.DRAINING, 512, ""));
-    assertTrue(look(11 * PATIENCE, State.DRAINED, 0, ""));
+    assertFalse(look(600, State.DRAINING, 512, ""));
+    assertTrue(look(601, State.DRAINED, 0, ""));
     assertEquals(
         List.of(
             "coffer: 0 % moved, 2 GiB in 2,048 pieces left",
@@ -45,13 +43,12 @@ final class DrainWatchTest {
   }
 
   @Test
-  void aHindranceEndsTheWaitOnlyOnceNothingMoves() {
-    assertFalse(look(0, State.DRAINING, 9, "no room"));
-    assertFalse(look(PATIENCE, State.DRAINING, 8, "no room"));
-    assertFalse(look(2 * PATIENCE - 1, State.DRAINING, 8, "no room"));
+  void onlyAStuckDrainEndsTheWait() {
+    assertFalse(look(0, State.DRAINING, 8, "not converted yet"));
+    assertTrue(lines.getLast().endsWith("8 pieces left; waiting: not converted yet"));
     assertTrue(
-        failure(2 * PATIENCE, State.DRAINING, 8, "no room")
-            .startsWith("8 pieces cannot be moved off /mnt/1: no room."));
+        failure(1, State.DRAINING, 8, TestDrives.LASTING)
+            .startsWith("the drain of /mnt/1 is stuck: no room."));
   }
 
   @Test

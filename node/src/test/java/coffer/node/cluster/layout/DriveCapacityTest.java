@@ -28,7 +28,7 @@ final class DriveCapacityTest {
         1,
         10 * GIB,
         fileSystem,
-        0);
+        0, false);
   }
 
   @Test

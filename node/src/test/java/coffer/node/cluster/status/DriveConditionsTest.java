@@ -52,7 +52,9 @@ final class DriveConditionsTest {
 
   @Test
   void aStuckDrainIsAWarning() {
-    give(drive(0, State.SERVING), drive(1, State.DRAINING, "no room", 5, ""));
+    give(drive(0, State.SERVING), drive(1, State.DRAINING, "not converted yet", 5, ""));
+    assertEquals(List.of("DRIVES_DRAINING 1"), cluster.conditions());
+    give(drive(0, State.SERVING), drive(1, State.DRAINING, TestDrives.LASTING, 5, ""));
     assertEquals(List.of("DRAIN_STUCK 1"), cluster.conditions());
     assertFalse(cluster.status().healthy());
   }

@@ -9,6 +9,9 @@ import java.time.Instant;
 public final class TestDrives {
   public static final long GIB = 1L << 30;
 
+  /** The reason of a drain that is stuck. */
+  public static final String LASTING = "no room";
+
   private TestDrives() {}
 
   public static DriveStatus drive(int number, State state) {
@@ -30,6 +33,7 @@ public final class TestDrives {
         pieces,
         pieces << 20,
         fileSystem,
-        0);
+        0,
+ state == State.DRAINING && reason.equals(LASTING));
   }
 }
