@@ -31,7 +31,7 @@ final class DrivesIT {
   private static final List<Integer> SIZES = List.of(100, 40_000, 1 << 20, (5 << 20) + 17);
 
   @TempDir private Path folder;
-  private Path data;
+  private Path data = Path.of("");
 
   /** Number 1 is the data folder. */
   private Path drive(int number) {
@@ -42,7 +42,9 @@ final class DrivesIT {
   void anyTwoMayBeLostAndTheSameCommandLineServesEveryObject() throws Exception {
     var options = IntStream.rangeClosed(2, 6).mapToObj(number -> "--drive=" + drive(number));
     var hasty = StartedServer.SHORT_LIVED.get("COFFER_JAVA_OPTS") + " -Dcoffer.repair.quiet.ms=500";
-    try (var server = StartedServer.startWith(Map.of("COFFER_JAVA_OPTS", hasty), options.toArray(String[]::new))) {
+    try (var server =
+        StartedServer.startWith(
+            Map.of("COFFER_JAVA_OPTS", hasty), options.toArray(String[]::new))) {
       data = server.data();
       var pages = new HealthPages(server.endpoint());
       fill(server);
@@ -68,6 +70,13 @@ final class DrivesIT {
       Folders.delete(drive(1));
       Folders.delete(drive(6));
       server.startAgain();
+      assertServesAll(server);
+
+      // One too many, but it is only unmounted: nothing may be given up meanwhile.
+      Files.move(drive(7), folder.resolve("unmounted"));
+      pages.await(status -> HealthPages.conditions(status).containsKey("BLOBS_UNAVAILABLE"));
+      assertPrints("with --force\nexit 1", command("remove", drive(7).toString()));
+      assertPrints("is serving", command("add", folder.resolve("unmounted").toString()));
       assertServesAll(server);
     }
   }

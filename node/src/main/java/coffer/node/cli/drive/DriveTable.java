@@ -59,7 +59,11 @@ public final class DriveTable {
       return Optional.of(drive.folder() + " holds no data: coffer drive remove " + named);
     }
     if (drive.is(State.DRAINING) && !drive.reason().isEmpty()) {
-      return Optional.of("The drain of " + drive.folder() + (drive.stuck() ? " is stuck: " : " waits: ") + drive.reason());
+      return Optional.of(
+          "The drain of "
+              + drive.folder()
+              + (drive.stuck() ? " is stuck: " : " waits: ")
+              + drive.reason());
     }
     return drive.errors() == 0
         ? Optional.empty()

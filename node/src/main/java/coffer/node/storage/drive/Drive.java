@@ -139,7 +139,8 @@ final class Drive implements DriveChoice.Seat {
   void measured(Gauge now) {
     var serving = open;
     if (serving != null && known.role() == Role.DRAINING) {
-      progress = progress.with(serving.blobs.catalogue().totals().blobs(), set.setup.clock().instant());
+      progress =
+          progress.with(serving.blobs.catalogue().totals().blobs(), set.setup.clock().instant());
     }
     update(
         () -> {
@@ -260,7 +261,9 @@ final class Drive implements DriveChoice.Seat {
         totals.storedBytes(),
         measured.fileSystem(),
         errors.get(),
- now.state() == State.DRAINING && !stuck.isEmpty() && progress.hasStalled(now.since(), set.setup.clock().instant()));
+        now.state() == State.DRAINING
+            && !stuck.isEmpty()
+            && progress.hasStalled(now.since(), set.setup.clock().instant()));
   }
 
   @Override

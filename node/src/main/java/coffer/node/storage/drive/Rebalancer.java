@@ -229,7 +229,8 @@ final class Rebalancer implements AutoCloseable {
     long damaged = moves.left(drive, PieceMoves.Obstacle.DAMAGE);
     long unplaced = moves.left(drive, PieceMoves.Obstacle.NO_DRIVE);
     if (pieces > 0 && unplaced > 0) {
-      return ("no drive can take %s yet: the others are full, or have a piece of the same blob until the repair has converted it to a narrower code")
+      return ("no drive can take %s yet: the others are full, or have a piece of the same blob"
+              + " until the repair has converted it to a narrower code")
           .formatted(Count.of(unplaced, "piece"));
     }
     if (pieces <= damaged) {

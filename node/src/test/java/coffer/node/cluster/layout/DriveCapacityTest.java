@@ -28,7 +28,8 @@ final class DriveCapacityTest {
         1,
         10 * GIB,
         fileSystem,
-        0, false);
+        0,
+        false);
   }
 
   @Test

@@ -34,6 +34,6 @@ public final class TestDrives {
         pieces << 20,
         fileSystem,
         0,
- state == State.DRAINING && reason.equals(LASTING));
+        state == State.DRAINING && reason.equals(LASTING));
   }
 }
