@@ -123,7 +123,7 @@ public enum Sabotage {
 
   /** Missing replicas are never copied. */
   LOST_REPAIR(
-      "coffer.node.storage.repair.Repairs", "copy", new DoNothing(), "wipe", Check.REPLICAS),
+      "coffer.node.storage.repair.Repairs", "build", new DoNothing(), "wipe", Check.REPLICAS),
 
   /** Only one replica of each chunk is stored. */
   ONE_COPY(
