@@ -70,6 +70,6 @@ public final class ReedSolomon {
     if (in.length != sources || out.length != factors.length) {
       throw new IllegalArgumentException("not the cells of these shards");
     }
-    HornerKernel.multiply(factors, in, out, length);
+    Kernels.FASTEST.multiply(factors, in, out, length);
   }
 }
