@@ -137,7 +137,7 @@ final class CodedCluster {
         new CodingResources(
             Runnable::run,
             () -> now,
-            (end, nanos, otherwise) -> alarms.add(new Alarm(end, now + nanos, otherwise)),
+            this::setAlarm,
             new CiphertextBuffers(32L * CHUNK),
             new StripeMemory(memory),
             new StripeMemory(memory),
@@ -173,6 +173,13 @@ final class CodedCluster {
         nodes.stream().map(node -> node.member).toList(),
         Set.of(),
         layout.map(one -> Map.of(REGION, one)).orElse(Map.of()));
+  }
+
+  /** Like the real timer, it lets go of a task, and of the cells that it holds, at the end. */
+  private void setAlarm(CompletableFuture<?> end, long nanos, Runnable otherwise) {
+    var alarm = new Alarm(end, now + nanos, otherwise);
+    alarms.add(alarm);
+    var _ = end.whenComplete((result, failed) -> alarms.remove(alarm));
   }
 
   void pass(Duration time) {
