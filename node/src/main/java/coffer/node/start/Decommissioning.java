@@ -143,8 +143,8 @@ public final class Decommissioning {
     if (stranded > 0 && !acceptLoss) {
       throw new StartException(
           ("all that the other nodes can give has moved, but %s be read now, and %s may hold what"
-               + " is missing; \"coffer check\" lists the objects. Start that node with all its"
-               + " drives and run this again, or give up what it holds with --accept-loss")
+                  + " is missing; \"coffer check\" lists the objects. Start that node with all its"
+                  + " drives and run this again, or give up what it holds with --accept-loss")
               .formatted(Count.of(stranded, "blob cannot", "blobs cannot"), nodeId));
     }
   }
