@@ -26,7 +26,7 @@ final class CountTest extends CountedCluster {
   @BeforeEach
   void fill() {
     // Two partitions have several pages, and the others a blob or none.
-    var crowd = Stream.generate(this::id).filter(id -> Partitions.of(id) < 2).limit(1300);
+    var crowd = Stream.generate(() -> idBelow(2)).limit(1300);
     var ids = Stream.concat(crowd, Stream.generate(this::id).limit(200)).toList();
     add(ids, members);
     ids.forEach(id -> targets(id).forEach(node -> at(node).held.add(id)));

@@ -17,6 +17,7 @@ import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.partition.MemoryCatalogue;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
@@ -168,10 +169,17 @@ abstract class CountedCluster {
   }
 
   String id() {
-    return "0"
-        + (1 + random.nextInt(4))
-        + HexFormat.of().toHexDigits(random.nextLong()).substring(2)
-        + HexFormat.of().toHexDigits(random.nextLong());
+    return idBelow(Partitions.COUNT);
+  }
+
+  /** An id in one of the first so many partitions. */
+  String idBelow(int partitions) {
+    long high = (1L + random.nextInt(4)) << 56 | random.nextLong() >>> 8;
+    long low = random.nextLong();
+    while (Partitions.of(high, low) >= partitions) {
+      low = random.nextLong();
+    }
+    return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
   }
 
   Node at(Member member) {

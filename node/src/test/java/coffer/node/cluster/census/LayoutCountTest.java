@@ -38,11 +38,7 @@ final class LayoutCountTest extends CountedCluster {
   }
 
   private void write(int count, int partitions) {
-    var ids =
-        Stream.generate(this::id)
-            .filter(id -> Partitions.of(id) < partitions)
-            .limit(count)
-            .toList();
+    var ids = Stream.generate(() -> idBelow(partitions)).limit(count).toList();
     add(ids, members);
     ids.forEach(id -> put(map.slots(REGION, id)));
   }
