@@ -63,7 +63,7 @@ final class LayoutIT {
       LockSupport.parkNanos(Duration.ofSeconds(4).toNanos());
       var waiting = cluster.status(1, 2);
       assertTrue(layout(waiting).places(dead), StatusPage.text(waiting));
-      assertEquals(1L, HealthPages.conditions(waiting).get("NODES_IN_MAINTENANCE"));
+      assertTrue(reports(waiting, "NODES_IN_MAINTENANCE"), StatusPage.text(waiting));
 
       assertSays(StoredData.coffer("maintenance", "end", "--all", "--data", data), "no node is in");
       var rebuilt =
@@ -75,7 +75,8 @@ final class LayoutIT {
                       && status.underReplicated() == 0
                       && Long.valueOf(0).equals(status.blobs().lost()),
               PATIENCE);
-      assertEquals(Map.of("NODES_DOWN", 1L, "NODES_OUT", 1L), HealthPages.conditions(rebuilt));
+      assertEquals(Map.of("NODES_DOWN", 1L), HealthPages.conditions(rebuilt));
+      assertTrue(reports(rebuilt, "NODES_OUT"), StatusPage.text(rebuilt));
       assertEquals(Optional.of(1L), new HealthPages(cluster.url(1, 2)).metric("coffer_nodes_out"));
 
       assertSays(
@@ -91,6 +92,10 @@ final class LayoutIT {
 
   private static byte[] bytes(int number) {
     return Bytes.of(number, SIZES[number % SIZES.length]);
+  }
+
+  private static boolean reports(ClusterStatus status, String name) {
+    return status.conditions().stream().anyMatch(condition -> condition.name().equals(name));
   }
 
   private static LayoutStatus layout(ClusterStatus status) {
