@@ -133,7 +133,8 @@ final class ClusterHealthIT {
                   "--token",
                   token.lines().toList().getLast());
           var there = full.s3()) {
-        var wished = Map.of("DISK_FULL", 1L, "BLOBS_DEGRADED", (long) OBJECTS);
+        long blobs = OBJECTS;
+        var wished = Map.of("DISK_FULL", 1L, "BLOBS_DEGRADED", blobs, "BLOBS_AT_RISK", blobs);
         var status = pages.await(now -> HealthPages.conditions(now).equals(wished));
         assertEquals(OBJECTS, status.underReplicated());
         var own = new HealthPages(full.endpoint());

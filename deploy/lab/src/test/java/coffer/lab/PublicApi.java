@@ -8,7 +8,9 @@ import static java.lang.classfile.ClassFile.ACC_SYNTHETIC;
 
 import java.io.IOException;
 import java.lang.classfile.AccessFlags;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,14 +47,22 @@ record PublicApi(Map<String, Set<String>> classes) {
         if ((type.flags().flagsMask() & ACC_PUBLIC) != 0) {
           var members = new TreeSet<String>();
           type.fields().forEach(one -> add(members, one.flags(), one.fieldName(), one.fieldType()));
-          type.methods()
-              .forEach(one -> add(members, one.flags(), one.methodName(), one.methodType()));
+          type.methods().forEach(one -> add(members, one));
           classes.put(type.thisClass().asInternalName(), members);
         }
       }
     }
     classes.keySet().removeIf(name -> !classes.containsKey(name.split("\\$")[0]));
     return new PublicApi(classes);
+  }
+
+  /** An element of an annotation that has a default is no duty of the programs that use it. */
+  private static void add(Set<String> members, MethodModel method) {
+    if (method.findAttribute(Attributes.annotationDefault()).isPresent()) {
+      members.add(method.methodName().stringValue() + " " + method.methodType().stringValue());
+    } else {
+      add(members, method.flags(), method.methodName(), method.methodType());
+    }
   }
 
   private static void add(Set<String> members, AccessFlags access, Utf8Entry name, Utf8Entry type) {

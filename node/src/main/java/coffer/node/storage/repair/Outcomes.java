@@ -53,6 +53,8 @@ final class Outcomes {
       case Rebuilder.Failed(var cause, boolean beyondRepair) -> {
         if (beyondRepair && task.allAnswered()) {
           lost(piece, piece.equals(task.job().pieces().getFirst()));
+          // Only a comparison sees that its object was deleted, which is what ends the alert.
+          schedule.soon();
         } else {
           later(
               piece,
