@@ -207,12 +207,13 @@ final class LocalLabIT {
     assertTrue(late >= 200, late + " ms");
   }
 
+  /** On the node that the lab changes keys through: another's copy of them may lag. */
   private static Answer encrypt(String key) throws IOException {
-    return client(0).kms("Encrypt", "{\"KeyId\": \"%s\", \"Plaintext\": \"eA==\"}".formatted(key));
+    return client(1).kms("Encrypt", "{\"KeyId\": \"%s\", \"Plaintext\": \"eA==\"}".formatted(key));
   }
 
   private static String key() throws IOException {
-    var answer = client(0).kms("CreateKey", "{}");
+    var answer = client(1).kms("CreateKey", "{}");
     requireDone(answer);
     return answer.body().replaceAll("(?s).*\"KeyId\":\\s*\"([^\"]+)\".*", "$1");
   }
