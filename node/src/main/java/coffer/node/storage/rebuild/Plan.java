@@ -108,9 +108,30 @@ public record Plan(List<PieceId> build, List<PieceId> waiting, List<PieceId> sou
   /** Those that have a drive to go to; a damaged one has its own. */
   private static List<PieceId> fitting(List<PieceId> pieces, Facts blob, Room room) {
     var absent = pieces.stream().filter(piece -> !blob.holds(piece)).toList();
-    int vacancies = absent.isEmpty() ? 0 : room.vacancies().applyAsInt(absent.getFirst());
+    int vacancies = absent.isEmpty() ? 0 : vacancies(absent, blob, room);
     return pieces.stream()
         .filter(piece -> blob.holds(piece) || absent.indexOf(piece) < vacancies)
         .toList();
+  }
+
+  /**
+   * A piece that waits is forgotten until the number of drives changes, so only that number may
+   * make it wait. A sibling that moves bars two drives for a moment; the write is then tried.
+   */
+  private static int vacancies(List<PieceId> absent, Facts blob, Room room) {
+    var first = absent.getFirst();
+    int found = room.vacancies().applyAsInt(first);
+    if (found >= absent.size()) {
+      return found;
+    }
+    var surplus = blob.surplus();
+    long siblings =
+        blob.stock().held().stream()
+            .filter(slot -> slot.nodeId().equals(blob.nodeId()))
+            .map(Slot::piece)
+            .filter(piece -> piece.isSiblingOf(first) && !surplus.contains(piece))
+            .distinct()
+            .count();
+    return Math.max(found, room.drives().applyAsInt(blob.nodeId()) - (int) siblings);
   }
 }

@@ -61,11 +61,25 @@ final class PlanTest {
   @Test
   void onlyPiecesWithADriveAreBuilt() {
     vacancies = 2;
+    drives.put("a", 2);
     assertEquals(
         new Plan(OWN.subList(0, 2), OWN.subList(2, 3), List.of()),
         plan(shards("5+4", "---bbbccc")));
     vacancies = 0;
+    drives.put("a", 1);
     assertEquals(OWN.subList(1, 2), plan(shards("5+4", "-a-bbbccc")).build(), "it is damaged");
+  }
+
+  @Test
+  void pieceDoesNotWaitForADriveThatAMovingSiblingBars() {
+    vacancies = 0;
+    var facts =
+        new Plan.Facts(
+            "a", OWN.subList(2, 3), SLOTS, copies("abc"), new Stock(shards("5+4", "aa-bbbccc")));
+    var room = new Plan.Room(drives::get, piece -> vacancies);
+    assertEquals(new Plan(OWN.subList(2, 3), List.of(), List.of()), Plan.of(facts, room));
+    drives.put("a", 2);
+    assertEquals(new Plan(List.of(), OWN.subList(2, 3), List.of()), Plan.of(facts, room));
   }
 
   @Test
