@@ -26,11 +26,16 @@ public record ShardSums(long blobBytes, int[] sums) {
   public static final class Sum {
     private final CRC32C all = new CRC32C();
 
+    /** The CRC32C of a cell. */
+    public static int ofCell(byte[] cell, int length) {
+      var sum = new CRC32C();
+      sum.update(cell, 0, length);
+      return (int) sum.getValue();
+    }
+
     /** Adds the next cell. */
     public void add(byte[] cell, int length) {
-      var one = new CRC32C();
-      one.update(cell, 0, length);
-      add((int) one.getValue());
+      add(ofCell(cell, length));
     }
 
     /** Adds the next cell by its CRC32C. */

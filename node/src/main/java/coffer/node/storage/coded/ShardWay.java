@@ -92,38 +92,22 @@ record ShardWay(
 
   @Override
   public List<byte[]> chunks(List<byte[]> read, CiphertextBuffers buffers) {
-    var numbers = sources.stream().mapToInt(source -> source.piece().number()).toArray();
+    var numbers = sources.stream().map(source -> source.piece().number()).toList();
     var cells = new byte[stripes.code().width()][];
-    for (int at = 0; at < numbers.length; at++) {
-      cells[numbers[at]] = read.get(at);
+    for (int at = 0; at < numbers.size(); at++) {
+      cells[numbers.get(at)] = read.get(at);
     }
     if (decodes()) {
       int length = stripes.cellBytes(stripe());
-      var targets = missing.stream().mapToInt(Integer::intValue).toArray();
-      var out = new byte[targets.length][];
-      for (int at = 0; at < targets.length; at++) {
-        out[at] = buffers.take(length);
-        cells[targets[at]] = out[at];
-      }
-      ReedSolomon.of(stripes.code(), numbers, targets)
-          .compute(read.toArray(byte[][]::new), out, length);
+      ReedSolomon.decode(stripes.code(), cells, numbers, missing, length, buffers::take);
     }
     return IntStream.rangeClosed(range.firstChunk(), range.lastChunk())
-        .mapToObj(chunk -> chunk(chunk, cells, buffers))
+        .mapToObj(
+            chunk -> stripes.chunk(chunk, cells, span -> isWanted(chunk, span), buffers::take))
         .toList();
   }
 
-  private byte[] chunk(int chunk, byte[][] cells, CiphertextBuffers buffers) {
-    var spans = stripes.spans(chunk);
-    if (spans.size() == 1 && spans.getFirst().length() == stripes.cellBytes(stripe())) {
-      return cells[spans.getFirst().shard()];
-    }
-    var bytes = buffers.take(stripes.chunkBytes(chunk));
-    for (var span : spans) {
-      if (range.overlaps((long) chunk * BlobStore.CHUNK_BYTES + span.inChunk(), span.length())) {
-        System.arraycopy(cells[span.shard()], span.inCell(), bytes, span.inChunk(), span.length());
-      }
-    }
-    return bytes;
+  private boolean isWanted(int chunk, Stripes.Span span) {
+    return range.overlaps((long) chunk * BlobStore.CHUNK_BYTES + span.inChunk(), span.length());
   }
 }

@@ -3,17 +3,14 @@ package coffer.node.storage.coded;
 import coffer.node.peer.placement.Code;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ShardSums;
-import coffer.node.storage.erasure.ReedSolomon;
 import coffer.node.storage.erasure.Stripes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The parity and checksums of one blob, stripe by stripe. For one thread at a time. */
 final class StripeEncoder {
   private final Code code;
-  private final ReedSolomon encoding;
   private final CiphertextBuffers buffers;
   private final List<ShardSums.Sum> sums;
   private int stripe;
@@ -21,7 +18,6 @@ final class StripeEncoder {
   StripeEncoder(Code code, CiphertextBuffers buffers) {
     this.code = code;
     this.buffers = buffers;
-    encoding = ReedSolomon.encoding(code);
     sums = Stream.generate(ShardSums.Sum::new).limit(code.width()).toList();
   }
 
@@ -34,13 +30,11 @@ final class StripeEncoder {
   List<SharedArray> encode(List<SharedArray> chunks, long bytesSoFar) {
     var stripes = new Stripes(code, bytesSoFar);
     int length = stripes.cellBytes(stripe);
-    var data = stripes.cells(stripe++, chunks.stream().map(chunk -> chunk.bytes).toList());
-    var parity = new byte[code.parity()][];
-    Arrays.setAll(parity, _ -> buffers.take(length));
-    encoding.compute(data, parity, length);
+    var all =
+        stripes.encode(stripe++, chunks.stream().map(chunk -> chunk.bytes).toList(), buffers::take);
     var cells = new ArrayList<SharedArray>(code.width());
     for (int shard = 0; shard < code.width(); shard++) {
-      var bytes = shard < code.data() ? data[shard] : parity[shard - code.data()];
+      var bytes = all[shard];
       sums.get(shard).add(bytes, length);
       boolean isChunk = shard < chunks.size() && chunks.get(shard).bytes == bytes;
       cells.add(

@@ -2,7 +2,9 @@ package coffer.node.storage.erasure;
 
 import coffer.node.peer.placement.Code;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -44,6 +46,32 @@ public final class ReedSolomon {
         Arrays.stream(rows(code, targets))
             .map(row -> Galois.times(row, toData))
             .toArray(int[][]::new));
+  }
+
+  /**
+   * Computes cells of a stripe from k others.
+   *
+   * @param cells by the number of their shard; gets those of the targets
+   * @param arrays gives an array of the length for each target
+   */
+  public static void decode(
+      Code code,
+      byte[][] cells,
+      List<Integer> sources,
+      List<Integer> targets,
+      int length,
+      IntFunction<byte[]> arrays) {
+    targets.forEach(shard -> cells[shard] = arrays.apply(length));
+    of(code, numbers(sources), numbers(targets))
+        .compute(pick(cells, sources), pick(cells, targets), length);
+  }
+
+  private static int[] numbers(List<Integer> shards) {
+    return shards.stream().mapToInt(Integer::intValue).toArray();
+  }
+
+  private static byte[][] pick(byte[][] cells, List<Integer> shards) {
+    return shards.stream().map(shard -> cells[shard]).toArray(byte[][]::new);
   }
 
   private static int[][] rows(Code code, int[] shards) {

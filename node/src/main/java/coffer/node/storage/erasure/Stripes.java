@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The places of a blob's bytes in its data shards. A stripe is k cells, one of each shard. In a
@@ -111,20 +113,37 @@ public record Stripes(Code code, long blobBytes) {
   }
 
   /**
-   * Puts a chunk together, in a new array unless it is a whole cell.
+   * The cells of all shards in a stripe: those of {@link #cells}, and their parity.
    *
-   * @param cells gives the cell of the chunk's stripe in a data shard, by the shard's number
+   * @param arrays gives an array of the length for each cell of parity
    */
-  public byte[] chunk(int chunk, IntFunction<byte[]> cells) {
+  public byte[][] encode(int stripe, List<byte[]> chunks, IntFunction<byte[]> arrays) {
+    int length = cellBytes(stripe);
+    var data = cells(stripe, chunks);
+    var parity = new byte[code.parity()][];
+    Arrays.setAll(parity, _ -> arrays.apply(length));
+    ReedSolomon.encoding(code).compute(data, parity, length);
+    return Stream.concat(Stream.of(data), Stream.of(parity)).toArray(byte[][]::new);
+  }
+
+  /**
+   * Puts a chunk together, in another array unless it is a whole cell.
+   *
+   * @param cells of the chunk's stripe, by the number of their shard
+   * @param wanted the spans to fill; the cells of the others need not be there
+   * @param arrays gives that array, by its length
+   */
+  public byte[] chunk(
+      int chunk, byte[][] cells, Predicate<Span> wanted, IntFunction<byte[]> arrays) {
     var spans = spans(chunk);
-    var first = cells.apply(spans.getFirst().shard());
-    if (spans.size() == 1 && first.length == spans.getFirst().length()) {
-      return first;
+    if (spans.size() == 1 && spans.getFirst().length() == cellBytes(stripeOf(chunk))) {
+      return cells[spans.getFirst().shard()];
     }
-    var bytes = new byte[chunkBytes(chunk)];
+    var bytes = arrays.apply(chunkBytes(chunk));
     for (var span : spans) {
-      System.arraycopy(
-          cells.apply(span.shard()), span.inCell(), bytes, span.inChunk(), span.length());
+      if (wanted.test(span)) {
+        System.arraycopy(cells[span.shard()], span.inCell(), bytes, span.inChunk(), span.length());
+      }
     }
     return bytes;
   }

@@ -133,7 +133,7 @@ public final class BlobChunks {
       stripe = new Stripe(number, code.cells(number, data));
       latest.put(code, stripe);
     }
-    return stripe.cells().thenApply(cells -> stripes.chunk(chunk, shard -> cells[shard]));
+    return stripe.cells().thenApply(cells -> stripes.chunk(chunk, cells, _ -> true, byte[]::new));
   }
 
   /** A check of all chunks against the sums of the shards that any of them came from. */

@@ -2,7 +2,6 @@ package coffer.node.storage.rebuild;
 
 import coffer.node.peer.placement.Code;
 import coffer.node.storage.ShardSums;
-import coffer.node.storage.erasure.ReedSolomon;
 import coffer.node.storage.erasure.Stripes;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +10,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /**
  * Shards from the chunks of a blob, for a conversion. All shards are computed, since each footer
@@ -75,12 +73,9 @@ final class Cutting implements Recipe {
 
   private Step encode(int stripe, List<byte[]> chunks) {
     int length = stripes.cellBytes(stripe);
-    var data = stripes.cells(stripe, chunks);
-    var parity = new byte[code.parity()][length];
-    ReedSolomon.encoding(code).compute(data, parity, length);
-    var cells = Stream.concat(Stream.of(data), Stream.of(parity)).toArray(byte[][]::new);
+    var cells = stripes.encode(stripe, chunks, byte[]::new);
     ParityProof.require(code, cells, length);
-    var cellSums = Stream.of(cells).mapToInt(cell -> sum(cell, length)).toArray();
+    var cellSums = Stream.of(cells).mapToInt(cell -> ShardSums.Sum.ofCell(cell, length)).toArray();
     return new Step(
         numbers.stream().map(number -> cells[number]).toArray(byte[][]::new),
         length,
@@ -88,12 +83,6 @@ final class Cutting implements Recipe {
           chunks.forEach(check::add);
           IntStream.range(0, cellSums.length).forEach(at -> sums.get(at).add(cellSums[at]));
         });
-  }
-
-  private static int sum(byte[] cell, int length) {
-    var sum = new CRC32C();
-    sum.update(cell, 0, length);
-    return (int) sum.getValue();
   }
 
   @Override

@@ -121,23 +121,16 @@ final class ShardCells {
     }
 
     private byte[][] decode(List<Integer> absent) {
-      int length = stripes.cellBytes(stripe);
       var from = cells.keySet().stream().limit(stripes.code().data()).toList();
-      var decoded = new byte[absent.size()][length];
-      ReedSolomon.of(stripes.code(), numbers(from), numbers(absent))
-          .compute(inOrder(from), decoded, length);
-      for (int at = 0; at < decoded.length; at++) {
-        cells.put(absent.get(at), decoded[at]);
-      }
+      var all = new byte[stripes.code().width()][];
+      from.forEach(number -> all[number] = cells.get(number));
+      ReedSolomon.decode(stripes.code(), all, from, absent, stripes.cellBytes(stripe), byte[]::new);
+      absent.forEach(number -> cells.put(number, all[number]));
       return inOrder(wanted);
     }
 
     private byte[][] inOrder(List<Integer> numbers) {
       return numbers.stream().map(cells::get).toArray(byte[][]::new);
     }
-  }
-
-  private static int[] numbers(List<Integer> numbers) {
-    return numbers.stream().mapToInt(Integer::intValue).toArray();
   }
 }

@@ -67,7 +67,8 @@ class StripesTest {
               .toList();
       assertArrayEquals(stripes.cells(stripe, exact), cells);
       for (int at = 0; at < exact.size(); at++) {
-        assertArrayEquals(exact.get(at), stripes.chunk(numbers.get(at), shard -> cells[shard]));
+        assertArrayEquals(
+            exact.get(at), stripes.chunk(numbers.get(at), cells, _ -> true, byte[]::new));
       }
     }
   }
