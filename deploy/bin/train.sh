@@ -71,7 +71,8 @@ ask() {
 # For JVMs that need not learn, or whose learning is not kept.
 untrained=(-Dcoffer.warming-rounds=0 -XX:TieredStopAtLevel=1)
 if [[ "${COFFER_TRAIN:-}" == brief ]]; then
-  trained=("${untrained[@]}")
+  # A cache with the profiles of a JVM without the second compiler would keep ciphers and digests from it for good.
+  trained=("${untrained[@]}" -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
   requests=20
 else
   # So many that the second compiler compiles cipher and digests now, and therefore soon at later starts.
