@@ -28,6 +28,7 @@ final class BenchmarkRun implements AutoCloseable {
   private static final int IDLE_SECONDS = 3;
 
   private final Plan plan;
+  private final boolean written;
   private final SSLSocketFactory tls;
   private final List<String> about = new ArrayList<>();
   private final CaseRunner cases;
@@ -35,9 +36,11 @@ final class BenchmarkRun implements AutoCloseable {
   /**
    * @param arguments of the command line, for the reports
    * @param template the target whose requests are used to measure the limits
+   * @param written whether the servers have the objects to read from an earlier run
    */
-  BenchmarkRun(Plan plan, String arguments, Target template) throws IOException {
+  BenchmarkRun(Plan plan, String arguments, Target template, boolean written) throws IOException {
     this.plan = plan;
+    this.written = written;
     this.tls =
         plan.certificates().map(TrustedCertificates::inFile).orElseGet(TrustedCertificates::ofJvm);
     about.add("bench " + arguments);
@@ -114,6 +117,9 @@ final class BenchmarkRun implements AutoCloseable {
   private Side side(Target target, List<Long> pids) throws IOException {
     var stage = new PreparedTarget(target, tls);
     stage.createBuckets();
+    if (written) {
+      plan.cases().forEach(one -> stage.assumeWritten(one.bytes()));
+    }
     return new Side(
         stage, pids.isEmpty() ? ServerProcesses.at(target.endpoints()) : ServerProcesses.of(pids));
   }

@@ -232,7 +232,7 @@ public final class Main implements Callable<Integer> {
     var sides = Sides.of(requested, environment);
     var scale = ScaleOptions.of(requested);
     var words = String.join(" ", spec.commandLine().getParseResult().originalArgs());
-    try (var bench = new BenchmarkRun(plan, words, sides.first())) {
+    try (var bench = new BenchmarkRun(plan, words, sides.first(), requested.written())) {
       if (scale.isPresent()) {
         bench.run(scale.get(), sides.first());
       } else {

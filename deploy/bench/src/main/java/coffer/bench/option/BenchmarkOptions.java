@@ -119,6 +119,17 @@ public final class BenchmarkOptions {
         description =
             "permitted number of failed operations per turn, which are not measured (default: 0)")
     int errors;
+
+    @Option(
+        names = "--written",
+        description =
+            "read the objects that an earlier run has written, without writing them again")
+    boolean written;
+  }
+
+  /** Whether the objects to read are there already. */
+  public boolean written() {
+    return work.written;
   }
 
   /** The server to measure. */

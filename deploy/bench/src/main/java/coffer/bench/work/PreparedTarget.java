@@ -32,6 +32,11 @@ public final class PreparedTarget {
     this.tls = tls;
   }
 
+  /** Takes the objects of this size as written by an earlier run; reads fail if they are not. */
+  public void assumeWritten(long bytes) {
+    filled.put(bytes, Long.MAX_VALUE);
+  }
+
   /** Creates the target's buckets if they do not exist. */
   public void createBuckets() throws IOException {
     for (var endpoints : target.endpointsByBucket()) {

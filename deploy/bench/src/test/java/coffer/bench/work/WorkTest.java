@@ -4,6 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.bench.wire.Credentials;
+import coffer.bench.wire.Encryption;
+import coffer.bench.wire.Endpoint;
+import coffer.bench.wire.Target;
+import coffer.bench.wire.TrustedCertificates;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,6 +64,27 @@ final class WorkTest {
     assertEquals(1, load.keysThatFit(8L << 30, load.keys()));
     assertEquals(256, load.readable(16 << 20));
     assertEquals(1_000_000, load.withObjects(1_000_000).readable(16 << 20));
+  }
+
+  @Test
+  void objectsOfAnEarlierRunAreNotWrittenAgain() throws Exception {
+    // Bound, but not listening: any write is refused.
+    try (var unused = new Socket()) {
+      unused.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      var target =
+          new Target(
+              "closed",
+              Endpoint.list("http://127.0.0.1:" + unused.getLocalPort()),
+              "bench",
+              "us-east-1",
+              Credentials.of("key", "secret", ""),
+              Encryption.parse("none"),
+              true);
+      var stage = new PreparedTarget(target, TrustedCertificates.ofJvm());
+      stage.assumeWritten(4096);
+      stage.fill(4096, 10, 1 << 20);
+      assertThrows(IOException.class, () -> stage.fill(8192, 10, 1 << 20));
+    }
   }
 
   @Test
