@@ -161,6 +161,7 @@ public final class Healing implements DamageReports, AutoCloseable {
     sweep = parts.quarantine().map(its -> new ClusterSweep(parts, its, settings, clock));
     departure = new Departure(parts, confirmation, calls, rebuilder, workers);
     parts.copies().reportTo(new RepairOfFindings());
+    parts.copies().disregardGarbageOf(parts.list());
   }
 
   /** Their number is limited by those who use them, and an idle node has none. */

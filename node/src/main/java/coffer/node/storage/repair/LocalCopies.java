@@ -1,6 +1,9 @@
 package coffer.node.storage.repair;
 
 import coffer.kms.stage.Reason;
+import coffer.node.peer.partition.BlobList;
+import coffer.node.peer.partition.ListedBlob;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.RateLimit;
@@ -25,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * What this node knows of damage to its own pieces, which the ids here stand for. The scrub and
  * failed reads tell it; only a wrong checksum on this disk counts as damage. Safe for use by
- * several threads; no method but {@link #close} blocks.
+ * several threads; no public method but {@link #close} blocks.
  */
 public final class LocalCopies implements AutoCloseable {
   /** The name of the list in the data folder. */
@@ -49,6 +52,7 @@ public final class LocalCopies implements AutoCloseable {
   private final AtomicLong found = new AtomicLong();
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final AtomicBoolean started = new AtomicBoolean();
+  private volatile Optional<BlobList> list = Optional.empty();
 
   /** The receiver of findings. Must not block. */
   public interface Listener {
@@ -77,6 +81,11 @@ public final class LocalCopies implements AutoCloseable {
   /** Adds a listener. */
   public void reportTo(Listener listener) {
     listeners.add(listener);
+  }
+
+  /** Has damage to the pieces of deleted objects raise no alarm, since nothing repairs them. */
+  void disregardGarbageOf(BlobList blobs) {
+    list = Optional.of(blobs);
   }
 
   /** Starts, once, with the damage known from before, which counts until it proves to be gone. */
@@ -154,9 +163,13 @@ public final class LocalCopies implements AutoCloseable {
     }
   }
 
-  /** Takes note of what reading a whole copy has shown. */
+  /** Takes note of what reading a whole copy has shown. Blocks. */
   void record(String blobId, CopyVerdict verdict) {
     switch (verdict) {
+      case CopyVerdict.Damaged _ when isGarbage(blobId) -> {
+        LOG.warn("the local replica of blob {} is damaged, but no longer needed", blobId);
+        forget(blobId);
+      }
       case CopyVerdict.Damaged(var chunk) -> {
         if (damaged.add(blobId, chunk)) {
           found.incrementAndGet();
@@ -166,6 +179,17 @@ public final class LocalCopies implements AutoCloseable {
       }
       case CopyVerdict.Sound sound -> forget(blobId);
       case CopyVerdict.Absent absent -> forget(blobId, true);
+    }
+  }
+
+  /** False unless the list says so. */
+  private boolean isGarbage(String pieceId) {
+    try {
+      return list.flatMap(blobs -> blobs.find(PieceId.blobOf(pieceId)))
+          .filter(ListedBlob::garbage)
+          .isPresent();
+    } catch (RuntimeException unanswered) {
+      return false;
     }
   }
 

@@ -96,6 +96,22 @@ final class HealingTest {
   }
 
   @Test
+  void damageThatTheScrubFindsInGarbageDoesNotCount() {
+    var blob = write(100);
+    garbage.add(blob);
+    cluster.list.catchUp();
+    var healing = healing(holder(blob, 0));
+    cluster.nodes.stream()
+        .filter(node -> !node.equals(holder(blob, 0)))
+        .forEach(node -> node.down = true);
+
+    healing.copies().record(blob, new CopyVerdict.Damaged(0));
+
+    assertEquals(Set.of(), healing.copies().damaged());
+    assertEquals(0, healing.progress().missing());
+  }
+
+  @Test
   void garbageDoesNotKeepANodeFromLeaving() {
     for (int number = 0; number < 20; number++) {
       garbage.add(write(100));
