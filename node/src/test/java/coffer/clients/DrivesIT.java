@@ -55,7 +55,9 @@ final class DrivesIT {
       // Now only what was rebuilt makes up for these two.
       loseAndReplace(server, 3, 4);
 
-      assertPrints("is serving", command("add", drive(7).toString()));
+      var added = command("add", drive(7).toString());
+      assertPrints("is serving", added);
+      assertPrints("the folder did not exist", added);
       assertPrints("drain it first\nexit 1", command("remove", drive(5).toString()));
       assertPrints("drained; now run", command("drain", drive(5).toString()));
       assertPrints("is removed", command("remove", drive(5).toString()));

@@ -13,6 +13,7 @@ import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.config.mirror.Home;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -71,7 +73,10 @@ final class DriveCommand implements Runnable {
         "--data "
             + configured.data()
             + (data.equals(configured.data()) ? "" : " --drive " + data.getParent());
-    var answer = ask(data, question(action, configured.data()));
+    var question = question(action, configured.data());
+    var created =
+        Optional.ofNullable(question.folder()).filter(path -> Files.notExists(Path.of(path)));
+    var answer = ask(data, question);
     switch (action) {
       case LIST ->
           System.out.print(
@@ -84,6 +89,7 @@ final class DriveCommand implements Runnable {
       case DRAIN -> drain(data, subject(answer), options);
       case REMOVE -> removed(subject(answer));
     }
+    created.ifPresent(path -> warnOfNewFolder(path, options));
   }
 
   private Action action() {
@@ -176,6 +182,12 @@ final class DriveCommand implements Runnable {
           "coffer: the node remembers it; name it in --drive or the setting drives too, so that"
               + " it is found if the data folder is lost");
     }
+  }
+
+  private static void warnOfNewFolder(String path, String options) {
+    System.out.println(
+        "coffer: warning: the folder did not exist, and was created. If its path is mistyped or its"
+            + " disk is not mounted, run: coffer drive drain %s %s".formatted(path, options));
   }
 
   private static void drain(Path data, Drive drive, String options) {
