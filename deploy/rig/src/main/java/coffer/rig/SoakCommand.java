@@ -74,6 +74,8 @@ final class SoakCommand implements Callable<Integer> {
             .toAbsolutePath();
     say("in " + out);
     var soak = new Soak(plan, kinds, out, SoakCommand::run, System::nanoTime, SoakCommand::say);
+    // A signal removes the cluster under the running trial.
+    Runtime.getRuntime().addShutdownHook(new Thread(soak::stop));
     var report = soak.run(time, seeds);
     System.out.println();
     System.out.print(report.page());

@@ -31,6 +31,7 @@ public final class Soak {
   private final Runner runner;
   private final LongSupplier clock;
   private final Consumer<String> progress;
+  private volatile boolean stopped;
 
   /**
    * @param kinds that the report lists
@@ -68,6 +69,11 @@ public final class Soak {
     }
   }
 
+  /** Makes {@link #run} throw once the running trial ends, whose result then says nothing. */
+  public void stop() {
+    stopped = true;
+  }
+
   private TrialResult run(Trial trial) throws IOException, InterruptedException {
     var own = folder.resolve("seed-" + trial.seed());
     if (Files.exists(own)) {
@@ -81,6 +87,9 @@ public final class Soak {
       result = runner.run(trial, own);
     } catch (IOException | RuntimeException failed) {
       result = new TrialResult(trial, Map.of(), List.of("the run failed: " + failed));
+    }
+    if (stopped) {
+      throw new InterruptedException("the soak was stopped");
     }
     if (result.passed()) {
       FolderTree.delete(own);

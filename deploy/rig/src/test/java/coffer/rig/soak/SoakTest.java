@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +82,25 @@ final class SoakTest {
     assertEquals(2, soak(passing).run(HOUR, 2).results().size());
     var failing = soak((trial, own) -> result(trial, "a check"));
     assertEquals(Soak.FAILURES_MAX, failing.run(HOUR, 100).results().size());
+  }
+
+  @Test
+  void trialThatIsStoppedHasNotFailed() throws Exception {
+    var soak = new ArrayList<Soak>();
+    soak.add(
+        soak(
+            (trial, own) -> {
+              if (trial.seed() == 2) {
+                soak.getFirst().stop();
+                throw new IOException("its nodes are gone");
+              }
+              return result(trial);
+            }));
+
+    assertThrows(InterruptedException.class, () -> soak.getFirst().run(HOUR, 100));
+
+    assertFalse(Files.readString(folder.resolve("soak.txt")).contains("VIOLATED"));
+    assertFalse(Files.exists(folder.resolve("seed-3")));
   }
 
   @Test
