@@ -108,6 +108,12 @@ final class LoopDisk implements AutoCloseable {
     }
   }
 
+  /** Makes every write hang until the result is closed. */
+  AutoCloseable freeze() throws IOException {
+    run("fsfreeze", "--freeze", folder.toString());
+    return () -> run("fsfreeze", "--unfreeze", folder.toString());
+  }
+
   /** After every process that used it has ended. */
   void remount() throws IOException {
     run("umount", folder.toString());

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,13 +64,39 @@ final class MirrorIT {
     return StoredData.coffer("status", "--url", server.endpoint().toString());
   }
 
+  private String[] furtherDrives() {
+    return IntStream.range(1, 6)
+        .mapToObj(number -> "--drive=" + drive(number))
+        .toArray(String[]::new);
+  }
+
+  @Test
+  void dataFolderThatHangsIsLeftForAMirror() throws Exception {
+    try (var disk = LoopDisk.make(1L << 30);
+        var server = StartedServer.startIn(disk.folder().resolve("data"), furtherDrives());
+        var s3 = server.s3()) {
+      s3.createBucket(b -> b.bucket(BUCKET));
+      put(s3, "before");
+
+      try (var _ = disk.freeze()) {
+        HealthPages.await(() -> isStored(s3, "while it hangs"), stored -> stored);
+        assertAllReadable(server);
+      }
+    }
+  }
+
+  private boolean isStored(S3Client s3, String key) {
+    try {
+      put(s3, key);
+      return true;
+    } catch (SdkException notYet) {
+      return false;
+    }
+  }
+
   @Test
   void everyAcknowledgedObjectSurvivesAKillAndTheLossOfTheDataFolder() throws Exception {
-    var drives = new ArrayList<String>();
-    for (int number = 1; number < 6; number++) {
-      drives.addAll(List.of("--drive", drive(number).toString()));
-    }
-    try (var server = StartedServer.startIn(drive(0), drives.toArray(String[]::new))) {
+    try (var server = StartedServer.startIn(drive(0), furtherDrives())) {
       try (var s3 = server.s3()) {
         s3.createBucket(b -> b.bucket(BUCKET));
       }

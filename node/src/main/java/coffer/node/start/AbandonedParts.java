@@ -11,18 +11,32 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class AbandonedParts {
   private static final Duration PATIENCE = Duration.ofSeconds(12);
 
-  private final List<Thread> stopping = new CopyOnWriteArrayList<>();
+  /** A drive that hangs holds up half a dozen parts, and no client is served until the last. */
+  private static final Duration PATIENCE_WHILE_HUNG = Duration.ofMillis(500);
 
-  /** Stops a part; returns false if that goes on in the background. */
-  boolean stop(Runnable part) {
+  private final List<Thread> stopping = new CopyOnWriteArrayList<>();
+  private volatile boolean hung;
+
+  /** Says that the drive hangs, which otherwise the first part shows that does not stop. */
+  void expectHangs() {
+    hung = true;
+  }
+
+  /**
+   * Stops a part; returns false if that goes on in the background.
+   *
+   * @param needed whether the next start needs what the part holds
+   */
+  boolean stop(Runnable part, boolean needed) {
     var thread = Thread.ofPlatform().name("coffer-abandoned").daemon().start(part);
     try {
-      if (thread.join(PATIENCE)) {
+      if (thread.join(hung && !needed ? PATIENCE_WHILE_HUNG : PATIENCE)) {
         return true;
       }
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
     }
+    hung = true;
     stopping.add(thread);
     return false;
   }

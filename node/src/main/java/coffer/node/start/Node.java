@@ -19,6 +19,7 @@ import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.disk.Disk;
+import coffer.node.storage.drive.Drives;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayDeque;
@@ -47,7 +48,11 @@ public final class Node implements AutoCloseable {
   private boolean several;
 
   /** A started part that must be stopped. */
-  private record Running(String name, AutoCloseable stop) {}
+  private record Running(String name, AutoCloseable stop) {
+    boolean holdsDrives() {
+      return stop instanceof Drives || stop instanceof Home;
+    }
+  }
 
   private final Runnable restart;
 
@@ -209,7 +214,10 @@ public final class Node implements AutoCloseable {
     restart.run();
   }
 
-  private void leaveHome() {
+  private void leaveHome(Mirrors.Departure why) {
+    if (why == Mirrors.Departure.HUNG) {
+      abandoned.expectHangs();
+    }
     leavingHome = true;
     restart();
   }
@@ -226,7 +234,7 @@ public final class Node implements AutoCloseable {
       long begun = System.nanoTime();
       if (!leavingHome) {
         stop(part);
-      } else if (!abandoned.stop(() -> stop(part))) {
+      } else if (!abandoned.stop(() -> stop(part), part.holdsDrives())) {
         LOG.warn("{} does not stop; going on without it", part.name);
         continue;
       }

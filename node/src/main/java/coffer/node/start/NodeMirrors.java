@@ -11,13 +11,15 @@ import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The start of a standalone node's {@link Mirrors}. */
 final class NodeMirrors {
   private NodeMirrors() {}
 
   /** Blocks. */
-  static Mirrors start(Home home, IndexNode index, Drives drives, Runnable restart) {
+  static Mirrors start(
+      Home home, IndexNode index, Drives drives, Consumer<Mirrors.Departure> restart) {
     var mirrors =
         Mirrors.start(
             home,

@@ -87,6 +87,12 @@ final class HomeWatch {
     return Optional.ofNullable(damage);
   }
 
+  /** After a {@link #failure}: whether calls to the drive do not return. */
+  boolean hangs() {
+    return seat.drive().isBusy()
+        || groups.stream().anyMatch(group -> group.log().stalled().compareTo(patience.drive()) > 0);
+  }
+
   private KeyFiles look() throws IOException {
     var folder = seat.folder();
     folder.requireDrive();

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -42,7 +43,14 @@ public final class Mirrors implements AutoCloseable {
       boolean unbound,
       Supplier<List<MirrorDrive>> drives,
       IntSupplier wanted,
-      Runnable restart) {}
+      Consumer<Departure> restart) {}
+
+  /** Why a node leaves the folder that it runs from. */
+  public enum Departure {
+    DRAINED,
+    FAILED,
+    HUNG
+  }
 
   private final Home home;
   private final Rosters rosters;
@@ -142,7 +150,7 @@ public final class Mirrors implements AutoCloseable {
       boolean reached = mirrors.adjust(drives, source.wanted.getAsInt());
       if (reached && isLeaving(mirrors.home().seat(), drives) && !mirrors.current().isEmpty()) {
         LOG.warn("restarting the node, since the drive that it runs from is being drained");
-        leave(mirrors, false);
+        leave(mirrors, Departure.DRAINED);
       } else if (reached || !(mirrors.isBuilding() || wake.availablePermits() > 0)) {
         settled.countDown();
       }
@@ -159,12 +167,13 @@ public final class Mirrors implements AutoCloseable {
 
   private void homeFailed(MirrorSet mirrors, String reason) {
     var text = mirrors.home().seat().folder().path() + " has failed: " + reason;
+    var why = mirrors.home().hangs() ? Departure.HUNG : Departure.FAILED;
     if (!mirrors.current().isEmpty()) {
       LOG.error("{}; restarting the node from a mirror", text);
-      leave(mirrors, true);
+      leave(mirrors, why);
     } else if (rosters.broken().isPresent()) {
       LOG.error("{}; restarting the node", text);
-      leave(mirrors, true);
+      leave(mirrors, why);
     } else {
       report(text + ", and no mirror is current");
     }
@@ -178,7 +187,7 @@ public final class Mirrors implements AutoCloseable {
     settled.countDown();
   }
 
-  private void leave(MirrorSet mirrors, boolean homeFailed) {
+  private void leave(MirrorSet mirrors, Departure why) {
     if (closed) {
       return;
     }
@@ -186,12 +195,12 @@ public final class Mirrors implements AutoCloseable {
     var heirs = mirrors.stop();
     try {
       if (!heirs.isEmpty()) {
-        rosters.handOver(heirs, homeFailed);
+        rosters.handOver(heirs, why != Departure.DRAINED);
       }
     } catch (IOException failed) {
       LOG.error("cannot hand the node over to a mirror: {}", Reason.of(failed));
     }
-    source.restart.run();
+    source.restart.accept(why);
   }
 
   /** Never blocks. */

@@ -215,7 +215,7 @@ public final class StoreParts {
       var file = part.in(data).resolve(PartRecord.FILE);
       if (recorded.contains(part) && !Files.exists(file)) {
         // Its disk has gone: the empty mount point must not pass for it.
-        throw new NoSuchFileException(file + " is gone");
+        throw new NoSuchFileException(file.toString());
       }
       record.writeTo(part.in(data));
     }

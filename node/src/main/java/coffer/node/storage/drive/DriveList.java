@@ -130,7 +130,7 @@ final class DriveList {
       }
       drive.watch.start(drive.folder.isData() && !setup.standalone());
     }
-    awaitTried(awaited);
+    awaitTried(awaited, set.patience.start());
     for (var drive : awaited) {
       if (!drive.watch.tried.isDone() && drive.open() == null) {
         drive.takeOut(State.HUNG, "its store has not opened yet");
@@ -138,14 +138,25 @@ final class DriveList {
     }
   }
 
-  /** Waits as long as one drive after another opens: many may share a slow disk or few cores. */
-  private void awaitTried(List<Drive> drives) {
-    var waiting = new ArrayList<>(drives.stream().map(drive -> drive.watch.tried).toList());
-    while (!waiting.isEmpty()
-        && DriveSet.isDoneBy(
-            CompletableFuture.anyOf(waiting.toArray(CompletableFuture<?>[]::new)),
-            deadline(set.patience.hung()))) {
-      waiting.removeIf(CompletableFuture::isDone);
+  /**
+   * Waits as long as one drive after another opens: many may share a slow disk or few cores.
+   *
+   * @param trialWrite how long to wait for drives that have not done even that, while others serve
+   */
+  private void awaitTried(List<Drive> drives, Duration trialWrite) {
+    var waiting = new ArrayList<>(drives.stream().map(drive -> drive.watch).toList());
+    while (!waiting.isEmpty()) {
+      boolean patient =
+          drives.stream().allMatch(drive -> drive.open() == null)
+              || waiting.stream().anyMatch(DriveWatch::hasWritten);
+      var next =
+          CompletableFuture.anyOf(
+              waiting.stream().map(watch -> watch.tried).toArray(CompletableFuture<?>[]::new));
+      if (!DriveSet.isDoneBy(next, deadline(patient ? set.patience.hung() : trialWrite))
+          && (patient || waiting.stream().noneMatch(DriveWatch::hasWritten))) {
+        return;
+      }
+      waiting.removeIf(watch -> watch.tried.isDone());
     }
   }
 
@@ -255,7 +266,7 @@ final class DriveList {
       set.becomeSeveral();
     }
     drives.forEach(drive -> drive.watch.start(true));
-    awaitTried(drives);
+    awaitTried(drives, set.patience.hung());
     for (var drive : drives) {
       boolean tried = drive.watch.tried.isDone();
       if (drive.open() == null) {

@@ -46,6 +46,7 @@ final class DriveWatch {
   private volatile long servedAt;
   private volatile boolean stopped;
   private volatile boolean adopts;
+  private volatile boolean written;
   private volatile CompletableFuture<Void> closed = CompletableFuture.completedFuture(null);
   private @Nullable FileStore fileSystem;
   private String fileSystemName = "";
@@ -70,6 +71,11 @@ final class DriveWatch {
 
   void wake() {
     LockSupport.unpark(thread);
+  }
+
+  /** Whether the trial write before the opening of the store has ever returned. */
+  boolean hasWritten() {
+    return written;
   }
 
   void probeSoon() {
@@ -192,6 +198,7 @@ final class DriveWatch {
     var store = drive.folder.store(drive.known().id());
     probeAt = 0;
     probeIfDue(store);
+    written = true;
     var lock = drive.folder.lock();
     OpenDrive opened;
     try {

@@ -85,7 +85,7 @@ final class MirroredStore implements AutoCloseable {
                 false,
                 this::drives,
                 () -> wanted,
-                () -> restarted.set(true)));
+                _ -> restarted.set(true)));
   }
 
   /** Waits until the keeper has seen the drives as they are now, and acted. */
