@@ -96,7 +96,7 @@ final class SoakCommand implements Callable<Integer> {
             trial.words(),
             trial.topology(),
             Trial.CLIENTS,
-            Trial.RATE,
+            trial.rate(),
             folder);
     var verdict = LocalTestBed.run(options, RunCommand.HEALING);
     var failures =

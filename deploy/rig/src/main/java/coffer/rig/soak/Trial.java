@@ -9,7 +9,7 @@ public record Trial(long seed, Topology topology, List<FaultKind> kinds) {
   public static final int ROUNDS = 1;
   public static final int CLIENTS = 8;
 
-  /** Operations per second, which leave a small machine time to heal. */
+  /** The highest {@link #rate}. */
   public static final int RATE = 60;
 
   public Trial {
@@ -19,6 +19,14 @@ public record Trial(long seed, Topology topology, List<FaultKind> kinds) {
   /** Returns the kinds as {@code --faults} names them. */
   public List<String> words() {
     return kinds.stream().map(FaultKind::word).toList();
+  }
+
+  /**
+   * Returns the operations per second, which leave two cores time to heal. Coded writes cost each
+   * node work on each drive, and nodes that are starved take each other for silent.
+   */
+  public int rate() {
+    return topology.drives() == 1 ? RATE : RATE / topology.nodes().size();
   }
 
   /** Returns the command that repeats it. */
@@ -32,6 +40,6 @@ public record Trial(long seed, Topology topology, List<FaultKind> kinds) {
             String.join(",", words()),
             ROUNDS,
             CLIENTS,
-            RATE);
+            rate());
   }
 }
