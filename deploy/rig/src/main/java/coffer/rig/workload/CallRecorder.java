@@ -93,7 +93,7 @@ final class CallRecorder {
       if (status == CONFLICT && error != null && error.equals("ConditionalRequestConflict")) {
         return new Outcome.Refused(error);
       }
-      if (status < 500) {
+      if (provesNoEffect(status)) {
         errors.add(status + " " + error);
         return new Outcome.Refused(status + " " + error);
       }
@@ -109,6 +109,11 @@ final class CallRecorder {
       return refused;
     }
     return unknown(cause);
+  }
+
+  /** A long copy or completion sends 200 early, and then an error that may stand for a 5xx. */
+  static boolean provesNoEffect(int statusOfError) {
+    return statusOfError >= 300 && statusOfError < 500;
   }
 
   /** Whether the error code means that the key does not exist. Responses to HEAD have no code. */
