@@ -12,6 +12,7 @@ import coffer.http.server.ExchangeListener;
 import coffer.http.server.HttpServer;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import coffer.iam.directory.AccountDirectory;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.KmsCallListener;
@@ -35,6 +36,7 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.EndpointTls;
 import coffer.node.start.trace.TraceSwitch;
 import coffer.node.start.trace.Traces;
+import coffer.store.account.ReplicatedAccounts;
 import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
@@ -79,6 +81,7 @@ final class KeyServices {
   private final Optional<Traces> traces;
   private final KmsService kms;
   private final List<Account> accounts;
+  private final AccountDirectory directory;
   private final Optional<RootUser> root;
   private final KeyUses uses;
   private final Optional<EndpointTls> tls;
@@ -126,6 +129,7 @@ final class KeyServices {
             });
     traces = traces(folder);
     accounts = accounts(rootCredentials);
+    directory = new AccountDirectory(index.keyRing(), accountIds());
     var configured = identities(accounts);
     root = rootUser(folder, rootKey, rootCredentials);
     var iam =
@@ -201,6 +205,11 @@ final class KeyServices {
 
   Optional<Traces> traces() {
     return traces;
+  }
+
+  /** All accounts, of the configuration file and of the API. */
+  ReplicatedAccounts accounts() {
+    return new ReplicatedAccounts(directory);
   }
 
   /** The ids of the configured accounts. */
