@@ -114,7 +114,7 @@ class_path() {
   echo "${jars[*]}"
 }
 
-# The AWS SDK and its HTTP client, for backups in a bucket. A node would open each of their jars at its start.
+# The AWS SDK and its HTTP client, for the commands that are clients of a server. A node would open each of their jars at its start.
 is_s3_client() {
   [[ "$1" == */lib/software.amazon.awssdk.*.jar || "$1" == */lib/org.apache.httpcomponents.*.jar ]]
 }
@@ -141,7 +141,7 @@ start_jvm() {
   umask 077
   # Not by -cp: lists of processes stay legible.
   CLASSPATH=$(class_path)
-  [[ "${1:-}" != backup && "${1:-}" != restore ]] || add_s3_client
+  [[ ! "${1:-}" =~ ^(account|backup|import|login|quota|restore)$ ]] || add_s3_client
   export CLASSPATH
   # shellcheck disable=SC2086 # options are words
   exec "$java_home/bin/java" "${jvm_options[@]}" "${prepared[@]}" ${COFFER_JAVA_OPTS:-} coffer.node.Main "$@"

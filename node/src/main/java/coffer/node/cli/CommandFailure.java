@@ -4,6 +4,7 @@ import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.config.StartException;
+import coffer.node.config.remote.RemoteFailure;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.peer.tls.TlsException;
 import coffer.node.storage.ChunkStoreException;
@@ -20,6 +21,7 @@ public final class CommandFailure {
   public static String message(RuntimeException failed) {
     return switch (StageFailure.cause(failed)) {
       case StartException _,
+          RemoteFailure _,
           StoreException _,
           RootKeyException _,
           TlsException _,

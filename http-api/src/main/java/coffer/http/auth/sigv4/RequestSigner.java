@@ -54,9 +54,24 @@ public final class RequestSigner {
       Map<String, String> headers,
       byte[] body,
       Instant now) {
+    return sign(method, path, query, headers, Crypto.sha256Hex(body), now);
+  }
+
+  /** As {@link #sign}, for a body that is not known yet, which only S3 accepts. */
+  public Map<String, String> signWithoutBody(
+      String method, String path, String query, Map<String, String> headers, Instant now) {
+    return sign(method, path, query, headers, "UNSIGNED-PAYLOAD", now);
+  }
+
+  private Map<String, String> sign(
+      String method,
+      String path,
+      String query,
+      Map<String, String> headers,
+      String hash,
+      Instant now) {
     var time = TIME.format(now);
     var day = time.substring(0, 8);
-    var hash = Crypto.sha256Hex(body);
     var all = new TreeMap<>(headers);
     all.put("x-amz-content-sha256", hash);
     all.put("x-amz-date", time);

@@ -3,6 +3,8 @@ package coffer.node.backup.place;
 import coffer.kms.stage.Reason;
 import coffer.node.backup.place.S3Clients.Patience;
 import coffer.node.config.StartException;
+import coffer.node.config.remote.CaBundle;
+import coffer.node.config.remote.S3Access;
 import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -212,7 +214,7 @@ public final class S3Place implements BackupPlace {
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
-    if (UnlessUntrusted.isUntrusted(failed)) {
+    if (CaBundle.isUntrusted(failed)) {
       return "its certificate is not trusted: %s. Set AWS_CA_BUNDLE to a PEM file with its certificate authority"
           .formatted(Reason.of(cause));
     }

@@ -1,9 +1,6 @@
 package coffer.node.backup.place;
 
-import java.security.cert.CertificateException;
-import java.util.Objects;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLPeerUnverifiedException;
+import coffer.node.config.remote.CaBundle;
 import software.amazon.awssdk.retries.api.AcquireInitialTokenRequest;
 import software.amazon.awssdk.retries.api.AcquireInitialTokenResponse;
 import software.amazon.awssdk.retries.api.RecordSuccessRequest;
@@ -16,17 +13,9 @@ import software.amazon.awssdk.retries.api.TokenAcquisitionFailedException;
 /** Retries that end at a refused certificate, which the SDK takes for a fault of the network. */
 record UnlessUntrusted(RetryStrategy retries) implements RetryStrategy {
 
-  static boolean isUntrusted(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .anyMatch(
-            cause ->
-                cause instanceof CertificateException
-                    || cause instanceof SSLPeerUnverifiedException);
-  }
-
   @Override
   public RefreshRetryTokenResponse refreshRetryToken(RefreshRetryTokenRequest request) {
-    if (isUntrusted(request.failure())) {
+    if (CaBundle.isUntrusted(request.failure())) {
       throw new TokenAcquisitionFailedException(
           "the certificate is refused", request.token(), request.failure());
     }

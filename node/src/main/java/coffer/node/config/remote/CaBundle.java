@@ -1,4 +1,4 @@
-package coffer.node.backup.place;
+package coffer.node.config.remote;
 
 import coffer.node.config.StartException;
 import coffer.node.peer.tls.TlsContexts;
@@ -7,18 +7,29 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 
 /**
  * A PEM file with the certificate authorities of a store, as the AWS CLI takes it and the SDK for
  * Java does not. They are trusted beside Java's own, which is where earlier releases needed them.
  */
-record CaBundle(Path file) {
+public record CaBundle(Path file) {
+  /** Whether a connection failed because the server's certificate was refused. */
+  public static boolean isUntrusted(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(
+            cause ->
+                cause instanceof CertificateException
+                    || cause instanceof SSLPeerUnverifiedException);
+  }
 
   /**
    * @throws StartException if the file cannot be read, or has no certificate
    */
-  TrustManager[] trustManagers() {
+  public TrustManager[] trustManagers() {
     try {
       var pem = Files.readAllBytes(file);
       if (pem.length == 0) {

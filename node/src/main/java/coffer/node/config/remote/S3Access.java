@@ -1,4 +1,4 @@
-package coffer.node.backup.place;
+package coffer.node.config.remote;
 
 import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
@@ -19,10 +19,10 @@ import software.amazon.awssdk.profiles.ProfileFileSupplier;
 /**
  * Where an S3 store is, and who asks it.
  *
- * @param endpoint empty for AWS, and where the profile names one, which the SDK finds there
+ * @param endpoint empty for AWS
  * @param custom whether the store is another than AWS
  */
-record S3Access(
+public record S3Access(
     AwsCredentialsProvider credentials,
     String region,
     Optional<URI> endpoint,
@@ -35,7 +35,7 @@ record S3Access(
    *
    * @throws StartException when one is missing or malformed
    */
-  static S3Access of(Map<String, String> environment) {
+  public static S3Access of(Map<String, String> environment) {
     return of(environment, keysIn(environment), Optional.empty());
   }
 
@@ -45,7 +45,7 @@ record S3Access(
    *
    * @throws StartException when there are no credentials, or something is malformed
    */
-  static S3Access ofProcess() {
+  public static S3Access ofProcess() {
     var environment = System.getenv();
     var named = text(environment, "AWS_PROFILE");
     try {
@@ -82,7 +82,7 @@ record S3Access(
       return chain;
     } catch (SdkException none) {
       throw new StartException(
-          "a backup in S3 needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile"
+          "access to S3 needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile"
               + " (AWS_PROFILE), or a container or instance role: no credentials were found");
     }
   }
@@ -99,6 +99,7 @@ record S3Access(
     var endpoint =
         text(environment, "AWS_ENDPOINT_URL_S3")
             .or(() -> text(environment, "AWS_ENDPOINT_URL"))
+            .or(() -> profile.flatMap(S3Access::endpointOf))
             .map(S3Access::uri);
     var inProfile =
         profile.flatMap(
@@ -111,6 +112,14 @@ record S3Access(
             .map(file -> new CaBundle(UserPath.of(file)));
     return new S3Access(
         credentials, region, endpoint, endpoint.isPresent() || inProfile.isPresent(), authorities);
+  }
+
+  private static Optional<String> endpointOf(Profile profile) {
+    return profile
+        .property("services")
+        .flatMap(name -> ProfileFileSupplier.defaultSupplier().get().getSection("services", name))
+        .flatMap(services -> services.property("s3.endpoint_url"))
+        .or(() -> profile.property("endpoint_url"));
   }
 
   private static AwsCredentialsProvider keysIn(Map<String, String> environment) {
@@ -142,6 +151,6 @@ record S3Access(
 
   private static String required(Map<String, String> environment, String name) {
     return text(environment, name)
-        .orElseThrow(() -> new StartException("a backup in S3 needs " + name));
+        .orElseThrow(() -> new StartException("access to S3 needs " + name));
   }
 }

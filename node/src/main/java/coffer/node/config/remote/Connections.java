@@ -1,0 +1,69 @@
+package coffer.node.config.remote;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import javax.net.ssl.SSLContext;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.core5.http.config.CharCodingConfig;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.util.TimeValue;
+import org.apache.hc.core5.util.Timeout;
+
+/** The pool of connections of a {@link SignedClient}. */
+final class Connections {
+  static final int CONNECTIONS_MAX = 1024;
+
+  private Connections() {}
+
+  static CloseableHttpClient of(S3Access access) {
+    var pool =
+        PoolingHttpClientConnectionManagerBuilder.create()
+            .setMaxConnTotal(CONNECTIONS_MAX)
+            .setMaxConnPerRoute(CONNECTIONS_MAX)
+            .setConnectionFactory(
+                ManagedHttpClientConnectionFactory.builder()
+                    .http1Config(
+                        Http1Config.custom()
+                            .setMaxLineLength(65_536)
+                            .setMaxHeaderCount(1024)
+                            .build())
+                    // Without a charset, some bytes of UTF-8 in headers become question marks.
+                    .charCodingConfig(
+                        CharCodingConfig.custom().setCharset(StandardCharsets.ISO_8859_1).build())
+                    .build())
+            .setDefaultConnectionConfig(
+                ConnectionConfig.custom()
+                    .setConnectTimeout(Timeout.ofSeconds(10))
+                    .setSocketTimeout(Timeout.ofSeconds(60))
+                    .setValidateAfterInactivity(TimeValue.ofSeconds(2))
+                    .build());
+    access
+        .authorities()
+        .ifPresent(bundle -> pool.setTlsSocketStrategy(new DefaultClientTlsStrategy(tls(bundle))));
+    return HttpClients.custom()
+        .setConnectionManager(pool.build())
+        .setUserAgent("coffer")
+        .disableAuthCaching()
+        .disableAutomaticRetries()
+        .disableConnectionState()
+        .disableContentCompression()
+        .disableCookieManagement()
+        .disableRedirectHandling()
+        .build();
+  }
+
+  private static SSLContext tls(CaBundle bundle) {
+    try {
+      var context = SSLContext.getInstance("TLS");
+      context.init(null, bundle.trustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException impossible) {
+      throw new IllegalStateException("this Java has no TLS", impossible);
+    }
+  }
+}

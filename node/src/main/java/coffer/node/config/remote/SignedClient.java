@@ -1,0 +1,248 @@
+package coffer.node.config.remote;
+
+import coffer.http.auth.sigv4.RequestSigner;
+import coffer.node.config.StartException;
+import coffer.store.text.PercentCoding;
+import coffer.store.text.XmlElement;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.io.CloseMode;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+
+/**
+ * Signed requests to one server, for the commands that are its clients. Unlike the SDK it reaches
+ * Coffer's own operations, passes headers on byte for byte, and keeps the order of a listing. It
+ * follows no redirect and repeats no request. All calls block, and fail with {@link RemoteFailure}.
+ */
+public final class SignedClient implements AutoCloseable {
+  private static final int ANSWER_BYTES_MAX = 16 << 20;
+  private static final byte[] NOTHING = {};
+
+  private final S3Access access;
+  private final URI endpoint;
+  private final HttpHost host;
+  private final String hostHeader;
+  private final CloseableHttpClient http;
+
+  private SignedClient(S3Access access, URI endpoint) {
+    this.access = access;
+    this.endpoint = endpoint;
+    this.host = HttpHost.create(endpoint);
+    this.hostHeader = host.toHostString();
+    this.http = Connections.of(access);
+  }
+
+  /** For the server that this process is given, as the AWS CLI would be. */
+  public static SignedClient ofProcess() {
+    return of(S3Access.ofProcess());
+  }
+
+  /**
+   * @throws StartException if no endpoint is named, or it has more than a host and a port
+   */
+  public static SignedClient of(S3Access access) {
+    var endpoint =
+        access
+            .endpoint()
+            .orElseThrow(
+                () ->
+                    new StartException(
+                        "name the server with AWS_ENDPOINT_URL, or with endpoint_url in the AWS"
+                            + " profile"));
+    if (endpoint.getRawPath().length() > 1
+        || endpoint.getRawQuery() != null
+        || endpoint.getRawUserInfo() != null) {
+      throw new StartException(
+          "the URL of " + endpoint.getHost() + " must have only a scheme, a host and a port");
+    }
+    return new SignedClient(access, endpoint);
+  }
+
+  public URI endpoint() {
+    return endpoint;
+  }
+
+  /**
+   * Calls an action of IAM or STS.
+   *
+   * @param service {@code iam} or {@code sts}
+   * @return the element {@code ActionResult}; one without children if the action has no result
+   */
+  public XmlElement query(String service, String action, Map<String, String> parameters) {
+    var all = new HashMap<>(parameters);
+    all.put("Action", action);
+    all.put("Version", service.equals("sts") ? "2011-06-15" : "2010-05-08");
+    var form = Map.of("content-type", "application/x-www-form-urlencoded; charset=utf-8");
+    var body = encoded(all).getBytes(StandardCharsets.UTF_8);
+    var result = action + "Result";
+    return send(service, "POST", "/", Map.of(), form, body)
+        .xml(action + "Response")
+        .child(result)
+        .orElseGet(() -> new XmlElement(result, "", List.of()));
+  }
+
+  /**
+   * Sends a request to S3.
+   *
+   * @param path {@code /bucket/key}, not encoded
+   * @param query not encoded; a subresource has an empty value
+   * @param headers by their names in lower case
+   */
+  public Answer send(
+      String method,
+      String path,
+      Map<String, String> query,
+      Map<String, String> headers,
+      byte[] body) {
+    return send("s3", method, path, query, headers, body);
+  }
+
+  /** As {@link #send}, without headers and body. */
+  public Answer send(String method, String path, Map<String, String> query) {
+    return send(method, path, query, Map.of(), NOTHING);
+  }
+
+  /** As {@link #send}, signed for another service. */
+  public Answer send(
+      String service,
+      String method,
+      String path,
+      Map<String, String> query,
+      Map<String, String> headers,
+      byte[] body) {
+    return whole(open(service, method, path, query, headers, body));
+  }
+
+  /** A GET whose body the caller reads. */
+  public Download download(String path, Map<String, String> query, Map<String, String> headers) {
+    return open("s3", "GET", path, query, headers, NOTHING);
+  }
+
+  /** A PUT whose body is not signed, and is written as it comes. */
+  public Answer upload(
+      String path, Map<String, String> query, Map<String, String> headers, HttpEntity body) {
+    var signer = signer("s3");
+    return whole(
+        exchange(
+            "PUT",
+            path,
+            query,
+            body,
+            (rawPath, rawQuery) ->
+                signer.signWithoutBody(
+                    "PUT", rawPath, rawQuery, withHost(headers), Instant.now())));
+  }
+
+  private Download open(
+      String service,
+      String method,
+      String path,
+      Map<String, String> query,
+      Map<String, String> headers,
+      byte[] body) {
+    var signer = signer(service);
+    return exchange(
+        method,
+        path,
+        query,
+        method.equals("PUT") || method.equals("POST") ? new ByteArrayEntity(body, null) : null,
+        (rawPath, rawQuery) ->
+            signer.sign(method, rawPath, rawQuery, withHost(headers), body, Instant.now()));
+  }
+
+  private RequestSigner signer(String service) {
+    var keys = access.credentials().resolveCredentials();
+    var token =
+        keys instanceof AwsSessionCredentials session
+            ? Optional.of(session.sessionToken())
+            : Optional.<String>empty();
+    return new RequestSigner(
+        keys.accessKeyId(), keys.secretAccessKey(), token, access.region(), service);
+  }
+
+  private Map<String, String> withHost(Map<String, String> headers) {
+    var all = new HashMap<>(headers);
+    all.put("host", hostHeader);
+    return all;
+  }
+
+  /**
+   * @param signed the headers for an encoded path and query
+   */
+  private Download exchange(
+      String method,
+      String path,
+      Map<String, String> query,
+      @Nullable HttpEntity body,
+      BiFunction<String, String, Map<String, String>> signed) {
+    var rawPath = PercentCoding.encode(path, true);
+    var rawQuery = encoded(query);
+    var request = new HttpUriRequestBase(method, endpoint);
+    request.setPath(rawQuery.isEmpty() ? rawPath : rawPath + "?" + rawQuery);
+    signed.apply(rawPath, rawQuery).forEach(request::addHeader);
+    request.setEntity(body);
+    try {
+      var response = http.executeOpen(host, request, null);
+      var headers = new HashMap<String, String>();
+      for (var header : response.getHeaders()) {
+        headers.merge(
+            header.getName().toLowerCase(Locale.ROOT), header.getValue(), (a, b) -> a + "," + b);
+      }
+      var entity = response.getEntity();
+      var download =
+          new Download(
+              response.getCode(),
+              headers,
+              entity == null ? InputStream.nullInputStream() : entity.getContent(),
+              request::cancel);
+      if (download.status() >= 300) {
+        throw RemoteFailure.refused(download.status(), whole(download).body());
+      }
+      return download;
+    } catch (IOException failed) {
+      throw RemoteFailure.unanswered(endpoint, failed);
+    }
+  }
+
+  private Answer whole(Download download) {
+    try (download) {
+      var body = download.body().readNBytes(ANSWER_BYTES_MAX);
+      return new Answer(download.status(), download.headers(), body);
+    } catch (IOException failed) {
+      throw RemoteFailure.unanswered(endpoint, failed);
+    }
+  }
+
+  private static String encoded(Map<String, String> parameters) {
+    return new TreeMap<>(parameters)
+        .entrySet().stream()
+            .map(
+                one ->
+                    PercentCoding.encode(one.getKey(), false)
+                        + "="
+                        + PercentCoding.encode(one.getValue(), false))
+            .collect(Collectors.joining("&"));
+  }
+
+  @Override
+  public void close() {
+    http.close(CloseMode.IMMEDIATE);
+  }
+}
