@@ -5,7 +5,7 @@ package coffer.policy;
  * exactly one. The worst case takes time proportional to the product of the lengths of pattern and
  * text, without recursion, so that a hostile pattern cannot stall the server.
  */
-final class Wildcard {
+public final class Wildcard {
   // Unicode reserves these two code points for a program's own use.
   private static final char LITERAL_STAR = (char) 0xFDD0;
   private static final char LITERAL_QUESTION_MARK = (char) 0xFDD1;
@@ -22,7 +22,7 @@ final class Wildcard {
   }
 
   /** Matches without regard to the case of ASCII letters. */
-  static boolean matchesIgnoringCase(String pattern, String text) {
+  public static boolean matchesIgnoringCase(String pattern, String text) {
     return matches(pattern, text, true);
   }
 
