@@ -1,5 +1,6 @@
 package coffer.http;
 
+import coffer.http.auth.admission.RateRefusal;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.server.ErrorResponse;
@@ -11,6 +12,7 @@ import coffer.metrics.Metrics;
 import coffer.store.bucket.BucketNames;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -45,20 +47,40 @@ record CountedResponses(Metrics metrics, Clock clock) {
       answer = CompletableFuture.failedFuture(failure);
     }
     return answer
-        .exceptionally(failure -> refusals.of(S3Errors.cause(failure)))
-        .exceptionally(fault -> s3Refusal(request, S3Errors.forClient(fault)))
-        .thenApply(
-            response -> {
-              var duration = Duration.between(start, clock.instant());
-              metrics.countRequest(operation, response.status(), duration);
-              metrics.timeRequest(operation, request.contentLength().orElse(0), duration);
-              request
-                  .bucket()
-                  .ifPresent(
-                      name ->
-                          metrics.countBucketRequest(BucketNames.kindOf(name), response.status()));
-              return response;
-            });
+        .handle(
+            (response, failure) -> {
+              if (failure == null) {
+                return CompletableFuture.completedFuture(
+                    counted(operation, request, start, response));
+              }
+              var cause = S3Errors.cause(failure);
+              var refusal = refusal(request, cause, refusals);
+              // A tenant beyond its limit is neither an error of the node nor a sign of its
+              // latency.
+              return RateRefusal.is(cause)
+                  ? RateRefusal.held(request, refusal)
+                  : CompletableFuture.completedFuture(counted(operation, request, start, refusal));
+            })
+        .thenCompose(response -> response);
+  }
+
+  private static S3Response refusal(S3Request request, Throwable cause, ErrorMapper refusals) {
+    try {
+      return refusals.of(cause);
+    } catch (RuntimeException fault) {
+      return s3Refusal(request, S3Errors.forClient(fault));
+    }
+  }
+
+  private S3Response counted(
+      String operation, S3Request request, Instant start, S3Response response) {
+    var duration = Duration.between(start, clock.instant());
+    metrics.countRequest(operation, response.status(), duration);
+    metrics.timeRequest(operation, request.contentLength().orElse(0), duration);
+    request
+        .bucket()
+        .ifPresent(name -> metrics.countBucketRequest(BucketNames.kindOf(name), response.status()));
+    return response;
   }
 
   static S3Response s3Refusal(S3Request request, S3Exception refused) {

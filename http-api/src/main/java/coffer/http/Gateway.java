@@ -58,6 +58,7 @@ public final class Gateway {
 
   private final Dependencies dependencies;
   private final Authentication authentication;
+  private final AdmittedCalls admitted;
   private final Router router;
   private final FileSystemRoutes files;
   private final CrossOrigin crossOrigin;
@@ -117,7 +118,12 @@ public final class Gateway {
     var verifier = new SigV4Verifier(region, shared.clock());
     this.authentication =
         new Authentication(
-            shared.identities(), shared.tickets(), verifier, parts.settings().kmsRequiresSigV4());
+                shared.identities(),
+                shared.tickets(),
+                verifier,
+                parts.settings().kmsRequiresSigV4())
+            .with(shared.admission());
+    this.admitted = new AdmittedCalls(shared.admission(), parts.buckets());
     var environment =
         environment(parts, verifier, parts.buckets(), parts.objects(), parts.uploads());
     this.files =
@@ -139,10 +145,9 @@ public final class Gateway {
             parts.settings().domains(),
             region,
             call ->
-                router
-                    .route(call.request(), "s3")
-                    .handler()
-                    .handle(authentication.withoutVersion4(call)));
+                admitted.handle(
+                    authentication.withoutVersion4(call),
+                    router.route(call.request(), "s3").handler()::handle));
     var audit = new AuditRecords(shared.audit(), shared.clock(), region);
     this.responses = new CountedResponses(shared.metrics(), shared.clock());
     this.services = new AccountServices(shared, authentication, audit, responses);
@@ -277,7 +282,11 @@ public final class Gateway {
         responses.respond(
             route.operation(),
             request,
-            () -> RequestPayment.mark(call, marked -> operations.handle(route, marked)));
+            () ->
+                admitted.handle(
+                    call,
+                    paced ->
+                        RequestPayment.mark(paced, marked -> operations.handle(route, marked))));
     return route.handler().isLongRunning()
         ? longRunningResponses.keepAlive(request, response)
         : response;

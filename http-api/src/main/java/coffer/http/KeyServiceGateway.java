@@ -4,6 +4,7 @@ import coffer.audit.Audit;
 import coffer.audit.AuditTrail;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.SessionTickets;
+import coffer.http.auth.admission.Admission;
 import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
@@ -37,6 +38,7 @@ public final class KeyServiceGateway {
    */
   public record Dependencies(
       Identities identities,
+      Admission admission,
       SessionTickets tickets,
       KmsService kms,
       IamService iam,
@@ -54,10 +56,11 @@ public final class KeyServiceGateway {
         new AccountServices(
             parts,
             new Authentication(
-                parts.identities(),
-                parts.tickets(),
-                new SigV4Verifier(parts.region(), parts.clock()),
-                false),
+                    parts.identities(),
+                    parts.tickets(),
+                    new SigV4Verifier(parts.region(), parts.clock()),
+                    false)
+                .with(parts.admission()),
             new AuditRecords(parts.audit(), parts.clock(), parts.region()),
             responses);
   }

@@ -3,6 +3,7 @@ package coffer.http;
 import coffer.audit.Audit;
 import coffer.audit.AuditTrail;
 import coffer.http.auth.SessionTickets;
+import coffer.http.auth.admission.Admission;
 import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.Samples;
@@ -42,6 +43,7 @@ record GatewayParts(
         new Gateway.Dependencies(
             new KeyServiceGateway.Dependencies(
                 identities,
+                Admission.OPEN,
                 new SessionTickets(new byte[32], random, clock),
                 EmptyServices.kms(clock),
                 EmptyServices.iam(clock),

@@ -1,6 +1,7 @@
 package coffer.http.auth;
 
 import coffer.http.auth.TemporaryCredentials.Opened;
+import coffer.http.auth.admission.Admission;
 import coffer.http.auth.sigv2.SigV2Request;
 import coffer.http.auth.sigv2.SigV2Verifier;
 import coffer.http.auth.sigv4.PayloadHash;
@@ -51,6 +52,7 @@ public final class Authentication {
   private final TemporaryCredentials temporary;
   private final Signatures signatures;
   private final boolean kmsRequiresSigV4;
+  private final Admission admission;
 
   /** The signature verification, replaceable for tests; see {@link SigV4Verifier#verify}. */
   @FunctionalInterface
@@ -109,6 +111,16 @@ public final class Authentication {
       SessionTickets tickets,
       Signatures signatures,
       boolean kmsRequiresSigV4) {
+    this(identities, tickets, signatures, kmsRequiresSigV4, Admission.OPEN);
+  }
+
+  private Authentication(
+      Identities identities,
+      SessionTickets tickets,
+      Signatures signatures,
+      boolean kmsRequiresSigV4,
+      Admission admission) {
+    this.admission = admission;
     this.kmsRequiresSigV4 = kmsRequiresSigV4;
     this.identities = identities;
     this.tickets = tickets;
@@ -121,7 +133,16 @@ public final class Authentication {
    * requests whose signature is in their body.
    */
   public Authentication with(Signatures other) {
-    return new Authentication(identities, tickets, other, kmsRequiresSigV4);
+    return new Authentication(identities, tickets, other, kmsRequiresSigV4, admission);
+  }
+
+  /** Returns an authentication that also refuses the callers that {@code other} does not admit. */
+  public Authentication with(Admission other) {
+    return new Authentication(identities, tickets, signatures, kmsRequiresSigV4, other);
+  }
+
+  public Admission admission() {
+    return admission;
   }
 
   /** Marks a call that has no signature of version 4; see {@link S3Call#requireSignatureFor}. */
@@ -234,6 +255,7 @@ public final class Authentication {
     }
     var caller = new Caller.Session(creator.get(), ticket.accessKeyId(), ticket);
     request.facts().requester(caller.principal());
+    admission.admit(caller.principal(), signed.service());
     return new S3Call(
         ticket.doubledSlash() ? DoubledSlash.removeFrom(request) : request, caller, payload);
   }
@@ -284,8 +306,9 @@ public final class Authentication {
     return call(request, new Caller.Iam(key, signed.service()), payload);
   }
 
-  private static S3Call call(S3Request request, Caller caller, PayloadSigning payload) {
+  private S3Call call(S3Request request, Caller.Iam caller, PayloadSigning payload) {
     request.facts().requester(caller.principal());
+    admission.admit(caller.principal(), caller.service());
     return new S3Call(
         DoubledSlash.isSentByClient(request) ? DoubledSlash.removeFrom(request) : request,
         caller,

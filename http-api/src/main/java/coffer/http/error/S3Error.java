@@ -8,6 +8,8 @@ public enum S3Error {
   AccessPointAlreadyOwnedByYou(
       409, "An access point with this name already exists in your account."),
   AccessForbidden(403, "This CORS request is not allowed."),
+  AccountProblem(403, "There is a problem with your account that prevents the operation."),
+  AllAccessDisabled(403, "All access to this bucket is disabled: its account is suspended."),
   AuthorizationHeaderMalformed(400, "The authorization header that you provided is not valid."),
   AuthorizationQueryParametersError(
       400, "The authorization query parameters that you provided are not valid."),

@@ -20,6 +20,9 @@ final class AuditParameters {
   private static final Set<String> SECRET =
       Set.of("SecretAccessKey", "SessionToken", "WebIdentityToken", "TokenCode", "Password");
 
+  private static final Set<String> ISSUING =
+      Set.of("GetSessionToken", "GetFederationToken", "ReplaceAccountRootKey");
+
   private static final int CHARS_MAX = 2048;
 
   private AuditParameters() {}
@@ -42,7 +45,7 @@ final class AuditParameters {
   /** The answer of an operation that changes or issues something; empty for others. */
   static Optional<Map<String, Object>> of(String operation, Fields answer) {
     boolean creates = operation.startsWith("Create") || operation.startsWith("AssumeRole");
-    boolean issues = operation.equals("GetSessionToken") || operation.equals("GetFederationToken");
+    boolean issues = ISSUING.contains(operation);
     return creates || issues ? Optional.of(of(answer)) : Optional.empty();
   }
 

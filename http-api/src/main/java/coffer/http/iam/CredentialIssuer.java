@@ -76,6 +76,9 @@ final class CredentialIssuer {
   }
 
   private Fields issued(Kind kind, Issuer issuer, SessionRequest session, int seconds) {
+    if (!iam.directory().accounts().known().isActive(issuer.account())) {
+      throw new IamException(Code.AccessDenied, "Account " + issuer.account() + " is suspended.");
+    }
     session.policies().requireIn(iam.directory(), issuer.account());
     long now = clock.millis();
     var ticket =

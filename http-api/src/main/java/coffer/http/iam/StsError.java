@@ -1,5 +1,6 @@
 package coffer.http.iam;
 
+import coffer.http.auth.admission.RateRefusal;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Request;
@@ -12,6 +13,9 @@ record StsError(int status, String code, String message) {
 
   static StsError of(S3Exception refused, S3Request request) {
     var message = refused.getMessage() == null ? refused.error().message() : refused.getMessage();
+    if (RateRefusal.is(refused)) {
+      return new StsError(400, "Throttling", message);
+    }
     return switch (refused.error()) {
       case InvalidAccessKeyId, InvalidToken ->
           new StsError(
@@ -37,6 +41,7 @@ record StsError(int status, String code, String message) {
                   "Credential should be scoped to a valid region: "
                       + refused.details().get("Region"))
               : new StsError(400, "IncompleteSignature", message);
+      case AccountProblem -> new StsError(403, "AccessDenied", message);
       case InternalError -> new StsError(500, "InternalFailure", message);
       case ServiceUnavailable, SlowDown -> new StsError(503, "ServiceUnavailable", message);
       default ->

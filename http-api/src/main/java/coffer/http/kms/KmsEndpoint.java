@@ -1,6 +1,7 @@
 package coffer.http.kms;
 
 import coffer.http.auth.Authentication;
+import coffer.http.auth.admission.RateRefusal;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Request;
@@ -111,6 +112,9 @@ public final class KmsEndpoint {
     }
     int status = refused.error().status() >= 500 ? refused.error().status() : 400;
     var message = refused.getMessage() == null ? "" : refused.getMessage();
+    if (RateRefusal.is(refused)) {
+      return JsonResponse.error(400, "ThrottlingException", message);
+    }
     return switch (refused.error()) {
       case InvalidAccessKeyId, InvalidToken ->
           JsonResponse.error(
@@ -129,6 +133,7 @@ public final class KmsEndpoint {
               status, "MissingAuthenticationTokenException", "Missing Authentication Token");
       case AuthorizationHeaderMalformed, AuthorizationQueryParametersError ->
           JsonResponse.error(status, "IncompleteSignatureException", message);
+      case AccountProblem -> JsonResponse.error(status, "AccessDeniedException", message);
       case InternalError, ServiceUnavailable, SlowDown ->
           JsonResponse.error(status, "KMSInternalException", message);
       default -> JsonResponse.error(status, "ValidationException", message);

@@ -9,11 +9,11 @@ import java.util.Set;
 public record ReplicatedAccounts(AccountDirectory directory) implements Accounts {
   @Override
   public Set<String> ids() {
-    return directory.ids();
+    return directory.known().ids();
   }
 
   @Override
   public Map<String, AccountQuota> quotas() {
-    return directory.quotas();
+    return directory.known().quotas();
   }
 }

@@ -1,6 +1,7 @@
 package coffer.store.identity;
 
 import coffer.iam.operation.IamService;
+import coffer.iam.record.Account;
 import coffer.iam.record.Identity;
 import coffer.iam.record.Identity.Kind;
 import coffer.kms.ring.Stored;
@@ -63,14 +64,34 @@ public final class ReplicatedIdentities implements Identities {
       return Optional.empty();
     }
     return key.filter(one -> one.active())
-        .flatMap(one -> iam.directory().identity(Kind.USER, one.account(), one.user()))
+        .flatMap(this::owner)
         .flatMap(
-            user ->
-                iam.secret(key.get())
-                    .map(
-                        secret ->
-                            new AccessKey(
-                                accessKeyId, secret, iam.principals().user(user.value()))));
+            owner ->
+                iam.secret(key.get()).map(secret -> new AccessKey(accessKeyId, secret, owner)));
+  }
+
+  private Optional<Principal> owner(coffer.iam.record.AccessKey key) {
+    if (rootKeyId(key.account()).filter(key.id()::equals).isPresent()) {
+      return Optional.of(Principal.root(key.account()));
+    }
+    return iam.directory()
+        .identity(Kind.USER, key.account(), key.user())
+        .map(user -> iam.principals().user(user.value()));
+  }
+
+  /** Empty unless the account was created through the API, and still exists. */
+  private Optional<String> rootKeyId(String account) {
+    return iam.directory().accounts().existing(account).map(Account::rootKeyId);
+  }
+
+  /** The root user of an account of the API. */
+  private Optional<Principal> root(String arn) {
+    var parts = arn.split(":", 6);
+    return parts.length < 6
+        ? Optional.empty()
+        : rootKeyId(parts[4])
+            .map(key -> Principal.root(parts[4]))
+            .filter(root -> root.arn().equals(arn));
   }
 
   private static <T> void remember(
@@ -90,6 +111,7 @@ public final class ReplicatedIdentities implements Identities {
             configured
                 .principal(arn)
                 .map(iam.principals()::bound)
+                .or(() -> root(arn))
                 .or(() -> identity(arn).map(iam.principals()::user)));
   }
 
@@ -105,7 +127,8 @@ public final class ReplicatedIdentities implements Identities {
 
   @Override
   public boolean hasRootKey(String account, Predicate<AccessKey> test) {
-    return configured.hasRootKey(account, test);
+    return configured.hasRootKey(account, test)
+        || rootKeyId(account).flatMap(this::accessKey).filter(test).isPresent();
   }
 
   /** A principal as it was put together before, or anew after a change of the directory. */
@@ -153,7 +176,7 @@ public final class ReplicatedIdentities implements Identities {
     var key = ticket.issuingKey();
     return principal(ticket.issuerArn())
         .filter(user -> user.principalId().equals(ticket.issuerId()))
-        .filter(user -> key == null || key.isIn(configured));
+        .filter(user -> key == null || key.isIn(this));
   }
 
   @Override

@@ -1,34 +1,117 @@
 package coffer.iam.directory;
 
 import coffer.iam.record.Account;
-import coffer.iam.record.AccountQuota;
+import coffer.iam.record.Account.State;
 import coffer.iam.record.AccountUse;
 import coffer.kms.ring.KeyRing;
-import java.util.HashMap;
-import java.util.Map;
+import coffer.kms.ring.KeyRing.Write;
+import coffer.kms.ring.RowCodec;
+import coffer.kms.ring.Stored;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The accounts of this node's configuration file and of the key ring. Thread-safe. */
+/**
+ * The accounts of this node's configuration file and of the key ring. Reads are local and never
+ * block. Thread-safe. Rows:
+ *
+ * <pre>
+ * account/ID          {@link Account}
+ * account-name/NAME   {@link Named}
+ * </pre>
+ */
 public final class AccountDirectory {
+  private static final String ACCOUNTS = "account/";
+  private static final String NAMES = "account-name/";
+  private static final RowCodec<Named> NAME_CODEC = new RowCodec<>(Named.class);
+
+  private final KeyRing ring;
   private final IamTable<Account> table;
+  private final String operator;
   private final Set<String> configured;
+  private final AccountHost host;
   private volatile Function<String, Optional<AccountUse>> use = account -> Optional.empty();
+  private volatile Seen seen;
 
-  public AccountDirectory(KeyRing ring, Set<String> configured) {
-    this.table = new IamTable<>(ring, Account.class, of -> "account/" + of.id());
+  /** The account that has a name. */
+  record Named(String id) {}
+
+  /** The accounts as of a revision of the key ring. */
+  private record Seen(long revision, List<Account> stored, KnownAccounts known) {}
+
+  /**
+   * @param operator the account that may manage all others
+   * @param configured the accounts of the configuration file
+   */
+  public AccountDirectory(KeyRing ring, String operator, Set<String> configured, AccountHost host) {
+    this.ring = ring;
+    this.table = new IamTable<>(ring, Account.class, of -> ACCOUNTS + of.id());
+    this.operator = operator;
     this.configured = Set.copyOf(configured);
+    this.host = host;
+    this.seen = new Seen(-1, List.of(), KnownAccounts.of(configured, List.of()));
   }
 
-  public Set<String> ids() {
-    return configured;
+  public String operator() {
+    return operator;
   }
 
-  public Map<String, AccountQuota> quotas() {
-    var quotas = new HashMap<String, AccountQuota>();
-    table.scan("account/").forEach(row -> quotas.put(row.value().id(), row.value().quota()));
-    return quotas;
+  public AccountHost host() {
+    return host;
+  }
+
+  public boolean isConfigured(String id) {
+    return configured.contains(id);
+  }
+
+  /** Returns the same object until an account has changed. */
+  public KnownAccounts known() {
+    var last = seen;
+    long revision = ring.revision();
+    if (last.revision() == revision) {
+      return last.known();
+    }
+    var stored = table.scan(ACCOUNTS).stream().map(Stored::value).toList();
+    var known = stored.equals(last.stored()) ? last.known() : KnownAccounts.of(configured, stored);
+    seen = new Seen(revision, stored, known);
+    return known;
+  }
+
+  /** Finds an account, also a deleted one. One that has no row yet has the version 0. */
+  public Optional<Stored<Account>> find(String id) {
+    return table
+        .find(ACCOUNTS + id)
+        .or(
+            () ->
+                isConfigured(id)
+                    ? Optional.of(new Stored<>(ACCOUNTS + id, 0, Account.configured(id)))
+                    : Optional.empty());
+  }
+
+  /** Finds an account that is not deleted. */
+  public Optional<Account> existing(String id) {
+    return find(id).map(Stored::value).filter(account -> account.state() != State.DELETED);
+  }
+
+  /** The ID of the account that has a name. */
+  public Optional<String> named(String name) {
+    return ring.read(NAMES + name).map(row -> NAME_CODEC.decode(row.value()).id());
+  }
+
+  public List<Write> creation(Account account) {
+    return List.of(
+        table.creation(account),
+        new Write(NAMES + account.name(), 0, NAME_CODEC.encode(new Named(account.id()))));
+  }
+
+  public Write change(Stored<Account> was, Account now) {
+    return table.change(was, now);
+  }
+
+  /** The write that frees the name of an account, if it has one. */
+  public Optional<Write> nameRemoval(Account account) {
+    return ring.read(NAMES + account.name()).map(row -> new Write(row.id(), row.version(), null));
   }
 
   /** Names the source of what accounts hold, which must not block; empty stands for unknown. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The directory of IAM: the records in the key ring, and the users of the configuration file. Reads
@@ -40,6 +41,7 @@ public final class IamDirectory {
   private static final RowCodec<KeyUse> USE_CODEC = new RowCodec<>(KeyUse.class);
 
   private final KeyRing ring;
+  private final AccountDirectory accounts;
   private final Map<String, Stored<Identity>> configured = new HashMap<>();
   private final IamTable<Identity> identities;
   private final IamTable<ManagedPolicy> policies;
@@ -51,6 +53,11 @@ public final class IamDirectory {
    * @param users the users of the configuration file
    */
   public IamDirectory(KeyRing ring, List<ConfiguredUser> users) {
+    this(ring, users, new AccountDirectory(ring, "", Set.of(), AccountHost.ALONE));
+  }
+
+  public IamDirectory(KeyRing ring, List<ConfiguredUser> users, AccountDirectory accounts) {
+    this.accounts = accounts;
     this.ring = ring;
     this.identities =
         new IamTable<>(
@@ -171,6 +178,17 @@ public final class IamDirectory {
 
   public Optional<Stored<AccessKey>> accessKey(String id) {
     return keys.find("iam-key/" + id);
+  }
+
+  /** The access keys of an account. Reads those of all accounts. */
+  public List<Stored<AccessKey>> accessKeys(String account) {
+    return keys.scan("iam-key/").stream()
+        .filter(key -> key.value().account().equals(account))
+        .toList();
+  }
+
+  public AccountDirectory accounts() {
+    return accounts;
   }
 
   public Optional<Stored<AccountAlias>> alias(String account) {

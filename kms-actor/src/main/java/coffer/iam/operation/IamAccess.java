@@ -62,16 +62,19 @@ final class IamAccess {
    */
   void require(IamOperation operation, IamCall call) {
     var target = operation.resource().of(call);
-    require(operation.name(), target, call);
+    // Not under iam:, so that no policy for an account's own identities covers other accounts.
+    var service = operation.area() == IamOperation.Area.TENANTS ? "organizations:" : "iam:";
+    require(service, operation.name(), target, call);
     for (var further : operation.further().of(call, target)) {
-      require(further.operation(), further.target(), call);
+      require("iam:", further.operation(), further.target(), call);
     }
   }
 
-  private void require(String operation, Target target, IamCall call) {
+  private void require(String service, String operation, Target target, IamCall call) {
     var context = new Context(clock.instant(), region, call, operation, target);
     var denial =
-        PolicyEvaluator.evaluate(TABLE.request("iam:" + operation, target.arn(), context)).denial();
+        PolicyEvaluator.evaluate(TABLE.request(service + operation, target.arn(), context))
+            .denial();
     if (denial.isPresent()) {
       throw new IamException(Code.AccessDenied, denial.get().message());
     }

@@ -30,6 +30,7 @@ public record IamOperation(
     MANAGED_POLICIES("Managed policies"),
     PROVIDERS("OpenID Connect providers"),
     ACCOUNT("Account"),
+    TENANTS("[Managing accounts](accounts.md)"),
     SIMULATION("Policy simulation"),
     ABSENT("Features that no user or role has");
 

@@ -36,6 +36,7 @@ public final class IamService {
   private final IamPrincipals principals;
   private final RootKey rootKey;
   private final IamAccess access;
+  private final TenantDeletion deletion;
   private final Map<String, IamOperation> operations;
 
   /**
@@ -56,12 +57,13 @@ public final class IamService {
     this.principals = new IamPrincipals(directory);
     this.rootKey = rootKey;
     this.access = new IamAccess(clock, region);
+    this.deletion = new TenantDeletion(ring, directory);
     this.operations =
         table(new IamEnvironment(directory, principals, rootKey, rules, random, clock)).stream()
             .collect(Collectors.toUnmodifiableMap(IamOperation::name, Function.identity()));
   }
 
-  private static List<IamOperation> table(IamEnvironment of) {
+  private List<IamOperation> table(IamEnvironment of) {
     var table = new ArrayList<IamOperation>();
     IdentityOperations.add(table, of);
     RoleOperations.add(table, of);
@@ -70,6 +72,9 @@ public final class IamService {
     ManagedPolicyOperations.add(table, of);
     ProviderOperations.add(table, of);
     AccountOperations.add(table, of);
+    TenantOperations.add(table, of);
+    TenantLimitOperations.add(table, of);
+    table.add(deletion.operation());
     AbsentOperations.add(table, of);
     SimulationOperations.add(table, of);
     return table;
@@ -97,16 +102,35 @@ public final class IamService {
    * this node. Fails with {@link IamException}.
    */
   public CompletionStage<Fields> perform(IamOperation operation, IamCall call) {
-    return attempt(operation, call, 1);
+    return operation.area() == IamOperation.Area.TENANTS && !operation.readOnly()
+        ? changeAccount(operation, call)
+        : attempt(operation, call, 1);
   }
 
-  private CompletionStage<Fields> attempt(IamOperation operation, IamCall call, int number) {
+  private CompletionStage<Fields> changeAccount(IamOperation operation, IamCall call) {
+    authorize(operation, call);
+    return directory
+        .accounts()
+        .host()
+        .requireSupport()
+        .thenCompose(
+            supported ->
+                operation.name().equals(TenantDeletion.NAME)
+                    ? deletion.perform(call, step -> attempt(operation, step, 1))
+                    : attempt(operation, call, 1));
+  }
+
+  private void authorize(IamOperation operation, IamCall call) {
     if (!directory.complete()) {
       throw new IamException(
           Code.ServiceUnavailable,
           "This node has just started and does not know all identities yet. Please try again.");
     }
     access.require(operation, call);
+  }
+
+  private CompletionStage<Fields> attempt(IamOperation operation, IamCall call, int number) {
+    authorize(operation, call);
     var outcome = operation.decision().decide(call);
     if (outcome.writes().isEmpty()) {
       return CompletableFuture.completedFuture(outcome.answer());

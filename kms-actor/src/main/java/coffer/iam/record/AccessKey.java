@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * The stored record of a user's access key.
  *
- * @param user the name of its user
+ * @param user the name of its user; empty for the root user of an {@link Account}
  * @param sealed the secret access key, encrypted under the root key
  * @param createdMillis milliseconds since 1970, UTC
  */

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
  * The stored record of an account. One of a configuration file has a record only once the API has
  * changed it.
  *
- * @param name unique regardless of case; empty for an account of a configuration file
+ * @param name unique; empty for an account of a configuration file
  * @param createdMillis milliseconds since 1970, UTC; 0 for an account of a configuration file
  * @param rootKeyId the access key of its root user; null for an account of a configuration file
  * @param limit for all of its requests together
- * @param userLimits by the unique ID of the user
+ * @param userLimits by the name of the user, in lower case
  */
 public record Account(
     String id,
@@ -36,6 +36,11 @@ public record Account(
   /** An account of a configuration file that the API has not changed. */
   public static Account configured(String id) {
     return new Account(id, "", State.ACTIVE, 0, null, AccountQuota.NONE, RateLimit.NONE, Map.of());
+  }
+
+  /** All that stays of a deleted account. */
+  public Account deleted() {
+    return configured(id).with(State.DELETED);
   }
 
   public Account with(State now) {

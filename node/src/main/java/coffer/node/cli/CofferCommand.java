@@ -63,6 +63,7 @@ public final class CofferCommand {
           "clock",
           "quarantine",
           "pace",
+          "account",
           "audit",
           "doctor",
           "root-credentials",
@@ -130,6 +131,7 @@ public final class CofferCommand {
       case "clock" -> Optional.of(new ClockCommand());
       case "quarantine" -> Optional.of(new QuarantineCommand());
       case "pace" -> Optional.of(new PaceCommand());
+      case "account" -> Optional.of(new AccountCommand());
       case "audit" -> Optional.of(new AuditCommand());
       case "doctor" -> Optional.of(new DoctorCommand());
       case "root-credentials" -> Optional.of(new RootCredentialsCommand());

@@ -5,9 +5,11 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -40,6 +42,22 @@ final class BucketLists {
                     .sorted(Comparator.comparing(Bucket::name))
                     .limit(call.limit())
                     .toList());
+  }
+
+  /** A bucket of an account; empty only if every group says that it has none. */
+  static CompletionStage<Optional<Bucket>> any(
+      IndexCalls calls, BucketGroups groups, String account) {
+    var call = new IndexCall.ListBuckets(account, "", 1);
+    CompletionStage<Optional<Bucket>> found = CompletableFuture.completedFuture(Optional.empty());
+    for (var kind : BucketKind.values()) {
+      for (var group : groups.of(kind)) {
+        found =
+            found.thenCombine(
+                calls.call(group, call, IndexReply.Buckets.class),
+                (earlier, page) -> earlier.or(() -> page.buckets().stream().findFirst()));
+      }
+    }
+    return found;
   }
 
   private static CompletionStage<List<Bucket>> ofZone(

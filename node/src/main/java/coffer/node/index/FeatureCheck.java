@@ -39,6 +39,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Buckets that have ABAC or block SSE-C, which earlier releases would ignore. */
   static final String BUCKET_GUARDS = "bucket-guards";
 
+  /** Records of accounts, without which a node serves one that is suspended. */
+  public static final String ACCOUNTS = "accounts";
+
   /** Answered with the node's level, in one byte. */
   private static final String LEVEL = "level";
 
@@ -47,6 +50,7 @@ public final class FeatureCheck implements PeerHandler {
           BUCKET_DOCUMENTS, FeatureLevel.DOCUMENTS,
           ACCESS_POINTS, FeatureLevel.DOCUMENTS,
           BLOB_FILES, FeatureLevel.DOCUMENTS,
+          ACCOUNTS, FeatureLevel.PARTITIONS,
           ROOT_CREDENTIALS, FeatureLevel.PARTITIONS,
           BUCKET_GUARDS, FeatureLevel.PARTITIONS);
   private static final int NOT_FOUND = 404;

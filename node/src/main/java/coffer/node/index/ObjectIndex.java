@@ -57,6 +57,9 @@ public interface ObjectIndex {
   CompletionStage<List<Bucket>> listBuckets(
       BucketKind kind, String account, String after, int limit);
 
+  /** Finds a bucket of an account. Unlike a listing, it fails if a zone does not answer. */
+  CompletionStage<Optional<Bucket>> anyBucket(String account);
+
   /**
    * Stores {@code record} under its key; the replaced object becomes garbage or a noncurrent
    * version.

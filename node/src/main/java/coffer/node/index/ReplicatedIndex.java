@@ -134,6 +134,11 @@ final class ReplicatedIndex implements ObjectIndex {
   }
 
   @Override
+  public CompletionStage<Optional<Bucket>> anyBucket(String account) {
+    return BucketLists.any(calls, groups, account);
+  }
+
+  @Override
   public CompletionStage<Optional<String>> put(
       Bucket bucket, ObjectRecord record, WriteCondition condition) {
     var put = new IndexCall.Put(bucket, record, condition);

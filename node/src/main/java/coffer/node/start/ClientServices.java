@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -174,9 +175,9 @@ final class ClientServices {
                     !folder.hasStrictDefaults()),
                 new AccessPoints(index.keyRing(), index::requireAccessPoints),
                 fileSystems()));
-    keys.addTo(housekeeping(keys.accountIds(), quarantine, metrics));
+    keys.addTo(housekeeping(keys.accounts()::ids, quarantine, metrics));
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);
-    deliveries.inventory(keys.accountIds());
+    deliveries.inventory(keys.accounts()::ids);
     // Other nodes of the cluster may have S3, and this one their objects.
     return keys.listen(
         settings.s3() ? gateway::handle : new KeyServiceGateway(services)::handle,
@@ -249,7 +250,8 @@ final class ClientServices {
     }
   }
 
-  private Housekeeping housekeeping(Set<String> accounts, Quarantine quarantine, Metrics metrics) {
+  private Housekeeping housekeeping(
+      Supplier<Set<String>> accounts, Quarantine quarantine, Metrics metrics) {
     var index = base.index().index();
     var housekeeping =
         new Housekeeping(
@@ -265,11 +267,11 @@ final class ClientServices {
             Optional.of(base.index().keyRing()),
             metrics);
     housekeeping.once(
-        "review of configurations", () -> LegacyConfigurations.buckets(index, accounts));
+        "review of configurations", () -> LegacyConfigurations.buckets(index, accounts.get()));
     housekeeping.every(
         LOCKED_KEYS_INTERVAL,
         "locked objects of keys to be deleted",
-        () -> lockedObjectKeys.check(index, accounts, clock.instant()));
+        () -> lockedObjectKeys.check(index, accounts.get(), clock.instant()));
     return housekeeping;
   }
 }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** What a node itself writes to buckets: access logs and inventory reports. */
 record Deliveries(
@@ -69,7 +70,7 @@ record Deliveries(
    *
    * @param accounts whose buckets have reports
    */
-  void inventory(Set<String> accounts) {
+  void inventory(Supplier<Set<String>> accounts) {
     var index = base.index().index();
     var run =
         new InventoryRun(

@@ -6,6 +6,7 @@ import coffer.audit.AuditTrail;
 import coffer.http.Gateway;
 import coffer.http.KeyServiceGateway;
 import coffer.http.auth.SessionTickets;
+import coffer.http.auth.admission.Admission;
 import coffer.http.observe.accesslog.AccessLog;
 import coffer.http.s3.access.UserPolicies;
 import coffer.http.server.ExchangeListener;
@@ -129,13 +130,20 @@ final class KeyServices {
             });
     traces = traces(folder);
     accounts = accounts(rootCredentials);
-    directory = new AccountDirectory(index.keyRing(), accountIds());
+    directory =
+        new AccountDirectory(
+            index.keyRing(),
+            settings.account(),
+            Set.copyOf(accounts.stream().map(Account::id).toList()),
+            new NodeAccountHost(index));
+    var admission = new Admission(directory::known, settings.account(), System::nanoTime);
+    admission.register(metrics);
     var configured = identities(accounts);
     root = rootUser(folder, rootKey, rootCredentials);
     var iam =
         new IamService(
             index.keyRing(),
-            new IamDirectory(index.keyRing(), configured.users()),
+            new IamDirectory(index.keyRing(), configured.users(), directory),
             rootKey,
             UserPolicies::check,
             random,
@@ -153,6 +161,7 @@ final class KeyServices {
     dependencies =
         new KeyServiceGateway.Dependencies(
             new ReplicatedIdentities(root.map(RootUser::identities).orElse(configured), iam, uses),
+            admission,
             tickets(rootKey),
             kms,
             iam,
@@ -210,11 +219,6 @@ final class KeyServices {
   /** All accounts, of the configuration file and of the API. */
   ReplicatedAccounts accounts() {
     return new ReplicatedAccounts(directory);
-  }
-
-  /** The ids of the configured accounts. */
-  Set<String> accountIds() {
-    return Set.copyOf(accounts.stream().map(Account::id).toList());
   }
 
   private AuditLog audit(DataFolder folder, RootKey rootKey) {

@@ -35,7 +35,7 @@ final class LegacyConfigurations {
 
   /** Checks all buckets of the accounts. Blocks. */
   static void buckets(ObjectIndex index, Set<String> accounts) {
-    new AccountBuckets(index, accounts)
+    new AccountBuckets(index, () -> accounts)
         .forEach(List.of(BucketKind.values()), LegacyConfigurations::bucket);
   }
 

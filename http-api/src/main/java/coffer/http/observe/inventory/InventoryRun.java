@@ -48,7 +48,7 @@ public final class InventoryRun {
   private final Buckets buckets;
   private final Objects objects;
   private final DeliveredObjects delivered;
-  private final Set<String> accounts;
+  private final Supplier<Set<String>> accounts;
   private final Predicate<Bucket> ours;
   private final Bookmarks<ReportDraft> drafts;
   private final InventoryReport.Limits limits;
@@ -76,7 +76,7 @@ public final class InventoryRun {
       Buckets buckets,
       Objects objects,
       DeliveredObjects delivered,
-      Set<String> accounts,
+      Supplier<Set<String>> accounts,
       Predicate<Bucket> ours,
       KeyRing ring) {
     this(
@@ -93,14 +93,14 @@ public final class InventoryRun {
       Buckets buckets,
       Objects objects,
       DeliveredObjects delivered,
-      Set<String> accounts,
+      Supplier<Set<String>> accounts,
       Predicate<Bucket> ours,
       Optional<KeyRing> ring,
       InventoryReport.Limits limits) {
     this.buckets = buckets;
     this.objects = objects;
     this.delivered = delivered;
-    this.accounts = Set.copyOf(accounts);
+    this.accounts = accounts;
     this.ours = ours;
     this.drafts = new Bookmarks<>(ring, "inventory", ReportDraft.class);
     this.limits = limits;
@@ -130,7 +130,7 @@ public final class InventoryRun {
   }
 
   private void forEachOrder(Consumer<Order> use) {
-    for (var account : accounts) {
+    for (var account : accounts.get()) {
       var after = "";
       List<Bucket> page;
       do {

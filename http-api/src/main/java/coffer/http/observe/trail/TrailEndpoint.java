@@ -6,6 +6,7 @@ import coffer.audit.AuditTrail;
 import coffer.audit.AuditTrail.Page;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
+import coffer.http.auth.admission.RateRefusal;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.kms.JsonResponse;
@@ -171,7 +172,8 @@ public final class TrailEndpoint {
 
   /** The response to a request that could not be authenticated, or failed. */
   public static S3Response refusal(Throwable failure) {
-    if (failure instanceof S3Exception refused && refused.error().status() < 500) {
+    if (failure instanceof S3Exception refused
+        && (refused.error().status() < 500 || RateRefusal.is(refused))) {
       return KmsEndpoint.refusal(refused);
     }
     LOG.error("a search of the audit log failed", failure);

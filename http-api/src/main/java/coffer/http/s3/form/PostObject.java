@@ -95,10 +95,12 @@ public final class PostObject implements S3Operation {
     var size = policy.map(signed -> check(signed, form, bucket)).orElse(SizeRange.ANY);
     requireSameBucket(form, bucket);
     request.connection().admit(signer.isPresent());
+    var caller = signer.map(S3Call::caller).orElse(call.caller());
+    var meter = authentication.admission().meter(caller.principal());
     var upgraded =
         new S3Call(
-            unread.with(upload.length(), upload.file(size)),
-            signer.map(S3Call::caller).orElse(call.caller()),
+            meter.paced(unread.with(upload.length(), upload.file(size))),
+            caller,
             signer.map(S3Call::payload).orElse(new PayloadSigning.Unsigned()),
             call.found());
     boolean version4 = policy.isPresent() && !version2;

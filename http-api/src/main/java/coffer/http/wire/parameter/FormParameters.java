@@ -6,6 +6,7 @@ import java.util.Set;
 /** The parameters of the operations of IAM and STS. The two have no operation of the same name. */
 public final class FormParameters {
   private static final Map<String, Set<String>> IAM = ParameterTable.read("iam");
+  private static final Map<String, Set<String>> ACCOUNTS = ParameterTable.read("accounts");
   private static final Map<String, Set<String>> STS = ParameterTable.read("sts");
 
   private FormParameters() {}
@@ -17,7 +18,9 @@ public final class FormParameters {
    */
   public static boolean has(String operation, String name) {
     int dot = name.indexOf('.');
-    return IAM.getOrDefault(operation, STS.getOrDefault(operation, Set.of()))
+    var table = ACCOUNTS.containsKey(operation) ? ACCOUNTS : IAM;
+    return table
+        .getOrDefault(operation, STS.getOrDefault(operation, Set.of()))
         .contains(dot < 0 ? name : name.substring(0, dot));
   }
 }

@@ -89,7 +89,7 @@ final class InventoryRunTest {
             buckets,
             objects,
             new DeliveredObjects(objects, new EncryptionDecider(new FakeKeys())),
-            Set.of(Samples.ACCOUNT),
+            () -> Set.of(Samples.ACCOUNT),
             bucket -> pages.size() < pagesWhileLeading,
             Optional.of(ring),
             limits)

@@ -23,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +62,7 @@ public final class Housekeeping implements AutoCloseable {
       ObjectIndex index,
       BlobStore blobs,
       LocalBlobs local,
-      Set<String> accounts,
+      Supplier<Set<String>> accounts,
       Predicate<Bucket> ours,
       BooleanSupplier held,
       Optional<Quarantine> sweep,

@@ -43,7 +43,7 @@ public final class LockedObjectKeys implements KmsCallListener {
     if (keys.isEmpty()) {
       return;
     }
-    new AccountBuckets(index, accounts)
+    new AccountBuckets(index, () -> accounts)
         .forEach(
             List.of(BucketKind.GENERAL_PURPOSE),
             bucket -> {

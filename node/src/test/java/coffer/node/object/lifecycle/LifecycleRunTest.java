@@ -149,7 +149,7 @@ final class LifecycleRunTest {
     now = Samples.NOW.plus(DAY.multipliedBy(5));
     pages.clear();
     return new LifecycleRun(
-        new AccountBuckets(index, Set.of("000000000000")),
+        new AccountBuckets(index, () -> Set.of("000000000000")),
         bucket -> leads,
         new NodeSettings.Lifecycle(INTERVAL, DAY, INTERVAL, INTERVAL),
         () -> Optional.of(now).filter(time -> trusted),

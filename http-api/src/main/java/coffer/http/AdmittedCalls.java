@@ -1,0 +1,47 @@
+package coffer.http;
+
+import coffer.http.auth.Caller;
+import coffer.http.auth.S3Call;
+import coffer.http.auth.admission.Admission;
+import coffer.http.auth.admission.Meter;
+import coffer.http.wire.S3Response;
+import coffer.kms.stage.RequestScope;
+import coffer.store.bucket.Buckets;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * The part of admission that concerns buckets and bodies: the buckets of a suspended account are
+ * closed to all, unsigned requests count for the bucket's owner, and bodies keep to their limits.
+ */
+record AdmittedCalls(Admission admission, Buckets buckets) {
+  CompletionStage<S3Response> handle(
+      S3Call call, Function<S3Call, CompletionStage<S3Response>> operation) {
+    if (admission.isOpen()) {
+      return operation.apply(call);
+    }
+    var guarded =
+        call.with(
+            bucket -> {
+              call.found().accept(bucket);
+              admission.requireActiveOwner(bucket.account());
+            });
+    var name = call.request().bucket();
+    if (!(call.caller() instanceof Caller.Anonymous) || name.isEmpty() || !admission.hasLimits()) {
+      return paced(guarded, admission.meter(call.caller().principal()), operation);
+    }
+    return RequestScope.keep(buckets.find(name.get()))
+        .thenCompose(
+            found ->
+                found.isEmpty()
+                    ? operation.apply(guarded)
+                    : paced(guarded, admission.admitUnsigned(found.get().account()), operation));
+  }
+
+  private static CompletionStage<S3Response> paced(
+      S3Call call, Meter meter, Function<S3Call, CompletionStage<S3Response>> operation) {
+    return meter.limitsBytes()
+        ? operation.apply(call.with(meter.paced(call.request()))).thenApply(meter::paced)
+        : operation.apply(call);
+  }
+}

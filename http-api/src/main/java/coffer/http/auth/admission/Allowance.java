@@ -1,0 +1,97 @@
+package coffer.http.auth.admission;
+
+import coffer.iam.record.RateLimit;
+import java.util.Optional;
+
+/**
+ * What an account or a user has left of its limit on this node: two token buckets that hold one
+ * second's worth. Bytes are known only as they pass, so they can be overdrawn. Times are those of
+ * {@link System#nanoTime}. Thread-safe.
+ */
+final class Allowance {
+  private static final double SECOND = 1e9;
+
+  /** As many bodies as this can be under way before further requests are refused. */
+  private static final int SLICES_PER_SECOND = 64;
+
+  private static final int SLICE_BYTES_MAX = 1 << 20;
+
+  private final String holder;
+  private RateLimit limit = RateLimit.NONE;
+  private double requests;
+  private double bytes;
+  private long filledAt;
+
+  /**
+   * @param holder as a refusal names it
+   */
+  Allowance(String holder, long now) {
+    this.holder = holder;
+    this.filledAt = now;
+  }
+
+  /** Another limit starts with full buckets. */
+  synchronized void set(RateLimit now) {
+    if (!now.equals(limit)) {
+      limit = now;
+      requests = now.requests() == null ? 0 : now.requests();
+      bytes = now.bytes() == null ? 0 : now.bytes();
+    }
+  }
+
+  /** Takes one request; returns why not, if nothing is left. */
+  synchronized Optional<String> takeRequest(long now) {
+    fill(now);
+    if (limit.bytes() != null && bytes < -limit.bytes()) {
+      return Optional.of(holder + " is limited to " + limit.bytes() + " bytes per second.");
+    }
+    if (limit.requests() != null) {
+      if (requests < 1) {
+        return Optional.of(holder + " is limited to " + limit.requests() + " requests per second.");
+      }
+      requests--;
+    }
+    return Optional.empty();
+  }
+
+  /** Gives back a request that another allowance has refused. */
+  synchronized void returnRequest() {
+    requests++;
+  }
+
+  /** Takes bytes; returns the nanoseconds until they are paid for. */
+  synchronized long takeBytes(long count, long now) {
+    if (limit.bytes() == null) {
+      return 0;
+    }
+    fill(now);
+    bytes -= (double) count;
+    return bytes >= 0 ? 0 : (long) (-bytes / limit.bytes() * SECOND);
+  }
+
+  synchronized boolean limitsBytes() {
+    return limit.bytes() != null;
+  }
+
+  /** The most that one body takes at a time. */
+  synchronized int sliceBytes() {
+    return limit.bytes() == null
+        ? SLICE_BYTES_MAX
+        : Math.clamp(limit.bytes() / SLICES_PER_SECOND, 1, SLICE_BYTES_MAX);
+  }
+
+  /** Threads read the time before they get here, so it can seem to go back. */
+  private void fill(long now) {
+    if (now - filledAt <= 0) {
+      return;
+    }
+    double seconds = (now - filledAt) / SECOND;
+    filledAt = now;
+    if (limit.requests() != null) {
+      requests = Math.min(limit.requests(), requests + seconds * limit.requests());
+    }
+    if (limit.bytes() != null) {
+      bytes = Math.min(limit.bytes(), bytes + seconds * limit.bytes());
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package coffer.iam.directory;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** What the management of accounts asks of the store around it. Stages fail with IamException. */
+public interface AccountHost {
+  /** A store of one node, without buckets. */
+  AccountHost ALONE =
+      new AccountHost() {
+        @Override
+        public CompletionStage<Void> requireSupport() {
+          return CompletableFuture.completedStage(null);
+        }
+
+        @Override
+        public CompletionStage<Optional<String>> anyProperty(String account) {
+          return CompletableFuture.completedStage(Optional.empty());
+        }
+      };
+
+  /** Completes if all nodes obey the records of accounts. */
+  CompletionStage<Void> requireSupport();
+
+  /**
+   * Names something that an account owns, such as {@code the bucket photos}. Fails unless it is
+   * certain that there is nothing.
+   */
+  CompletionStage<Optional<String>> anyProperty(String account);
+}

@@ -1,0 +1,45 @@
+package coffer.node.start;
+
+import coffer.http.s3.accesspoint.AccessPoints;
+import coffer.iam.IamException;
+import coffer.iam.IamException.Code;
+import coffer.iam.directory.AccountHost;
+import coffer.kms.stage.Reason;
+import coffer.kms.stage.StageFailure;
+import coffer.node.index.FeatureCheck;
+import coffer.node.index.IndexNode;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** What the index knows for the management of accounts. */
+record NodeAccountHost(IndexNode index) implements AccountHost {
+  @Override
+  public CompletionStage<Void> requireSupport() {
+    return orUnavailable(index.require(FeatureCheck.ACCOUNTS), "");
+  }
+
+  @Override
+  public CompletionStage<Optional<String>> anyProperty(String account) {
+    return orUnavailable(
+            index.index().anyBucket(account), "The account's buckets cannot be listed: ")
+        .thenApply(
+            bucket ->
+                bucket
+                    .map(found -> "the bucket " + found.name())
+                    .or(() -> anyAccessPoint(account)));
+  }
+
+  /** One for a bucket of another account would keep that bucket from ever being deleted. */
+  private Optional<String> anyAccessPoint(String account) {
+    return new AccessPoints(index.keyRing(), index::requireAccessPoints)
+        .list(account).stream().findFirst().map(point -> "the access point " + point.name());
+  }
+
+  private static <T> CompletionStage<T> orUnavailable(CompletionStage<T> stage, String what) {
+    return stage.exceptionally(
+        failure -> {
+          throw new IamException(
+              Code.ServiceUnavailable, what + Reason.of(StageFailure.cause(failure)));
+        });
+  }
+}
