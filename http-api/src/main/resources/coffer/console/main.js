@@ -27,6 +27,7 @@ class Shell extends PageElement {
     this.applyTheme();
     window.addEventListener('hashchange', () => void this.navigate());
     session.addEventListener('change', () => this.sessionChanged());
+    void this.navigate();
   }
 
   sessionChanged() {
@@ -100,8 +101,8 @@ class Shell extends PageElement {
       <p>Sign in with an access key of this server.</p>
       <sign-in></sign-in>
       <p class="faint">
-        The console exchanges the key for temporary credentials, which stay in this tab and are
-        discarded when you close it.
+        The console exchanges the key for temporary credentials, which stay in this tab until you
+        sign out or close it.
       </p>
     </main>`;
   }

@@ -44,6 +44,10 @@ const UNSIGNED = 'UNSIGNED-PAYLOAD';
 /** How far the node's clock is ahead of this browser's. Signatures name the time. */
 let clockOffsetMillis = 0;
 
+export function nodeTime() {
+  return new Date(Date.now() + clockOffsetMillis);
+}
+
 /** @param {Call} call */
 function queryOf(call) {
   return /** @type {[string, string][]} */ (
@@ -61,7 +65,7 @@ function queryOf(call) {
  * @returns {{url: string, headers: Record<string, string>}}
  */
 export function signed(call, credentials) {
-  const time = new Date(Date.now() + clockOffsetMillis);
+  const time = nodeTime();
   const query = queryOf(call);
   const path = call.path ?? '/';
   /** @type {Record<string, string>} */
@@ -109,7 +113,7 @@ export function presigned(call, credentials, seconds) {
     headers: {host: location.host},
     payload: UNSIGNED,
   };
-  const time = new Date(Date.now() + clockOffsetMillis);
+  const time = nodeTime();
   const scope = {region: REGION, service: call.service, time};
   return `${location.origin}${path}?${presignedQuery(request, credentials, scope, seconds)}`;
 }

@@ -1,6 +1,7 @@
-/** The session of the user: temporary credentials that exist only in the memory of this tab. */
+/** The session of the user: temporary credentials that only this tab has. */
 
-import {perform, presigned, ServiceError} from './request.js';
+import {forget, keep, recall} from './kept-session.js';
+import {nodeTime, perform, presigned, ServiceError} from './request.js';
 import {first, parseXml, text} from './xml.js';
 
 /** @typedef {import('./request.js').Call} Call */
@@ -37,6 +38,18 @@ class Session extends EventTarget {
   /** @type {(() => void)[]} */
   #waiting = [];
 
+  constructor() {
+    super();
+    const kept = recall();
+    const expires = kept?.user.expires ? new Date(kept.user.expires) : undefined;
+    if (expires && expires <= nodeTime()) {
+      forget();
+    } else if (kept) {
+      this.#credentials = kept.credentials;
+      this.user = {...kept.user, expires};
+    }
+  }
+
   /**
    * Exchanges an access key for temporary credentials, which are all that is kept. Temporary
    * credentials are used as they are. Fails with ServiceError.
@@ -67,6 +80,7 @@ class Session extends EventTarget {
       name: arn.slice(arn.lastIndexOf(':') + 1).replace(/^(user|assumed-role)\//, ''),
       expires: temporary.expires,
     };
+    keep({credentials: this.#credentials, user: this.user});
     this.ended = false;
     this.#waiting.splice(0).forEach((resume) => resume());
     this.dispatchEvent(new Event('change'));
@@ -74,6 +88,7 @@ class Session extends EventTarget {
 
   /** Forgets the credentials. Whatever still waits for them fails. */
   signOut() {
+    forget();
     this.#credentials = undefined;
     this.user = undefined;
     this.ended = false;

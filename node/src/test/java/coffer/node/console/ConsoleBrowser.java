@@ -121,6 +121,8 @@ final class ConsoleBrowser implements AutoCloseable {
 
   /** Opens the console and signs in as root. */
   void signIn() {
+    // From the console itself, this would be a reload, which keeps the session.
+    page.navigate("about:blank");
     page.navigate(url().toString());
     signIn(ConsoleNode.ACCESS_KEY, ConsoleNode.SECRET);
     page.getByRole(AriaRole.NAVIGATION).waitFor();

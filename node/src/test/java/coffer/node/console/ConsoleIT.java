@@ -70,6 +70,7 @@ final class ConsoleIT {
   void firstViewIsLight() {
     var bytes = new AtomicLong();
     var page = browser.page();
+    browser.click("Sign out");
     page.onRequestFinished(
         request -> {
           var sizes = request.sizes();
@@ -95,6 +96,16 @@ final class ConsoleIT {
     browser.complaints();
     browser.signInTemporarily();
     browser.heading("Buckets").waitFor();
+  }
+
+  @Test
+  void reloadsKeepTheSession() throws Exception {
+    var steps = new ReloadSteps(browser);
+    steps.reloadAnywhere();
+    steps.openUploadedPage();
+    steps.signOutForGood();
+    browser.signInTemporarily();
+    steps.reloadAnywhere();
   }
 
   @Test
