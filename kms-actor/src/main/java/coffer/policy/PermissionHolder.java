@@ -15,7 +15,10 @@ public final class PermissionHolder {
   public static String of(Principal caller) {
     var identity = caller.arn() + " " + caller.principalId();
     if (caller.session().isEmpty()) {
-      return identity;
+      return caller
+          .keyPolicy()
+          .map(key -> identity + " " + CanonicalUser.sha256(key.policies().getFirst().json()))
+          .orElse(identity);
     }
     var session = caller.session().get();
     var facts = new ArrayList<String>();

@@ -38,6 +38,11 @@ public final class PolicyEvaluator {
       return own;
     }
     var caller = request.principal();
+    var ofKey = caller.keyPolicy();
+    if (ofKey.isPresent()
+        && IdentityPolicies.decide(ofKey.get().policies(), request) != Decision.ALLOW) {
+      return new Denied(request, PolicyType.SESSION, false);
+    }
     boolean within = caller.hasAccount() && caller.account().equals(resource.account());
     boolean implied = within && resource.kind() == Kind.BUCKET;
     if (implied && own.allowed()) {

@@ -173,6 +173,13 @@ public record Principal(
     return ceilings.stream().map(Ceiling::policies).toList();
   }
 
+  /** The policy of a user's access key, which no resource's policy and no grant can overrule. */
+  Optional<Ceiling> keyPolicy() {
+    return type != Type.USER || ceilings.isEmpty()
+        ? Optional.empty()
+        : Optional.of(ceilings.getLast()).filter(last -> last.type() == PolicyType.SESSION);
+  }
+
   /** The permissions boundary, if there is one. */
   public Optional<Ceiling> boundary() {
     return ceilings.stream().filter(ceiling -> ceiling.type() == PolicyType.BOUNDARY).findFirst();

@@ -131,10 +131,23 @@ public final class StsOperations {
     }
   }
 
-  /** No policy can revoke the sessions of a root user, so they end with its access key. */
+  /**
+   * No policy can revoke the sessions of a root user, so they end with its access key. Those of an
+   * imported key do as well, since they must not outlast it or escape its policy.
+   */
   private @Nullable IssuingKey issuingKey(Caller caller) {
     var user = caller.principal();
-    if (user.type() != Principal.Type.ROOT || identities.principal(user.arn()).isEmpty()) {
+    if (user.type() != Principal.Type.ROOT) {
+      // A key that has been deleted meanwhile may have been an imported one.
+      var stored = iam.directory().accessKey(caller.accessKeyId());
+      boolean generated =
+          stored
+              .map(key -> key.value().terms() == null)
+              .orElseGet(() -> !isSignedByMissingKey(caller));
+      if (generated) {
+        return null;
+      }
+    } else if (identities.principal(user.arn()).isEmpty()) {
       return null;
     }
     return identities
@@ -142,6 +155,12 @@ public final class StsOperations {
         .map(IssuingKey::of)
         .orElseThrow(
             () -> new IamException(Code.AccessDenied, "The access key has been replaced."));
+  }
+
+  private boolean isSignedByMissingKey(Caller caller) {
+    return caller instanceof Caller.Iam signer
+        && signer.key().isPresent()
+        && identities.accessKey(caller.accessKeyId()).isEmpty();
   }
 
   CompletionStage<Fields> assumeRoleWithWebIdentity(StsCall call) {

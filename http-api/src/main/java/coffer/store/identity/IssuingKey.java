@@ -18,9 +18,9 @@ public record IssuingKey(String accessKeyId, String check) {
     return new IssuingKey(key.accessKeyId(), Base64.getEncoder().encodeToString(check));
   }
 
-  /** Whether the key still exists with the same secret. */
-  boolean isIn(Identities identities) {
-    return identities.accessKey(accessKeyId).map(IssuingKey::of).filter(this::equals).isPresent();
+  /** Whether a key is this one, with the same secret. */
+  boolean isOf(Identities.AccessKey key) {
+    return equals(of(key));
   }
 
   @Override

@@ -23,13 +23,18 @@ public final class ReplicatedIdentities implements Identities {
   private final Identities configured;
   private final IamService iam;
   private final KeyUses uses;
-  private final ConcurrentHashMap<String, Known<AccessKey>> keys = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, Known<KnownKey>> keys = new ConcurrentHashMap<>();
   private final ConcurrentHashMap<String, Known<Principal>> principals = new ConcurrentHashMap<>();
   private final ConcurrentHashMap<String, Known<Principal>> holders = new ConcurrentHashMap<>();
   private final ConcurrentHashMap<String, Known<Principal>> sessions = new ConcurrentHashMap<>();
 
   /** An access key or a principal as of a revision of the directory. */
   private record Known<T>(long revision, T value) {}
+
+  /**
+   * @param expiration in milliseconds since 1970
+   */
+  private record KnownKey(AccessKey key, Optional<Long> expiration) {}
 
   public ReplicatedIdentities(Identities configured, IamService iam, KeyUses uses) {
     this.configured = configured;
@@ -42,11 +47,26 @@ public final class ReplicatedIdentities implements Identities {
     var found = keys.get(accessKeyId);
     long revision = iam.directory().revision();
     if (found != null && found.revision() == revision) {
-      return Optional.of(found.value());
+      return unexpired(found.value());
     }
-    var key = configured.accessKey(accessKeyId).map(this::bound).or(() -> stored(accessKeyId));
+    var key =
+        configured
+            .accessKey(accessKeyId)
+            .map(one -> new KnownKey(bound(one), Optional.empty()))
+            .or(() -> stored(accessKeyId).map(this::withExpiration));
     key.ifPresent(one -> remember(keys, accessKeyId, new Known<>(revision, one)));
-    return key;
+    return key.flatMap(this::unexpired);
+  }
+
+  private KnownKey withExpiration(AccessKey key) {
+    var stored = iam.directory().accessKey(key.accessKeyId());
+    return new KnownKey(key, stored.flatMap(row -> row.value().expiration()));
+  }
+
+  private Optional<AccessKey> unexpired(KnownKey known) {
+    return known.expiration().isPresent() && iam.hasPassed(known.expiration().get())
+        ? Optional.empty()
+        : Optional.of(known.key());
   }
 
   /** A user of the configuration file can have the name of a deleted one of IAM. */
@@ -76,7 +96,7 @@ public final class ReplicatedIdentities implements Identities {
     }
     return iam.directory()
         .identity(Kind.USER, key.account(), key.user())
-        .map(user -> iam.principals().user(user.value()));
+        .map(user -> iam.principals().user(user.value(), key));
   }
 
   /** Empty unless the account was created through the API, and still exists. */
@@ -156,6 +176,11 @@ public final class ReplicatedIdentities implements Identities {
 
   @Override
   public Optional<Principal> principal(TemporaryTicket ticket) {
+    var key = ticket.issuingKey();
+    // A key expires without a change of the directory.
+    if (key != null && accessKey(key.accessKeyId()).isEmpty()) {
+      return Optional.empty();
+    }
     return current(
         sessions, ticket.accessKeyId(), () -> assembled(ticket).map(iam.principals()::bound));
   }
@@ -174,9 +199,13 @@ public final class ReplicatedIdentities implements Identities {
 
   private Optional<Principal> issuer(TemporaryTicket ticket) {
     var key = ticket.issuingKey();
-    return principal(ticket.issuerArn())
-        .filter(user -> user.principalId().equals(ticket.issuerId()))
-        .filter(user -> key == null || key.isIn(this));
+    var issuer =
+        key == null
+            ? principal(ticket.issuerArn())
+            : accessKey(key.accessKeyId()).filter(key::isOf).map(AccessKey::principal);
+    return issuer.filter(
+        user ->
+            user.arn().equals(ticket.issuerArn()) && user.principalId().equals(ticket.issuerId()));
   }
 
   @Override

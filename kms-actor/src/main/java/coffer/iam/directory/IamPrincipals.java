@@ -1,5 +1,6 @@
 package coffer.iam.directory;
 
+import coffer.iam.record.AccessKey;
 import coffer.iam.record.Identity;
 import coffer.iam.record.Identity.Kind;
 import coffer.policy.ParsedDocuments;
@@ -36,6 +37,18 @@ public final class IamPrincipals {
 
   /** The principal of a user with long-term credentials. */
   public Principal user(Identity user) {
+    return user(user, ceilings(user));
+  }
+
+  /** The principal of a user who signs with a key, whose policy counts as a session policy. */
+  public Principal user(Identity user, AccessKey key) {
+    var ceilings = new ArrayList<>(ceilings(user));
+    key.policy()
+        .ifPresent(json -> ceilings.add(new Ceiling(PolicyType.SESSION, List.of(parsed(json)))));
+    return user(user, ceilings);
+  }
+
+  private Principal user(Identity user, List<Ceiling> ceilings) {
     return bound(
         new Principal(
             Principal.Type.USER,
@@ -46,7 +59,7 @@ public final class IamPrincipals {
             policies(user),
             user.tags(),
             Optional.empty(),
-            ceilings(user),
+            ceilings,
             Map.of()));
   }
 

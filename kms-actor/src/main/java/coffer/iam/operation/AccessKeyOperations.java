@@ -5,15 +5,19 @@ import coffer.iam.IamException.Code;
 import coffer.iam.operation.IamOperation.Area;
 import coffer.iam.operation.IamOperation.Outcome;
 import coffer.iam.record.AccessKey;
+import coffer.iam.record.AccessKey.Terms;
 import coffer.iam.record.Identity;
 import coffer.iam.record.Identity.Kind;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.Stored;
 import coffer.kms.rootkey.RootKey;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /** The access keys of users. */
 final class AccessKeyOperations {
@@ -43,14 +47,14 @@ final class AccessKeyOperations {
 
   /** Encrypts a secret access key for storage. */
   static byte[] seal(RootKey rootKey, String accessKeyId, String secret) {
-    return rootKey.wrap(AccessKey.purpose(accessKeyId), secret.getBytes(StandardCharsets.US_ASCII));
+    return rootKey.wrap(AccessKey.purpose(accessKeyId), secret.getBytes(StandardCharsets.UTF_8));
   }
 
   private Outcome create(IamCall call) {
     var stored = of.userOrCaller(call);
     var user = stored.value();
     var ids = new ArrayList<>(user.accessKeys());
-    if (ids.size() >= KEYS_MAX) {
+    if (ids.stream().filter(id -> !isImported(id)).count() >= KEYS_MAX) {
       throw IamEnvironment.quota("AccessKeysPerUser", KEYS_MAX);
     }
     var bytes = new byte[SECRET_BYTES];
@@ -68,12 +72,21 @@ final class AccessKeyOperations {
         new Fields().with("AccessKey", shown(key).with("SecretAccessKey", secret)));
   }
 
+  private boolean isImported(String id) {
+    return of.directory().accessKey(id).filter(key -> key.value().terms() != null).isPresent();
+  }
+
   private static Fields shown(AccessKey key) {
+    var terms = Optional.ofNullable(key.terms());
     return new Fields()
         .with("UserName", key.user())
         .with("AccessKeyId", key.id())
         .with("Status", key.active() ? "Active" : "Inactive")
-        .time("CreateDate", key.createdMillis());
+        .time("CreateDate", key.createdMillis())
+        .with("Imported", terms.map(present -> true))
+        .with("Description", terms.map(Terms::description).filter(text -> !text.isEmpty()))
+        .with("Expiration", key.expiration().map(Instant::ofEpochMilli))
+        .with("PolicyDocument", key.policy().map(Descriptions::encoded));
   }
 
   private Stored<AccessKey> key(IamCall call, Identity user) {
@@ -121,7 +134,8 @@ final class AccessKeyOperations {
             "AccessKeyMetadata",
             call.parameters(),
             keys,
-            id -> id,
+            // Pages ignore case, and imported IDs may differ in nothing else.
+            id -> HexFormat.of().formatHex(id.getBytes(StandardCharsets.UTF_8)),
             id ->
                 of.directory()
                     .accessKey(id)

@@ -38,6 +38,8 @@ public final class IamService {
   private final IamAccess access;
   private final TenantDeletion deletion;
   private final Map<String, IamOperation> operations;
+  private final Clock clock;
+  private volatile KeyImportHost keyImport = KeyImportHost.NONE;
 
   /**
    * @param rootKey seals secret access keys
@@ -56,6 +58,7 @@ public final class IamService {
     this.directory = directory;
     this.principals = new IamPrincipals(directory);
     this.rootKey = rootKey;
+    this.clock = clock;
     this.access = new IamAccess(clock, region);
     this.deletion = new TenantDeletion(ring, directory);
     this.operations =
@@ -69,6 +72,7 @@ public final class IamService {
     RoleOperations.add(table, of);
     GrantOperations.add(table, of);
     AccessKeyOperations.add(table, of);
+    table.add(KeyImport.operation(of, () -> keyImport));
     ManagedPolicyOperations.add(table, of);
     ProviderOperations.add(table, of);
     AccountOperations.add(table, of);
@@ -102,6 +106,10 @@ public final class IamService {
    * this node. Fails with {@link IamException}.
    */
   public CompletionStage<Fields> perform(IamOperation operation, IamCall call) {
+    if (operation.name().equals(KeyImport.NAME)) {
+      authorize(operation, call);
+      return keyImport.support().get().thenCompose(supported -> attempt(operation, call, 1));
+    }
     return operation.area() == IamOperation.Area.TENANTS && !operation.readOnly()
         ? changeAccount(operation, call)
         : attempt(operation, call, 1);
@@ -158,11 +166,21 @@ public final class IamService {
             });
   }
 
+  /** Opens ImportAccessKey, which no account can call before. */
+  public void importKeysWith(KeyImportHost host) {
+    keyImport = host;
+  }
+
+  /** Whether an {@linkplain AccessKey#expiration expiration} has been reached. */
+  public boolean hasPassed(long millis) {
+    return clock.millis() >= millis;
+  }
+
   /** Decrypts the secret of an access key; empty if it was sealed under another root key. */
   public Optional<String> secret(AccessKey key) {
     try {
       var secret = rootKey.unwrap(AccessKey.purpose(key.id()), key.sealed());
-      return Optional.of(new String(secret, StandardCharsets.US_ASCII));
+      return Optional.of(new String(secret, StandardCharsets.UTF_8));
     } catch (TamperedException unreadable) {
       return Optional.empty();
     }

@@ -1,6 +1,11 @@
 package coffer.iam.record;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored record of a user's access key.
@@ -8,9 +13,39 @@ import java.util.Arrays;
  * @param user the name of its user; empty for the root user of an {@link Account}
  * @param sealed the secret access key, encrypted under the root key
  * @param createdMillis milliseconds since 1970, UTC
+ * @param terms null unless the key was imported
  */
 public record AccessKey(
-    String id, String account, String user, boolean active, byte[] sealed, long createdMillis) {
+    String id,
+    String account,
+    String user,
+    boolean active,
+    byte[] sealed,
+    long createdMillis,
+    @JsonInclude(Include.NON_NULL) @Nullable Terms terms) {
+  /**
+   * The properties that only imported keys have.
+   *
+   * @param policy JSON; if present, it has to allow each request besides the user's policies
+   * @param expiresMillis milliseconds since 1970, UTC; null for never
+   */
+  public record Terms(@Nullable String policy, @Nullable Long expiresMillis, String description) {}
+
+  /** A key that Coffer has generated. */
+  public AccessKey(
+      String id, String account, String user, boolean active, byte[] sealed, long createdMillis) {
+    this(id, account, user, active, sealed, createdMillis, null);
+  }
+
+  /** The policy that narrows the permissions of the key's user. */
+  public Optional<String> policy() {
+    return Optional.ofNullable(terms).map(Terms::policy);
+  }
+
+  /** The time from which the key is refused, in milliseconds since 1970. */
+  public Optional<Long> expiration() {
+    return Optional.ofNullable(terms).map(Terms::expiresMillis);
+  }
 
   /** The purpose under which the root key wraps the secret of an access key. */
   public static String purpose(String id) {
@@ -18,11 +53,11 @@ public record AccessKey(
   }
 
   public AccessKey with(boolean nowActive) {
-    return new AccessKey(id, account, user, nowActive, sealed, createdMillis);
+    return new AccessKey(id, account, user, nowActive, sealed, createdMillis, terms);
   }
 
   public AccessKey of(String renamedUser) {
-    return new AccessKey(id, account, renamedUser, active, sealed, createdMillis);
+    return new AccessKey(id, account, renamedUser, active, sealed, createdMillis, terms);
   }
 
   @Override
@@ -33,7 +68,8 @@ public record AccessKey(
         && user.equals(that.user)
         && active == that.active
         && Arrays.equals(sealed, that.sealed)
-        && createdMillis == that.createdMillis;
+        && createdMillis == that.createdMillis
+        && Objects.equals(terms, that.terms);
   }
 
   @Override

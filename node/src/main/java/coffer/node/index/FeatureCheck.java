@@ -36,6 +36,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Rotated root credentials, without which a node goes on accepting the old ones. */
   public static final String ROOT_CREDENTIALS = "root-credentials";
 
+  /** Imported access keys, whose policy and expiration earlier releases would ignore. */
+  public static final String IMPORTED_KEYS = "imported-keys";
+
   /** Buckets that have ABAC or block SSE-C, which earlier releases would ignore. */
   static final String BUCKET_GUARDS = "bucket-guards";
 
@@ -51,6 +54,7 @@ public final class FeatureCheck implements PeerHandler {
           ACCESS_POINTS, FeatureLevel.DOCUMENTS,
           BLOB_FILES, FeatureLevel.DOCUMENTS,
           ACCOUNTS, FeatureLevel.PARTITIONS,
+          IMPORTED_KEYS, FeatureLevel.PARTITIONS,
           ROOT_CREDENTIALS, FeatureLevel.PARTITIONS,
           BUCKET_GUARDS, FeatureLevel.PARTITIONS);
   private static final int NOT_FOUND = 404;

@@ -16,6 +16,7 @@ import coffer.http.wire.S3Response;
 import coffer.iam.directory.AccountDirectory;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.IamService;
+import coffer.iam.operation.KeyImportHost;
 import coffer.kms.key.KmsCallListener;
 import coffer.kms.key.RootKeySealer;
 import coffer.kms.rootkey.RootKey;
@@ -149,6 +150,12 @@ final class KeyServices {
             random,
             clock,
             settings.region());
+    var ofFile = root.map(RootUser::identities).orElse(configured);
+    iam.importKeysWith(
+        new KeyImportHost(
+            settings.account(),
+            id -> ofFile.accessKey(id).isPresent(),
+            () -> index.require(FeatureCheck.IMPORTED_KEYS)));
     uses = new KeyUses(index.keyRing(), iam.directory(), clock, settings.region());
     tls =
         base.authority()
@@ -160,7 +167,7 @@ final class KeyServices {
     NodeMetrics.registerKeys(metrics, base, settings.rootKey(), tls);
     dependencies =
         new KeyServiceGateway.Dependencies(
-            new ReplicatedIdentities(root.map(RootUser::identities).orElse(configured), iam, uses),
+            new ReplicatedIdentities(ofFile, iam, uses),
             admission,
             tickets(rootKey),
             kms,

@@ -2,6 +2,7 @@ package coffer.http.auth.sigv4;
 
 import coffer.http.error.S3Exception;
 import coffer.store.text.Ascii;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +21,7 @@ record Credential(String accessKeyId, String date, String region, String service
    * @param signedDate the request's {@code x-amz-date}; the date in the scope must match its day
    */
   static Credential parse(String text, String signedDate, boolean presigned) {
-    var parts = text.split("/", -1);
+    var parts = parts(text);
     if (parts.length != 5
         || parts[0].isEmpty()
         || parts[0].length() > ACCESS_KEY_ID_CHARS_MAX
@@ -42,6 +43,17 @@ record Credential(String accessKeyId, String date, String region, String service
           presigned, "incorrect service. This endpoint belongs to \"s3\".");
     }
     return new Credential(parts[0], parts[1], parts[2], parts[3]);
+  }
+
+  /** The ID of an imported access key may have slashes itself. */
+  private static String[] parts(String text) {
+    var parts = text.split("/", -1);
+    if (parts.length <= 5) {
+      return parts;
+    }
+    var last = Arrays.copyOfRange(parts, parts.length - 5, parts.length);
+    last[0] = String.join("/", Arrays.copyOf(parts, parts.length - 4));
+    return last;
   }
 
   static boolean isDate(String text) {

@@ -98,6 +98,17 @@ class AccessKeys extends PageElement {
     }
   }
 
+  /** @param {string} encoded as the API returns a policy */
+  async showPolicy(encoded) {
+    const json = JSON.stringify(JSON.parse(decodeURIComponent(encoded)), null, 2);
+    await openDialog({
+      title: 'Policy of the access key',
+      content: () =>
+        html`<p>A request with this key must be allowed both by this policy and by those of the user.</p>
+          <pre>${json}</pre>`,
+    });
+  }
+
   render() {
     const keys = this.keys ?? [];
     return html`<section class="panel" aria-label="Access keys">
@@ -122,14 +133,26 @@ class AccessKeys extends PageElement {
     const id = text(key, 'AccessKeyId');
     const active = text(key, 'Status') === 'Active';
     const used = this.uses.of(id);
+    const expires = text(key, 'Expiration');
+    const expired = expires !== '' && Date.parse(expires) <= Date.now();
+    const policy = text(key, 'PolicyDocument');
+    const description = text(key, 'Description');
     return html`<li>
       <span>
         <span class="verbatim">${id}</span>
-        <span class="badge ${active ? 'good' : 'warning'}">${active ? 'Active' : 'Inactive'}</span><br />
+        <span class="badge ${active && !expired ? 'good' : 'warning'}">
+          ${expired ? 'Expired' : active ? 'Active' : 'Inactive'}
+        </span>
+        ${policy ? html`<span class="badge">Own policy</span>` : nothing} ${description}<br />
         <span class="faint">
-          Created ${dateTime(text(key, 'CreateDate'))}, ${used ? `last used ${dateTime(used)}` : 'no recorded use'}
+          ${text(key, 'Imported') ? 'Imported' : 'Created'} ${dateTime(text(key, 'CreateDate'))},
+          ${expires ? `valid until ${dateTime(expires)},` : nothing}
+          ${used ? `last used ${dateTime(used)}` : 'no recorded use'}
         </span>
       </span>
+      ${policy
+        ? html`<button class="quiet" aria-label="Policy of ${id}" @click=${() => this.showPolicy(policy)}>Policy</button>`
+        : nothing}
       <button
         class="quiet"
         aria-label="${active ? 'Deactivate' : 'Activate'} ${id}"
