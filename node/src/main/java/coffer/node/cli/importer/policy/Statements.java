@@ -1,6 +1,7 @@
 package coffer.node.cli.importer.policy;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +105,7 @@ public final class Statements {
     return statement.json().toString().length() + 1;
   }
 
-  /** Joins statements that differ only in {@code Resource}. */
+  /** Joins statements that differ only in {@code Resource}; denials come first. */
   private Stream<Statement> merged() {
     var resources = new LinkedHashMap<Statement, TreeSet<String>>();
     for (var one : all) {
@@ -112,7 +113,8 @@ public final class Statements {
       resources.computeIfAbsent(common, first -> new TreeSet<>()).addAll(one.resources());
     }
     return resources.entrySet().stream()
-        .map(one -> one.getKey().withResources(List.copyOf(one.getValue())));
+        .map(one -> one.getKey().withResources(List.copyOf(one.getValue())))
+        .sorted(Comparator.comparing(Statement::allow));
   }
 
   private static Stream<Statement> cut(Statement statement, int charsMax) {
