@@ -2,6 +2,7 @@ package coffer.http;
 
 import coffer.http.auth.Authentication;
 import coffer.http.console.Console;
+import coffer.http.console.ConsoleRedirect;
 import coffer.http.error.S3Errors;
 import coffer.http.iam.QueryEndpoint;
 import coffer.http.iam.StsAnswer;
@@ -15,6 +16,7 @@ import coffer.http.wire.Addressing;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.IamException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +86,15 @@ final class AccountServices {
           of -> stsRefusal(request, of));
     }
     return null;
+  }
+
+  /** Sends a browser that opens the root to the console; returns null for any other request. */
+  static @Nullable CompletionStage<S3Response> redirectBrowser(S3Request request) {
+    if (!ConsoleRedirect.appliesTo(request)) {
+      return null;
+    }
+    request.facts().operation("Console");
+    return CompletableFuture.completedFuture(ConsoleRedirect.response());
   }
 
   /** Two first requests may each create one; the files are the same. */

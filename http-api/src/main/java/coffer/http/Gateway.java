@@ -261,6 +261,10 @@ public final class Gateway {
   }
 
   private CompletionStage<S3Response> s3(S3Request request) {
+    var redirect = AccountServices.redirectBrowser(request);
+    if (redirect != null) {
+      return redirect;
+    }
     return request.method().equals("OPTIONS")
         ? responses.respond("Preflight", request, () -> crossOrigin.preflight(request))
         : crossOrigin.withCorsHeaders(request, routed(request));

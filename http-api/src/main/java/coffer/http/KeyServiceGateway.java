@@ -67,7 +67,8 @@ public final class KeyServiceGateway {
 
   /** Handles a request; the stage never fails. */
   public CompletionStage<S3Response> handle(S3Request request) {
-    var answer = services.handle(request);
+    var redirect = AccountServices.redirectBrowser(request);
+    var answer = redirect != null ? redirect : services.handle(request);
     return answer != null
         ? answer
         : responses.respond(

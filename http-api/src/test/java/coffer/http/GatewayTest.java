@@ -50,6 +50,7 @@ final class GatewayTest {
           + "<Type>AvailabilityZone</Type><Name>zone1-az1</Name></Location><Bucket>"
           + "<DataRedundancy>SingleAvailabilityZone</DataRedundancy><Type>Directory</Type>"
           + "</Bucket></CreateBucketConfiguration>";
+  private static final String PAGES = "text/html,application/xhtml+xml,*/*;q=0.8";
   private static final Signer ROOT = new Signer("AKIDROOT", "root-secret", "s3express");
   private static final Signer ROOT_S3 = new Signer("AKIDROOT", "root-secret", "s3");
   private static final Signer CREATOR = new Signer("AKIDCREATOR", "creator-secret", "s3express");
@@ -190,6 +191,35 @@ final class GatewayTest {
             credentials.childText("SecretAccessKey").orElseThrow(),
             "s3express"),
         credentials.childText("SessionToken").orElseThrow());
+  }
+
+  @Test
+  void browserAtRootIsSentToConsole() {
+    var response = send(gateway(false), "GET", "/", Map.of("accept", PAGES), NOTHING);
+    assertEquals(302, response.status());
+    assertEquals("/-/console/", response.headers().get("Location"));
+  }
+
+  @Test
+  void clientsAndWebsitesAtRootKeepTheirAnswers() {
+    assertEquals(200, send(ROOT_S3, "GET", "/", Map.of("accept", PAGES), NOTHING).status());
+    var gateway = gateway(false);
+    for (var accept : List.of("*/*", "text/html, image/gif, image/jpeg, *; q=.2, */*; q=.2")) {
+      assertEquals(403, send(gateway, "GET", "/", Map.of("accept", accept), NOTHING).status());
+    }
+    var browser = Map.of("accept", PAGES);
+    assertEquals(403, send(gateway, "GET", "/?max-buckets=1", browser, NOTHING).status());
+    assertEquals(404, send(gateway, "GET", "/missing", browser, NOTHING).status());
+
+    var redirect =
+        "<WebsiteConfiguration><RedirectAllRequestsTo><HostName>example.net</HostName>"
+            + "</RedirectAllRequestsTo></WebsiteConfiguration>";
+    buckets.put(Samples.bucket("www.example.com").withDocument("website", Optional.of(redirect)));
+    for (var host :
+        List.of("www.example.com", "www.example.com.s3-website.us-east-1.example.org")) {
+      var visit = send(gateway, "GET", "/", Map.of("accept", PAGES, "host", host), NOTHING);
+      assertEquals("http://example.net/", visit.headers().get("Location"));
+    }
   }
 
   /** The region is also returned to callers without access, because SDKs use it. */

@@ -275,6 +275,7 @@ final class TlsIT {
       assertEquals(1, containerHealthCheck(node, server.data(), folder), "another authority");
       var hints = String.join("\n", node.output());
       assertTrue(hints.contains("AWS_ENDPOINT_URL=https://s3.example.org:"), hints);
+      assertTrue(hints.contains("console at https://s3.example.org:"), hints);
       assertFalse(hints.contains("AWS_CA_BUNDLE"), hints);
     }
   }

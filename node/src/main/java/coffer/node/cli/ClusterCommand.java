@@ -105,6 +105,7 @@ final class ClusterCommand implements Runnable {
     for (var url : cluster.urls()) {
       System.out.println("coffer ready " + url);
     }
+    System.out.println(ServeCommand.consoleLine(cluster.urls().getFirst()));
     System.out.println(
         "coffer: all nodes ready after " + seconds + " s; clients may use any of them");
     System.out.println("  export AWS_ENDPOINT_URL=" + cluster.urls().getFirst());

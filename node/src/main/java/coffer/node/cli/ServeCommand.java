@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.http.console.ConsoleRedirect;
 import coffer.node.cli.folder.FolderRestore;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
@@ -76,6 +77,7 @@ public final class ServeCommand implements Runnable {
       lines.add(
           "coffer: WARNING: the data folder cannot be used; running from the mirror " + folder);
     }
+    lines.add(consoleLine(url));
     lines.add("coffer: to use it with the AWS CLI and SDKs:");
     lines.add("  export AWS_ENDPOINT_URL=" + url + " AWS_DEFAULT_REGION=" + settings.region());
     started
@@ -83,6 +85,11 @@ public final class ServeCommand implements Runnable {
         .ifPresent(kept -> lines.add("  set -a; . " + kept.file() + "; set +a"));
     started.authority().ifPresent(file -> lines.add("  export AWS_CA_BUNDLE=" + file));
     return lines;
+  }
+
+  /** The line that tells where the console of the node at this URL is. */
+  static String consoleLine(String url) {
+    return "coffer: console at " + url + ConsoleRedirect.PATH;
   }
 
   private Node.Started start(NodeSupervisor node, NodeSettings settings) {
