@@ -1,18 +1,18 @@
 /** Buckets: creation, emptying and deletion. */
 
 import {crc32} from './crc32.js';
+import {bypassHeader} from './lock.js';
 import {ServiceError} from './request.js';
-import {isDirectory, s3} from './s3.js';
+import {isDirectory, NAMESPACE, s3} from './s3.js';
 import {clusterStatus} from './status.js';
 import {all, parseXml, text, xml} from './xml.js';
-
-const NAMESPACE = 'xmlns="http://s3.amazonaws.com/doc/2006-03-01/"';
 
 /**
  * @param {string} bucket
  * @param {{zone?: string, lock?: boolean}} options `zone` makes it a directory bucket
  */
 export async function createBucket(bucket, {zone, lock}) {
+  const {region} = document.documentElement.dataset;
   await s3({
     bucket,
     method: 'PUT',
@@ -22,7 +22,9 @@ export async function createBucket(bucket, {zone, lock}) {
           Location: {Type: 'AvailabilityZone', Name: zone},
           Bucket: {DataRedundancy: 'SingleAvailabilityZone', Type: 'Directory'},
         })
-      : undefined,
+      : region === 'us-east-1'
+        ? undefined
+        : xml(`CreateBucketConfiguration ${NAMESPACE}`, {LocationConstraint: region}),
   });
 }
 
@@ -44,8 +46,9 @@ export async function listZones() {
  * @param {string} bucket
  * @param {Version[]} objects
  * @param {AbortSignal} [signal]
+ * @param {boolean} [bypass] whether to override retention in governance mode
  */
-export async function deleteObjects(bucket, objects, signal) {
+export async function deleteObjects(bucket, objects, signal, bypass = false) {
   const body = xml(`Delete ${NAMESPACE}`, {
     Object: objects.map(({key, versionId}) => ({Key: key, VersionId: versionId})),
     Quiet: true,
@@ -55,7 +58,7 @@ export async function deleteObjects(bucket, objects, signal) {
     method: 'POST',
     query: {delete: ''},
     // S3 refuses this operation without a checksum.
-    headers: {'x-amz-checksum-crc32': crc32(new TextEncoder().encode(body))},
+    headers: {'x-amz-checksum-crc32': crc32(new TextEncoder().encode(body)), ...bypassHeader(bypass)},
     body,
     signal,
   });

@@ -2,15 +2,12 @@
 
 import {decodeKey} from './buckets.js';
 import {CustomerKeyError, readHeaders, readTags} from './objects.js';
-import {ServiceError} from './request.js';
+import {HIDDEN, ifAny} from './optional.js';
 import {isDirectory, s3Xml} from './s3.js';
 import {all, first, text} from './xml.js';
 
 /** @typedef {import('./objects.js').Place} Place */
 /** @typedef {{grantee: string, permission: string}} Grant the grantee as headers name it */
-
-/** Stands for what the user may not read. */
-export const HIDDEN = /** @type {const} */ ('hidden');
 
 /**
  * @typedef {object} Source
@@ -35,28 +32,6 @@ export const HIDDEN = /** @type {const} */ ('hidden');
  * @property {boolean} locks
  * @property {string} directoryKey the KMS key of a directory bucket, `hidden` or empty
  */
-
-/**
- * The result of a read; undefined if there is no such thing. Other failures stay failures, so that
- * a node in trouble is not taken for an object without a lock.
- *
- * @template T
- * @param {Promise<T>} reading
- * @returns {Promise<T | undefined | 'hidden'>}
- */
-async function ifAny(reading) {
-  try {
-    return await reading;
-  } catch (error) {
-    if (error instanceof ServiceError && error.code === 'AccessDenied') {
-      return HIDDEN;
-    }
-    if (error instanceof ServiceError && error.status === 404 && error.code !== 'NoSuchBucket') {
-      return undefined;
-    }
-    throw error;
-  }
-}
 
 /**
  * A text in a setting of a general purpose bucket, or of an object in it; empty if there is none.

@@ -3,7 +3,7 @@
  * the algorithm of the checksum; all else has to be asked for by headers.
  */
 
-import {HIDDEN} from './copy-facts.js';
+import {HIDDEN} from './optional.js';
 import {decodedWord} from './metadata.js';
 import {isDirectory} from './s3.js';
 

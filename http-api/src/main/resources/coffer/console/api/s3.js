@@ -1,11 +1,14 @@
 /** The API of S3. */
 
+import {crc32} from './crc32.js';
 import {refusal} from './request.js';
 import {session} from './session.js';
 import {encode} from './sigv4.js';
 import {all, parseXml, text} from './xml.js';
 
 /** @typedef {import('./request.js').Call} Call */
+
+export const NAMESPACE = 'xmlns="http://s3.amazonaws.com/doc/2006-03-01/"';
 
 /**
  * Sends a request. Fails with ServiceError.
@@ -32,6 +35,17 @@ export async function s3Xml(call) {
     throw refusal(response.status, response.headers, body);
   }
   return root;
+}
+
+/**
+ * Puts a text with its checksum, without which S3 refuses whatever has to do with Object Lock.
+ *
+ * @param {Parameters<typeof s3>[0]} call
+ * @param {string} body
+ */
+export function putDocument(call, body) {
+  const headers = {...call.headers, 'x-amz-checksum-crc32': crc32(new TextEncoder().encode(body))};
+  return s3({...call, method: 'PUT', headers, body});
 }
 
 /**

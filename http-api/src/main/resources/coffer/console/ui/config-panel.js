@@ -2,6 +2,7 @@
 
 import {html, nothing} from 'lit';
 import {parseXml, pretty} from '../api/xml.js';
+import {confirmDanger} from './dialog.js';
 import {errorBox} from './error.js';
 import {notify} from './notify.js';
 import {PageElement} from './view.js';
@@ -19,7 +20,10 @@ import {PageElement} from './view.js';
  * @property {(model: any, refresh: () => void) => unknown} [form] without it there is only text
  * @property {(text: string) => unknown} [checker] below the text
  * @property {string} [example] the text to begin with
+ * @property {(before: any, after: any) => Warning | undefined} [warning] what to confirm before a change is saved
  */
+
+/** @typedef {Omit<Parameters<typeof confirmDanger>[0], 'submit'>} Warning */
 
 /** The part of a kind whose text is a policy. */
 export const POLICY = {
@@ -32,7 +36,10 @@ export const POLICY = {
       : html`<p>None</p>`,
 };
 
-/** Properties: `kind`, and `fixed` if it cannot be changed. Its subclasses know where the text is kept. */
+/**
+ * Properties: `kind`, and `fixed` if it cannot be changed. Its subclasses know where the text is kept. Fires `saved`,
+ * which bubbles.
+ */
 export class ConfigPanel extends PageElement {
   /** @type {import('lit').PropertyDeclarations} */
   static properties = {
@@ -132,14 +139,31 @@ export class ConfigPanel extends PageElement {
     this.busy = true;
     this.error = undefined;
     try {
-      await this.store(this.mode === 'form' ? this.kind.write(this.model) : this.text.trim());
-      this.mode = 'shown';
-      notify(`${this.kind.title}: changes saved.`);
-      await this.load();
+      if (await this.storeIfConfirmed(this.mode === 'form' ? this.kind.write(this.model) : this.text.trim())) {
+        this.mode = 'shown';
+        notify(`${this.kind.title}: changes saved.`);
+        this.announce();
+        await this.load();
+      }
     } catch (error) {
       this.error = error;
     }
     this.busy = false;
+  }
+
+  /** Returns whether it was stored. @param {string} text */
+  async storeIfConfirmed(text) {
+    const {read, warning} = this.kind;
+    const question = warning?.(read(this.stored ?? ''), read(text));
+    if (question) {
+      return confirmDanger({...question, submit: () => this.store(text)});
+    }
+    await this.store(text);
+    return true;
+  }
+
+  announce() {
+    this.dispatchEvent(new Event('saved', {bubbles: true}));
   }
 
   render() {

@@ -140,17 +140,27 @@ export function confirmDanger({title, text, action, type, submit}) {
     danger: true,
     content: () =>
       html`<p>${text}</p>
-        ${type
-          ? html`<label class="field">
-              <span>Type <strong class="verbatim">${type}</strong> to confirm</span>
-              <input name="typed" autocomplete="off" spellcheck="false" required autofocus />
-            </label>`
-          : nothing}`,
+        ${type ? confirmationField(type, true) : nothing}`,
     submit: async (data) => {
-      if (type && data.get('typed') !== type) {
-        throw new Error(`Type ${type} exactly.`);
+      if (type) {
+        requireTyped(data, type);
       }
       await submit();
     },
   });
+}
+
+/** The field in which a text must be typed. @param {string} type @param {boolean} [focused] */
+export function confirmationField(type, focused = false) {
+  return html`<label class="field">
+    <span>Type <strong class="verbatim">${type}</strong> to confirm</span>
+    <input name="typed" autocomplete="off" spellcheck="false" required ?autofocus=${focused} />
+  </label>`;
+}
+
+/** Fails unless that field holds the text. @param {FormData} data @param {string} type */
+export function requireTyped(data, type) {
+  if (data.get('typed') !== type) {
+    throw new Error(`Type ${type} exactly.`);
+  }
 }

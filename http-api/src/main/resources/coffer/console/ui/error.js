@@ -27,9 +27,19 @@ const ADVICE = {
   SlowDown: 'Try again in a moment.',
 };
 
+/** @type {[string, string][]} Refusals that have the code of those by policies, by a part of their message. */
+const CAUSES = [
+  ['protected by object lock', 'A retention or a legal hold protects this version. Its page shows which.'],
+  ['setting in S3 Block Public Access', 'If this is meant to be public, turn that setting off under “Block public access”.'],
+];
+
 /** @param {unknown} error */
 export function adviceFor(error) {
-  return error instanceof ServiceError ? (ADVICE[error.code.replace(/Exception$/, '')] ?? '') : '';
+  if (!(error instanceof ServiceError)) {
+    return '';
+  }
+  const cause = CAUSES.find(([part]) => error.message.includes(part));
+  return cause?.[1] ?? ADVICE[error.code.replace(/Exception$/, '')] ?? '';
 }
 
 /** @param {unknown} error */

@@ -1,4 +1,4 @@
-/** The progress of all uploads, at the edge of every view. */
+/** The progress of all uploads, beside or above every view. */
 
 import {html, nothing} from 'lit';
 import {uploads} from '../api/upload.js';

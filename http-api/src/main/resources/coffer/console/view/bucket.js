@@ -2,9 +2,12 @@
 
 import {html} from 'lit';
 import {emptyBucket} from '../api/buckets.js';
+import {exposureOf} from '../api/exposure.js';
 import {isDirectory, s3, zoneOf} from '../api/s3.js';
 import {address} from '../ui/address.js';
 import {openDialog} from '../ui/dialog.js';
+import {exposureBadge} from '../ui/exposure-badge.js';
+import {warningBox} from '../ui/fields.js';
 import {counted} from '../ui/format.js';
 import '../ui/lost-zones.js';
 import {notify} from '../ui/notify.js';
@@ -28,15 +31,36 @@ const PAGES = {
     element: 'bucket-lifecycle',
     load: () => import('./bucket/lifecycle.js'),
   },
+  'access-points': {
+    title: 'Access points',
+    element: 'bucket-access-points',
+    load: () => import('./bucket/access-points.js'),
+  },
 };
 
 const OBJECT = {element: 'bucket-object', load: () => import('./bucket/object.js')};
+const ACCESS_POINT = {element: 'bucket-access-point', load: () => import('./bucket/access-point.js')};
 
 class BucketView extends View {
+  static properties = {exposure: {state: true}};
+
   constructor() {
     super();
     /** @type {View | undefined} */
     this.page = undefined;
+    /** @type {import('../api/exposure.js').Exposure | undefined} */
+    this.exposure = undefined;
+    /** @type {{tab: string} | undefined} the latest request for the exposure */
+    this.examination = undefined;
+    this.addEventListener('saved', () => void this.examine());
+  }
+
+  async examine() {
+    const examination = (this.examination = {tab: this.tab});
+    const exposure = await exposureOf(this.bucket);
+    if (examination === this.examination) {
+      this.exposure = exposure;
+    }
   }
 
   get bucket() {
@@ -51,7 +75,11 @@ class BucketView extends View {
   async load() {
     const route = this.route;
     const isObject = this.tab === 'objects' && route.parameters.has('key');
-    const {element, load} = isObject ? OBJECT : PAGES[this.tab];
+    const isPoint = this.tab === 'access-points' && route.parameters.has('point');
+    const {element, load} = isObject ? OBJECT : isPoint ? ACCESS_POINT : PAGES[this.tab];
+    if (this.examination?.tab !== this.tab || this.tab === 'access-points') {
+      void this.examine();
+    }
     await load();
     if (route !== this.route) {
       return;
@@ -110,12 +138,13 @@ class BucketView extends View {
   }
 
   render() {
-    const {bucket, tab} = this;
+    const {bucket, tab, exposure} = this;
     return html`<nav class="trail" aria-label="Breadcrumbs">
         <a href=${address(['buckets'])}>Buckets</a>
       </nav>
       <div class="title">
         <h1 class="verbatim">${bucket}</h1>
+        ${exposure ? exposureBadge(exposure) : ''}
         <span class="badge">
           ${isDirectory(bucket) ? `Directory · ${zoneOf(bucket)}` : 'General purpose'}
         </span>
@@ -132,6 +161,7 @@ class BucketView extends View {
         )}
       </nav>
       ${isDirectory(bucket) ? html`<lost-zones zone=${zoneOf(bucket)}></lost-zones>` : ''}
+      ${tab === 'permissions' && exposure && exposure.level !== 'private' ? warningBox(exposure.reason) : ''}
       ${this.problem()} ${this.page}`;
   }
 }

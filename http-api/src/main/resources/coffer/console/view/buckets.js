@@ -1,9 +1,13 @@
 /** The list of buckets. */
 
 import {html} from 'lit';
+import {exposureOf} from '../api/exposure.js';
+import {Lazy} from '../api/lazy.js';
+import {isDenied} from '../api/optional.js';
 import {isDirectory, listBuckets, zoneOf} from '../api/s3.js';
 import {usages} from '../api/usage.js';
 import {address} from '../ui/address.js';
+import {exposureBadge} from '../ui/exposure-badge.js';
 import {bytes, dateTime, number} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
 import '../ui/lost-zones.js';
@@ -11,6 +15,7 @@ import {searchField} from '../ui/search.js';
 import '../ui/table.js';
 import {emptyState, View} from '../ui/view.js';
 import {openCreateBucket} from './create-bucket.js';
+import {openByName, openForm} from './open-bucket.js';
 
 /** @typedef {import('../api/s3.js').Bucket} Bucket */
 
@@ -23,21 +28,25 @@ class BucketsView extends View {
     this.buckets = [];
     this.filter = '';
     this.usages = this.newUsages();
+    this.exposures = this.newExposures();
+    /** Whether the user may not list some kind of bucket. */
+    this.denied = false;
     /** @type {import('../ui/table.js').Column<Bucket>[]} */
     this.columns = [
       {
         label: 'Name',
-        style: 'main',
+        style: 'main bucket',
         cell: ({name}) =>
           html`${icon('bucket')}<a class="verbatim" href=${address(['buckets', name])}>${name}</a>`,
       },
+      {label: 'Access', style: 'access', cell: ({name}) => this.exposure(name)},
       {
         label: 'Type',
         style: 'wide kind',
         cell: ({name}) => (isDirectory(name) ? 'Directory' : 'General purpose'),
       },
       {label: 'Zone', style: 'wide', cell: ({name}) => zoneOf(name) || 'all'},
-      {label: 'Objects', style: 'number', cell: ({name}) => this.usage(name, 'objects')},
+      {label: 'Objects', style: 'wide number', cell: ({name}) => this.usage(name, 'objects')},
       {label: 'Size', style: 'number', cell: ({name}) => this.usage(name, 'bytes')},
       {label: 'Created', style: 'wide time', cell: ({created}) => dateTime(created)},
     ];
@@ -45,6 +54,16 @@ class BucketsView extends View {
 
   newUsages() {
     return usages(() => (this.buckets = [...this.buckets]));
+  }
+
+  newExposures() {
+    return new Lazy(exposureOf, () => (this.buckets = [...this.buckets]));
+  }
+
+  /** @param {string} bucket */
+  exposure(bucket) {
+    const exposure = this.exposures.of(bucket);
+    return exposure ? exposureBadge(exposure) : html`<span class="faint">–</span>`;
   }
 
   /** @param {string} bucket @param {'objects' | 'bytes'} unit */
@@ -59,6 +78,7 @@ class BucketsView extends View {
 
   async load() {
     this.usages = this.newUsages();
+    this.exposures = this.newExposures();
     /** @type {Bucket[]} */
     const found = [];
     // Each kind is shown as it arrives: directory buckets take a while when a zone does not answer.
@@ -66,9 +86,11 @@ class BucketsView extends View {
       found.push(...(await listBuckets(kind)));
       this.buckets = found.sort((one, other) => (one.name < other.name ? -1 : 1)).slice();
     });
-    const refused = (await Promise.allSettled(lists)).find((list) => list.status === 'rejected');
-    if (refused) {
-      throw refused.reason;
+    const failures = (await Promise.allSettled(lists)).flatMap((list) => (list.status === 'rejected' ? [list.reason] : []));
+    this.denied = failures.some(isDenied);
+    const failure = failures.find((reason) => !isDenied(reason));
+    if (failure) {
+      throw failure;
     }
   }
 
@@ -88,12 +110,13 @@ class BucketsView extends View {
         <h1>Buckets</h1>
         ${this.buckets.length > 0
           ? html`${searchField({
-              label: 'Find buckets by name',
-              placeholder: 'Find by name',
-              typed: (text) => (this.filter = text.trim()),
-            })}
-            ${create}`
+                label: 'Find buckets by name',
+                placeholder: 'Find by name',
+                typed: (text) => (this.filter = text.trim()),
+              })}
+              <button @click=${openByName}>Open by name</button>`
           : ''}
+        ${this.buckets.length > 0 || this.denied ? create : ''}
       </div>
       <lost-zones></lost-zones>
       ${this.problem()}
@@ -101,11 +124,13 @@ class BucketsView extends View {
         ? html`<data-table label="Buckets" .columns=${this.columns} .rows=${shown}></data-table>`
         : this.loading || this.error
           ? ''
-          : emptyState(
-              'No buckets yet',
-              'Buckets hold your objects, which are files of any size. Everything in them is encrypted.',
-              create,
-            )}`;
+          : this.denied
+            ? openForm('Open a bucket', 'Your policies do not let you list all buckets. Enter the name of one that you may use.')
+            : emptyState(
+                'No buckets yet',
+                'Buckets hold your objects, which are files of any size. Everything in them is encrypted.',
+                create,
+              )}`;
   }
 }
 customElements.define('buckets-view', BucketsView);

@@ -2,8 +2,12 @@
 
 import {html} from 'lit';
 import {createBucket, listZones} from '../api/buckets.js';
-import {openDialog} from '../ui/dialog.js';
+import {bucketLockOf, bucketLockXml} from '../api/lock.js';
+import {putDocument} from '../api/s3.js';
+import {confirmationField, openDialog, requireTyped} from '../ui/dialog.js';
+import {fieldsOf, warningBox} from '../ui/fields.js';
 import {notify} from '../ui/notify.js';
+import {complianceWarning, defaultRetentionFields, PERMANENT} from './bucket/lock.js';
 
 /** Returns the name of the new bucket, or undefined. @returns {Promise<string | undefined>} */
 export async function openCreateBucket() {
@@ -12,10 +16,16 @@ export async function openCreateBucket() {
   let base = '';
   let zone = zones[0] ?? '';
   const name = () => (directory ? `${base}--${zone}--x-s3` : base);
-  const created = await openDialog({
+  const lock = bucketLockOf('');
+  let created = false;
+  await openDialog({
     title: 'Create bucket',
     action: 'Create bucket',
     content: (refresh) => {
+      if (created) {
+        return html`<p>The bucket exists, but its default retention is not saved yet.</p>
+          ${retentionFields(lock, refresh)}`;
+      }
       const choose = (/** @type {boolean} */ value) => () => {
         directory = value;
         refresh();
@@ -62,24 +72,38 @@ export async function openCreateBucket() {
                 ${zones.map((one) => html`<option ?selected=${one === zone}>${one}</option>`)}
               </select>
             </label>`
-          : html`<label class="check">
-              <input type="checkbox" name="lock" />
-              <span>
-                Object Lock<br />
-                <span class="faint">
-                  Protects versions from deletion for a retention period. Many backup tools use it.
-                </span>
-              </span>
-            </label>`}`;
+          : html`${fieldsOf(lock, refresh).check(
+              'enabled',
+              'Object Lock',
+              `Protects versions from deletion for a retention period. Many backup tools use it. ${PERMANENT}`,
+            )}
+            ${lock.enabled ? retentionFields(lock, refresh) : ''}`}`;
     },
-    submit: (data) =>
-      createBucket(name(), {zone: directory ? zone : undefined, lock: data.has('lock')}),
+    submit: async (data) => {
+      const retains = !directory && lock.enabled && lock.mode !== '';
+      if (retains && lock.mode === 'COMPLIANCE') {
+        requireTyped(data, 'confirm');
+      }
+      if (!created) {
+        await createBucket(name(), {zone: directory ? zone : undefined, lock: !directory && lock.enabled});
+        created = true;
+      }
+      if (retains) {
+        await putDocument({bucket: name(), query: {'object-lock': ''}}, bucketLockXml(lock));
+      }
+    },
   });
   if (!created) {
     return undefined;
   }
   notify(`Bucket ${name()} created.`);
   return name();
+}
+
+/** @param {import('../api/lock.js').BucketLock} lock @param {() => void} refresh */
+function retentionFields(lock, refresh) {
+  return html`${defaultRetentionFields(lock, refresh)}
+  ${lock.mode === 'COMPLIANCE' ? html`${warningBox(complianceWarning(lock))} ${confirmationField('confirm')}` : ''}`;
 }
 
 /**

@@ -118,6 +118,59 @@ final class ConsoleIT {
   }
 
   @Test
+  void objectsAreLocked() throws Exception {
+    try (var s3 = browser.s3()) {
+      var steps = new LockSteps(browser, s3);
+      steps.createLockedBucket();
+      steps.lockExistingBucket();
+      steps.holdAndBypass();
+      steps.commitToCompliance();
+    }
+  }
+
+  @Test
+  void publicDataIsMarked() throws Exception {
+    try (var s3 = browser.s3()) {
+      var steps = new ExposureSteps(browser, s3);
+      steps.publishByAcl();
+      steps.seeBadgesInList();
+      steps.publishByAccessPoint();
+      steps.limitDirectoryAccessPoint(DirectoryBuckets.create(s3, "scoped"));
+    }
+  }
+
+  @Test
+  void websiteLogsAndInventory() throws Exception {
+    try (var s3 = browser.s3()) {
+      var steps = new ReportingSteps(browser, s3);
+      steps.hostWebsite();
+      steps.deliverLogsAndReports();
+      steps.changeAndEnd();
+    }
+  }
+
+  @Test
+  void folders() {
+    try (var s3 = browser.s3()) {
+      s3.createBucket(bucket -> bucket.bucket("folders"));
+      var general = new FolderSteps(browser, s3, "folders");
+      general.createFolder();
+      general.uploadBesideTheList();
+      general.seeExpiry();
+      var directory = new FolderSteps(browser, s3, DirectoryBuckets.create(s3, "folders"));
+      directory.createFolder();
+      directory.seeExpiry();
+    }
+  }
+
+  @Test
+  void rootLeadsToConsole() {
+    browser.page().navigate(browser.url().resolve("/").toString());
+    assertEquals(browser.url().toString(), browser.page().url());
+    assertEquals("application/xml", browser.header("/", "content-type"));
+  }
+
+  @Test
   void objects(@TempDir Path files) throws Exception {
     var steps = new ObjectsSteps(browser, files);
     steps.upload();

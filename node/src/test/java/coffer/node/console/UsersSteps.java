@@ -38,18 +38,25 @@ final class UsersSteps {
   }
 
   /** What the check said is what happens: the console has no way around a policy. */
-  void beThatUser() {
+  void beThatUser() throws IOException {
     try (var s3 = browser.s3()) {
       s3.createBucket(request -> request.bucket(READABLE));
       s3.putObject(
-          request -> request.bucket(READABLE).key("a.txt").contentType("text/plain"),
+          request -> request.bucket(READABLE).key("mail/a.txt").contentType("text/plain"),
           RequestBody.fromString("for alice"));
     }
     browser.click("Sign out");
     browser.signIn(accessKeyId, secret);
-    browser.see("Your policies do not allow this.");
-    browser.open("buckets/" + READABLE + "?key=a.txt");
+    browser.link("Buckets").click();
+    browser.see("Your policies do not let you list all buckets.");
+    assertEquals(0, browser.page().getByRole(AriaRole.ALERT).count());
+    new Panels(browser).inspect("open-bucket");
+    browser.field("Bucket, or bucket and folder").fill("s3://" + READABLE + "/mail");
+    browser.click("Open");
+    browser.link("a.txt").click();
     browser.see("for alice");
+    browser.see("Access unknown");
+    browser.see("Your policies do not let you read this ACL.");
     browser.click("Delete");
     browser.page().locator("dialog footer button.danger").click();
     browser.see("is not authorized to perform: s3:DeleteObject");
@@ -67,8 +74,9 @@ final class UsersSteps {
     browser.click("Create inline policy");
     browser.field("Name").fill("reader");
     page.getByLabel("Template").selectOption("Read a bucket");
-    var text = page.getByLabel("Policy as JSON");
-    text.fill(text.inputValue().replace("BUCKET", READABLE));
+    new Panels(browser).submitInVain("still has the placeholder BUCKET");
+    browser.field("Bucket").pressSequentially(READABLE);
+    browser.picture("policy-template");
     page.locator("dialog footer button.primary").click();
     browser.button("Edit reader").waitFor();
     check("Yes");

@@ -1,10 +1,14 @@
 /** A configuration of a bucket. */
 
 import {ServiceError} from '../../api/request.js';
-import {s3} from '../../api/s3.js';
+import {putDocument, s3} from '../../api/s3.js';
 import {ConfigPanel} from '../../ui/config-panel.js';
 
-/** @typedef {import('../../ui/config-panel.js').Kind & {query: string}} Kind `query` is the subresource, such as `cors` */
+/**
+ * `query` is the subresource, such as `cors`. `none` is the text that turns off what cannot be deleted.
+ *
+ * @typedef {import('../../ui/config-panel.js').Kind & {query: string, none?: string}} Kind
+ */
 
 /** Properties: `bucket` and `kind`. */
 export class BucketConfig extends ConfigPanel {
@@ -33,7 +37,8 @@ export class BucketConfig extends ConfigPanel {
 
   /** @param {string} body */
   async store(body) {
-    await s3({...this.call, method: body ? 'PUT' : 'DELETE', body: body || undefined});
+    const sent = body || /** @type {Kind} */ (this.kind).none;
+    await (sent ? putDocument(this.call, sent) : s3({...this.call, method: 'DELETE'}));
   }
 }
 customElements.define('bucket-config', BucketConfig);

@@ -1,17 +1,21 @@
-/** One object: preview, facts, metadata, tags and versions. */
+/** One object: preview, facts, lock, metadata, tags, ACL and versions. */
 
 import {html, nothing} from 'lit';
 import {deleteObjects} from '../../api/buckets.js';
 import {ENCRYPTIONS} from '../../api/copy-plan.js';
+import {expiryOf} from '../../api/expiry.js';
+import {readLock} from '../../api/lock.js';
 import {metadataOf} from '../../api/metadata.js';
 import {listVersions, readHeaders, readTags, writeTags} from '../../api/objects.js';
 import {isDirectory} from '../../api/s3.js';
 import {address} from '../../ui/address.js';
-import {confirmDanger, openDialog} from '../../ui/dialog.js';
+import {openDialog} from '../../ui/dialog.js';
 import {bytes, dateTime, number} from '../../ui/format.js';
 import {icon} from '../../ui/icons.js';
 import {notify} from '../../ui/notify.js';
 import {View} from '../../ui/view.js';
+import './acl.js';
+import {deletionObstacles} from './object-lock.js';
 import './preview.js';
 import {previewType} from './preview.js';
 import {relocate} from './relocate.js';
@@ -34,6 +38,8 @@ class BucketObject extends View {
     this.tags = [];
     /** @type {Entry[]} */
     this.versions = [];
+    /** @type {import('../../api/expiry.js').Expiry | undefined} */
+    this.expiry = undefined;
   }
 
   /** @returns {import('../../api/objects.js').Place} */
@@ -64,6 +70,7 @@ class BucketObject extends View {
     if (head.status === 'rejected') {
       throw head.reason;
     }
+    this.expiry = await expiryOf(place, head.value).catch(() => undefined);
     this.head = head.value;
   }
 
@@ -88,14 +95,22 @@ class BucketObject extends View {
   /** @param {string} [versionId] */
   async delete(versionId) {
     const {bucket, key} = this.place;
-    const done = await confirmDanger({
+    // Delete markers have no lock. If that of a version cannot be read, the node still refuses.
+    const lock = versionId ? await readLock({bucket, key, versionId}, Date.now()).catch(() => undefined) : undefined;
+    const choice = {bypass: false};
+    const done = await openDialog({
       title: versionId ? 'Delete version' : 'Delete object',
-      text: html`<strong class="verbatim">${key}</strong>
-        ${versionId || isDirectory(bucket)
-          ? 'will be permanently deleted. This cannot be undone.'
-          : 'will be deleted. If versioning is enabled, it can be restored.'}`,
       action: 'Delete',
-      submit: () => deleteObjects(bucket, [{key, versionId}]),
+      danger: true,
+      content: (refresh) =>
+        html`<p>
+            <strong class="verbatim">${key}</strong>
+            ${versionId || isDirectory(bucket)
+              ? 'will be permanently deleted. This cannot be undone.'
+              : 'will be deleted. If versioning is enabled, it can be restored.'}
+          </p>
+          ${lock ? deletionObstacles(lock, choice, refresh) : nothing}`,
+      submit: () => deleteObjects(bucket, [{key, versionId}], undefined, choice.bypass),
     });
     if (done) {
       notify('Deleted.');
@@ -138,6 +153,8 @@ class BucketObject extends View {
   }
 
   facts() {
+    const {expiry} = this;
+    const version = this.header('x-amz-version-id');
     const encryption = this.header('x-amz-server-side-encryption');
     const keyArn = this.header('x-amz-server-side-encryption-aws-kms-key-id');
     const checksums = [...(this.head?.entries() ?? [])].filter(
@@ -152,9 +169,8 @@ class BucketObject extends View {
       ['KMS key', keyArn],
       ['ETag', this.header('etag').replaceAll('"', '')],
       ...checksums.map(([name, value]) => /** @type {[string, string]} */ ([name.slice(15).toUpperCase(), value])),
-      ['Version', this.header('x-amz-version-id')],
-      ['Expires', this.header('x-amz-expiration')],
-      ['Retain until', dateTime(this.header('x-amz-object-lock-retain-until-date'))],
+      ['Version', version === 'null' ? 'null (written without versioning)' : version],
+      ['Expires', expiry ? `${dateTime(expiry.date)}, by ${expiry.rule ? `the lifecycle rule “${expiry.rule}”` : 'a lifecycle rule'}` : ''],
     ];
     return facts.filter(([, value]) => value);
   }
@@ -197,8 +213,10 @@ class BucketObject extends View {
         <header><h2>Details</h2></header>
         <div>${pairsOf(this.facts())}</div>
       </section>
+      ${general ? html`<object-lock .place=${this.place} .head=${this.head}></object-lock>` : nothing}
       ${this.pairs('Metadata', metadataOf(this.head ?? new Headers()), () => this.editMetadata())}
-      ${general ? this.pairs('Tags', this.tags, () => this.editTags()) : nothing}`;
+      ${general ? this.pairs('Tags', this.tags, () => this.editTags()) : nothing}
+      ${general ? html`<acl-panel .place=${this.place}></acl-panel>` : nothing}`;
   }
 
   /** @param {string} title @param {Pair[]} pairs @param {() => void} edit */

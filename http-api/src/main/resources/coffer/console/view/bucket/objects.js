@@ -2,7 +2,9 @@
 
 import {html, nothing} from 'lit';
 import {deleteObjects} from '../../api/buckets.js';
+import {mayHaveLocks} from '../../api/lock.js';
 import {deleteFolder, listFolder} from '../../api/objects.js';
+import {isDenied} from '../../api/optional.js';
 import {isDirectory} from '../../api/s3.js';
 import {uploads} from '../../api/upload.js';
 import {address} from '../../ui/address.js';
@@ -15,6 +17,9 @@ import {notify} from '../../ui/notify.js';
 import {searchField} from '../../ui/search.js';
 import '../../ui/table.js';
 import {emptyState, View} from '../../ui/view.js';
+import {openForm} from '../open-bucket.js';
+import {createFolder} from './create-folder.js';
+import {bypassField} from './retention.js';
 import {folderTrail} from './trail.js';
 
 /** @typedef {import('../../api/objects.js').Entry} Entry */
@@ -187,11 +192,13 @@ class BucketObjects extends View {
     const objects = chosenEntries.filter(({folder}) => !folder);
     const stop = new AbortController();
     let deleted = 0;
+    const lock = {bypass: false};
+    const lockable = this.versions && objects.length > 0 && (await mayHaveLocks(this.bucket).catch(() => true));
     const done = await openDialog({
       title: `Delete ${counted(chosenEntries.length, 'item')}`,
       action: 'Delete',
       danger: true,
-      content: () =>
+      content: (refresh) =>
         html`<ul class="plain">
             ${chosenEntries.slice(0, 8).map(({key}) => html`<li class="verbatim">${key}</li>`)}
             ${chosenEntries.length > 8 ? html`<li>and ${chosenEntries.length - 8} more</li>` : nothing}
@@ -203,11 +210,12 @@ class BucketObjects extends View {
                 ? 'This cannot be undone.'
                 : 'If versioning is enabled, they can be restored from their older versions.'}
           </p>
+          ${lockable ? bypassField(lock, refresh) : nothing}
           ${deleted > 0 ? html`<p role="status">${counted(deleted, 'object')} deleted …</p>` : nothing}`,
       submit: async (_, refresh) => {
         for (let i = 0; i < objects.length; i += 1000) {
           const some = objects.slice(i, i + 1000).map(({key, versionId}) => ({key, versionId}));
-          await deleteObjects(this.bucket, some, stop.signal);
+          await deleteObjects(this.bucket, some, stop.signal, lock.bypass);
         }
         for (const {key} of folders) {
           const progress = (/** @type {number} */ count) => {
@@ -221,6 +229,14 @@ class BucketObjects extends View {
     stop.abort();
     if (done) {
       notify(`${counted(chosenEntries.length, 'item')} deleted.`);
+      await this.reload();
+    }
+  }
+
+  async createFolder() {
+    if (await createFolder(this.bucket, this.prefix)) {
+      notify('Folder created.');
+      this.search = '';
       await this.reload();
     }
   }
@@ -252,6 +268,7 @@ class BucketObjects extends View {
       ${this.selected.size > 0
         ? html`<button @click=${this.delete}>Delete ${this.selected.size}</button>`
         : nothing}
+      <button @click=${this.createFolder}>${icon('plus')} Create folder</button>
       ${this.picker('Upload folder', 'folder', false)} ${this.picker('Upload files', 'upload', true)}
     </div>`;
   }
@@ -279,7 +296,10 @@ class BucketObjects extends View {
       @drop=${this.drop}
     >
       ${folderTrail(this.bucket, prefix)} ${this.toolbar()} ${this.problem()}
-      ${shown.length > 0
+      ${isDenied(this.error) && !this.versions
+        ? openForm('Open a folder', 'If your policies allow only a part of this bucket, enter its path.', `${this.bucket}/${prefix}`)
+        : nothing}
+      ${shown.length > 0 && !isDenied(this.error)
         ? html`<data-table
             label="Objects"
             .columns=${this.columns}

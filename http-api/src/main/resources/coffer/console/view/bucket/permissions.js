@@ -1,64 +1,16 @@
-/** Who may do what in a bucket: its policy, the public access block, and CORS. */
+/** Who may do what in a bucket: its policy, the public access block, ACLs, and CORS. */
 
 import {html, nothing} from 'lit';
 import {arnOf, isDirectory} from '../../api/s3.js';
 import {session} from '../../api/session.js';
-import {parseXml, text, xml} from '../../api/xml.js';
 import {POLICY} from '../../ui/config-panel.js';
 import {View} from '../../ui/view.js';
+import './acl.js';
 import './config.js';
 import {corsKind} from './cors.js';
+import {OWNERSHIP} from './ownership.js';
 import './policy-check.js';
-
-const BLOCKS = {
-  BlockPublicAcls: 'Block new public ACLs',
-  IgnorePublicAcls: 'Ignore existing public ACLs',
-  BlockPublicPolicy: 'Block new public bucket policies',
-  RestrictPublicBuckets: 'Restrict access if the bucket policy is public',
-};
-
-/** @type {import('./config.js').Kind} */
-const PUBLIC_ACCESS = {
-  title: 'Block public access',
-  query: 'publicAccessBlock',
-  about: 'Blocks anonymous access, even if a policy or an ACL allows it.',
-  read: (stored) => {
-    const root = stored ? parseXml(stored) : undefined;
-    return Object.fromEntries(Object.keys(BLOCKS).map((name) => [name, text(root, name) === 'true']));
-  },
-  write: (model) =>
-    xml(
-      'PublicAccessBlockConfiguration xmlns="http://s3.amazonaws.com/doc/2006-03-01/"',
-      Object.fromEntries(Object.keys(BLOCKS).map((name) => [name, model[name]])),
-    ),
-  summary: (model) => {
-    const on = Object.keys(BLOCKS).filter((name) => model[name]).length;
-    return on === Object.keys(BLOCKS).length
-      ? html`<p><span class="badge good">On</span> All public access is blocked.</p>`
-      : html`<p>
-          <span class="badge warning">${on === 0 ? 'Off' : 'Partly on'}</span> A policy or an ACL can make
-          objects public.
-        </p>`;
-  },
-  form: (model, refresh) =>
-    html`<fieldset>
-      <legend>Block public access</legend>
-      ${Object.entries(BLOCKS).map(
-        ([name, label]) =>
-          html`<label class="check">
-            <input
-              type="checkbox"
-              .checked=${model[name]}
-              @change=${() => {
-                model[name] = !model[name];
-                refresh();
-              }}
-            />
-            ${label}
-          </label>`,
-      )}
-    </fieldset>`,
-};
+import {PUBLIC_ACCESS} from './public-access.js';
 
 /** @param {string} bucket @returns {import('./config.js').Kind} */
 function policyKind(bucket) {
@@ -90,6 +42,10 @@ function policyKind(bucket) {
 }
 
 class BucketPermissions extends View {
+  reloadAcl() {
+    void (/** @type {import('../../ui/config-panel.js').ConfigPanel} */ (this.querySelector('acl-panel')).load());
+  }
+
   render() {
     const bucket = this.route.parts[1];
     return html`<bucket-config .bucket=${bucket} .kind=${policyKind(bucket)}></bucket-config>
@@ -97,7 +53,9 @@ class BucketPermissions extends View {
         ? html`<p class="notice">
             <span>Directory buckets are never public: requests without credentials are always refused.</span>
           </p>`
-        : html`<bucket-config .bucket=${bucket} .kind=${PUBLIC_ACCESS}></bucket-config>
+        : html`<bucket-config .bucket=${bucket} .kind=${PUBLIC_ACCESS} @saved=${this.reloadAcl}></bucket-config>
+            <bucket-config .bucket=${bucket} .kind=${OWNERSHIP} @saved=${this.reloadAcl}></bucket-config>
+            <acl-panel .place=${{bucket}}></acl-panel>
             <bucket-config .bucket=${bucket} .kind=${corsKind()}></bucket-config>`}`;
   }
 }

@@ -1,4 +1,4 @@
-/** The properties of a bucket: encryption, versioning, tags. */
+/** The properties of a bucket, such as encryption, versioning and tags. */
 
 import {html, nothing} from 'lit';
 import {arnOf, isDirectory, zoneOf} from '../../api/s3.js';
@@ -6,7 +6,11 @@ import {parseXml, text, xml} from '../../api/xml.js';
 import {View} from '../../ui/view.js';
 import './config.js';
 import {encryptionKind} from './encryption.js';
+import './inventory.js';
+import './lock.js';
+import {loggingKind} from './logging.js';
 import {TAGS} from './tags.js';
+import {websiteKind} from './website.js';
 
 /** @type {import('./config.js').Kind} */
 const VERSIONING = {
@@ -50,6 +54,10 @@ class BucketProperties extends View {
     return this.route.parts[1];
   }
 
+  reloadVersioning() {
+    void (/** @type {import('./config.js').BucketConfig} */ (this.querySelector('#versioning')).load());
+  }
+
   render() {
     const directory = isDirectory(this.bucket);
     return html`<section class="panel" aria-label="Overview">
@@ -68,8 +76,12 @@ class BucketProperties extends View {
       <bucket-config .bucket=${this.bucket} .kind=${encryptionKind(directory)}></bucket-config>
       ${directory
         ? nothing
-        : html`<bucket-config .bucket=${this.bucket} .kind=${VERSIONING}></bucket-config>
-            <bucket-tags .bucket=${this.bucket} .kind=${TAGS}></bucket-tags>`}`;
+        : html`<bucket-config id="versioning" .bucket=${this.bucket} .kind=${VERSIONING}></bucket-config>
+            <bucket-lock .bucket=${this.bucket} @saved=${this.reloadVersioning}></bucket-lock>
+            <bucket-tags .bucket=${this.bucket} .kind=${TAGS}></bucket-tags>
+            <bucket-config .bucket=${this.bucket} .kind=${loggingKind(this.bucket)}></bucket-config>
+            <bucket-inventory .bucket=${this.bucket}></bucket-inventory>
+            <bucket-config .bucket=${this.bucket} .kind=${websiteKind(this.bucket)}></bucket-config>`}`;
   }
 }
 customElements.define('bucket-properties', BucketProperties);

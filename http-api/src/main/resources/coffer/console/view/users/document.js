@@ -1,7 +1,10 @@
 /** The form for the text of a policy, with examples to begin with. */
 
 import {html, nothing} from 'lit';
+import {live} from 'lit/directives/live.js';
+import '../../ui/bucket-names.js';
 import {openDialog} from '../../ui/dialog.js';
+import {valueOf} from '../../ui/fields.js';
 
 /** @param {object[]} statements */
 function policy(...statements) {
@@ -30,6 +33,43 @@ const EXAMPLES = {
 };
 
 /**
+ * A word in the examples that must be replaced.
+ *
+ * @typedef {{word: string, before: string, label: string}} Placeholder `before` is the part of the ARN in front of it
+ */
+
+/** @type {Placeholder[]} */
+const PLACEHOLDERS = [
+  {word: 'BUCKET', before: ':s3:::', label: 'Bucket'},
+  {word: 'BUCKET--ZONE--x-s3', before: ':bucket/', label: 'Directory bucket'},
+  {word: 'KEY-ID', before: ':key/', label: 'Key ID'},
+];
+
+/** Capitals are in no name of a bucket and in no ID of a key. */
+const UNFILLED = /(?::s3:::|:bucket\/)(BUCKET)(?=["/*]|--)|:bucket\/[^"]*--(ZONE)--|:key\/(KEY-ID)/;
+
+/** Fails for a policy that would be accepted, but apply to nothing. @param {string} policy */
+function requireFilled(policy) {
+  const word = UNFILLED.exec(policy)?.slice(1).find(Boolean);
+  if (word) {
+    throw new Error(`The policy still has the placeholder ${word}. Replace it with the real name.`);
+  }
+}
+
+/**
+ * Puts a name in the place of another, so that what else was edited stays.
+ *
+ * @param {string} policy
+ * @param {Placeholder} placeholder
+ * @param {string} old empty for the placeholder, as is `name`
+ * @param {string} name
+ */
+function renamed(policy, {before, word}, old, name) {
+  const written = (/** @type {string} */ value) => before + JSON.stringify(value || word).slice(1, -1);
+  return ['"', '/*"'].reduce((result, end) => result.replaceAll(written(old) + end, () => written(name) + end), policy);
+}
+
+/**
  * Opens the form.
  *
  * @param {object} options
@@ -39,6 +79,26 @@ const EXAMPLES = {
  */
 export function editDocument({title, text, save}) {
   let shown = text ?? '';
+  /** @type {Placeholder | undefined} that of the chosen example */
+  let placeholder;
+  let filled = '';
+  /** @param {Placeholder} blank @param {() => void} refresh */
+  const blankField = (blank, refresh) =>
+    html`<label class="field">
+      <span>${blank.label}</span>
+      <input
+        spellcheck="false"
+        autocomplete="off"
+        list=${blank.word === 'KEY-ID' ? nothing : 'policy-buckets'}
+        .value=${filled}
+        @input=${(/** @type {globalThis.Event} */ event) => {
+          shown = renamed(shown, blank, filled.trim(), valueOf(event).trim());
+          filled = valueOf(event);
+          refresh();
+        }}
+      />
+      <bucket-names list="policy-buckets" ?directory=${blank.word.endsWith('--x-s3')}></bucket-names>
+    </label>`;
   return openDialog({
     title,
     action: text === undefined ? 'Create policy' : 'Save changes',
@@ -54,7 +114,11 @@ export function editDocument({title, text, save}) {
                 <span>Template</span>
                 <select
                   @change=${(/** @type {globalThis.Event} */ event) => {
-                    shown = EXAMPLES[/** @type {HTMLSelectElement} */ (event.target).value] ?? '';
+                    const example = EXAMPLES[valueOf(event)] ?? '';
+                    const next = PLACEHOLDERS.find(({before, word}) => example.includes(before + word));
+                    filled = next === placeholder ? filled : '';
+                    placeholder = next;
+                    shown = next ? renamed(example, next, '', filled.trim()) : example;
                     refresh();
                   }}
                 >
@@ -62,6 +126,7 @@ export function editDocument({title, text, save}) {
                   ${Object.keys(EXAMPLES).map((name) => html`<option>${name}</option>`)}
                 </select>
               </label>
+              ${placeholder ? blankField(placeholder, refresh) : nothing}
             </div>`
           : nothing}
         <textarea
@@ -70,10 +135,14 @@ export function editDocument({title, text, save}) {
           aria-label="Policy as JSON"
           required
           spellcheck="false"
-          .value=${shown}
+          .value=${live(shown)}
           @input=${(/** @type {globalThis.Event} */ event) =>
             (shown = /** @type {HTMLTextAreaElement} */ (event.target).value)}
         ></textarea>`,
-    submit: (data) => save(String(data.get('document')), String(data.get('name') ?? '')),
+    submit: (data) => {
+      const document = String(data.get('document'));
+      requireFilled(document);
+      return save(document, String(data.get('name') ?? ''));
+    },
   });
 }
