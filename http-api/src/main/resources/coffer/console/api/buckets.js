@@ -75,8 +75,9 @@ export async function deleteObjects(bucket, objects, signal, bypass = false) {
  * @param {string} bucket
  * @param {(deleted: number) => void} progress
  * @param {AbortSignal} signal
+ * @param {boolean} bypass whether to override retention in governance mode
  */
-export async function emptyBucket(bucket, progress, signal) {
+export async function emptyBucket(bucket, progress, signal, bypass) {
   const directory = isDirectory(bucket);
   /** @type {Record<string, string | undefined>} */
   let next = directory ? {'list-type': '2'} : {versions: ''};
@@ -90,7 +91,7 @@ export async function emptyBucket(bucket, progress, signal) {
       versionId: text(element, 'VersionId') || undefined,
     }));
     if (objects.length > 0) {
-      await deleteObjects(bucket, objects, signal);
+      await deleteObjects(bucket, objects, signal, bypass);
     }
     deleted += objects.length;
     progress(deleted);

@@ -2,7 +2,7 @@
 
 import {HIDDEN, ifAny} from './optional.js';
 import {ServiceError} from './request.js';
-import {NAMESPACE, putDocument, s3Xml} from './s3.js';
+import {isDirectory, NAMESPACE, putDocument, s3Xml} from './s3.js';
 import {parseXml, text, xml} from './xml.js';
 
 /** @typedef {import('./objects.js').Place} Place */
@@ -47,7 +47,7 @@ export function bucketLockXml({enabled, mode, period, unit}) {
 
 /** Whether a bucket has Object Lock, or the user may not know. @param {string} bucket */
 export async function mayHaveLocks(bucket) {
-  return (await ifAny(s3Xml({bucket, query: {'object-lock': ''}}))) !== undefined;
+  return !isDirectory(bucket) && (await ifAny(s3Xml({bucket, query: {'object-lock': ''}}))) !== undefined;
 }
 
 /**

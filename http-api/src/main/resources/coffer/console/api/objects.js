@@ -49,7 +49,8 @@ export async function listFolder(bucket, prefix, versions, from = {}) {
   const objects = Array.from(root.children)
     .filter((element) => names.includes(element.localName))
     .map(entryOf)
-    .filter(({key}) => key !== prefix || !key.endsWith('/'));
+    // The object that stands for the folder itself is listed only with its versions, so that they can be deleted.
+    .filter(({key}) => versions || key !== prefix || !key.endsWith('/'));
   return {entries: [...folders, ...objects], next: nextPage(root, versions)};
 }
 

@@ -3,6 +3,7 @@
 import {html} from 'lit';
 import {emptyBucket} from '../api/buckets.js';
 import {exposureOf} from '../api/exposure.js';
+import {mayHaveLocks} from '../api/lock.js';
 import {isDirectory, s3, zoneOf} from '../api/s3.js';
 import {address} from '../ui/address.js';
 import {openDialog} from '../ui/dialog.js';
@@ -12,6 +13,7 @@ import {counted} from '../ui/format.js';
 import '../ui/lost-zones.js';
 import {notify} from '../ui/notify.js';
 import {View} from '../ui/view.js';
+import {bypassField} from './bucket/retention.js';
 
 /** The pages by their names in the address; each module is loaded when it is first opened. */
 const PAGES = {
@@ -93,6 +95,8 @@ class BucketView extends View {
     const stop = new AbortController();
     let all = false;
     let deleted = 0;
+    const lock = {bypass: false};
+    const lockable = await mayHaveLocks(this.bucket).catch(() => false);
     const done = await openDialog({
       title: 'Delete bucket',
       action: 'Delete bucket',
@@ -115,6 +119,7 @@ class BucketView extends View {
                 <input name="typed" autocomplete="off" spellcheck="false" required />
               </label>`
             : ''}
+          ${all && lockable ? bypassField(lock, refresh) : ''}
           ${deleted > 0 ? html`<p role="status">${counted(deleted, 'object')} deleted …</p>` : ''}`,
       submit: async (data, refresh) => {
         if (all) {
@@ -125,7 +130,7 @@ class BucketView extends View {
             deleted = count;
             refresh();
           };
-          await emptyBucket(this.bucket, progress, stop.signal);
+          await emptyBucket(this.bucket, progress, stop.signal, lock.bypass);
         }
         await s3({bucket: this.bucket, method: 'DELETE'});
       },

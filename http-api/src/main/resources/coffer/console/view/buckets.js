@@ -47,7 +47,7 @@ class BucketsView extends View {
       },
       {label: 'Zone', style: 'wide', cell: ({name}) => zoneOf(name) || 'all'},
       {label: 'Objects', style: 'wide number', cell: ({name}) => this.usage(name, 'objects')},
-      {label: 'Size', style: 'number', cell: ({name}) => this.usage(name, 'bytes')},
+      {label: 'Size', style: 'wide number', cell: ({name}) => this.usage(name, 'bytes')},
       {label: 'Created', style: 'wide time', cell: ({created}) => dateTime(created)},
     ];
   }

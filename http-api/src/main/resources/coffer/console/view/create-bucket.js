@@ -82,7 +82,7 @@ export async function openCreateBucket() {
     submit: async (data) => {
       const retains = !directory && lock.enabled && lock.mode !== '';
       if (retains && lock.mode === 'COMPLIANCE') {
-        requireTyped(data, 'confirm');
+        requireTyped(data, 'lock');
       }
       if (!created) {
         await createBucket(name(), {zone: directory ? zone : undefined, lock: !directory && lock.enabled});
@@ -103,7 +103,7 @@ export async function openCreateBucket() {
 /** @param {import('../api/lock.js').BucketLock} lock @param {() => void} refresh */
 function retentionFields(lock, refresh) {
   return html`${defaultRetentionFields(lock, refresh)}
-  ${lock.mode === 'COMPLIANCE' ? html`${warningBox(complianceWarning(lock))} ${confirmationField('confirm')}` : ''}`;
+  ${lock.mode === 'COMPLIANCE' ? html`${warningBox(complianceWarning(lock))} ${confirmationField('lock')}` : ''}`;
 }
 
 /**

@@ -124,6 +124,7 @@ final class ConsoleIT {
       steps.createLockedBucket();
       steps.lockExistingBucket();
       steps.holdAndBypass();
+      steps.bypassInListAndForBucket();
       steps.commitToCompliance();
     }
   }
@@ -156,9 +157,11 @@ final class ConsoleIT {
       var general = new FolderSteps(browser, s3, "folders");
       general.createFolder();
       general.uploadBesideTheList();
+      general.deleteFolder();
       general.seeExpiry();
       var directory = new FolderSteps(browser, s3, DirectoryBuckets.create(s3, "folders"));
       directory.createFolder();
+      directory.deleteFolder();
       directory.seeExpiry();
     }
   }

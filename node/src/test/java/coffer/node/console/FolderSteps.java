@@ -68,6 +68,14 @@ final class FolderSteps {
     browser.click("Close");
   }
 
+  void deleteFolder() {
+    browser.link("All objects").click();
+    browser.field("Select día 1/").check();
+    browser.click("Delete 1");
+    panels.submit();
+    browser.see("This bucket is empty");
+  }
+
   /** The date that a rule gives, or nothing: never the header as it is. */
   void seeExpiry() {
     var rule =

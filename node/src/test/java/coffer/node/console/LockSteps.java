@@ -2,6 +2,7 @@ package coffer.node.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 import software.amazon.awssdk.services.s3.model.ObjectLockConfiguration;
 
 /** What a person does with Object Lock. */
@@ -60,7 +62,7 @@ final class LockSteps {
     panels.cancel();
     assertNull(s3.getBucketVersioning(request -> request.bucket(bucket)).status());
     browser.click("Save changes");
-    panels.confirm("confirm");
+    panels.confirm("lock");
     panels.see(LOCK, "Compliance mode, 1 year");
     panels.see("Versioning", "Enabled");
     assertEquals(1, configuration(bucket).rule().defaultRetention().years());
@@ -107,7 +109,27 @@ final class LockSteps {
     assertTrue(left.getFirst().isLatest());
   }
 
+  void bypassInListAndForBucket() {
+    browser.open("buckets/" + BUCKET + "?versions=1");
+    browser.field("Select all loaded rows").check();
+    browser.click("Delete 1");
+    choose(BYPASS);
+    panels.submit();
+    browser.see("This bucket is empty");
+
+    put("last.txt");
+    browser.click("Delete bucket");
+    choose("Empty the bucket first");
+    panels.dialog().locator("[name=typed]").fill(BUCKET);
+    panels.submitInVain("protected by object lock");
+    choose(BYPASS);
+    panels.submit();
+    browser.heading("Buckets").waitFor();
+    assertThrows(NoSuchBucketException.class, () -> configuration(BUCKET));
+  }
+
   void commitToCompliance() throws IOException {
+    s3.createBucket(request -> request.bucket(BUCKET).objectLockEnabledForBucket(true));
     var version = put("2026.txt");
     var later = LocalDateTime.now(ZoneId.systemDefault()).plusDays(10);
     browser.open("buckets/" + BUCKET + "?key=2026.txt");
@@ -115,16 +137,15 @@ final class LockSteps {
     browser.click("Edit retention");
     choose("Compliance");
     retainUntil(later);
-    choose(BYPASS);
     panels.inspect("retention");
-    panels.confirm("confirm");
+    panels.confirm("lock");
     panels.see(LOCK, "Compliance");
     assertRetained("COMPLIANCE", later, head("2026.txt", version));
 
     browser.click("Edit retention");
     browser.see("That can only be extended.");
     retainUntil(later.plusDays(1));
-    panels.confirm("confirm");
+    panels.confirm("lock");
     assertRetained("COMPLIANCE", later.plusDays(1), head("2026.txt", version));
   }
 

@@ -40,6 +40,7 @@ final class UsersSteps {
   /** What the check said is what happens: the console has no way around a policy. */
   void beThatUser() throws IOException {
     try (var s3 = browser.s3()) {
+      s3.createBucket(request -> request.bucket("forbidden"));
       s3.createBucket(request -> request.bucket(READABLE));
       s3.putObject(
           request -> request.bucket(READABLE).key("mail/a.txt").contentType("text/plain"),
@@ -51,6 +52,10 @@ final class UsersSteps {
     browser.see("Your policies do not let you list all buckets.");
     assertEquals(0, browser.page().getByRole(AriaRole.ALERT).count());
     new Panels(browser).inspect("open-bucket");
+    browser.field("Bucket, or bucket and folder").fill("forbidden");
+    browser.click("Open");
+    browser.see("If your policies allow only a part of this bucket");
+    browser.picture("open-folder");
     browser.field("Bucket, or bucket and folder").fill("s3://" + READABLE + "/mail");
     browser.click("Open");
     browser.link("a.txt").click();

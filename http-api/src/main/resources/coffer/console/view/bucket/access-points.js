@@ -70,7 +70,7 @@ class BucketAccessPoints extends View {
             hint: directory && model.name ? html`The full name will be ${verbatim(name())}` : 'Lower-case letters, digits and hyphens.',
           })}
           ${directory ? nothing : blockFields(block, refresh)}
-          <p class="faint">These settings cannot be changed later.</p>`,
+          <p class="faint">${directory ? 'The name' : 'The name and the block'} cannot be changed later.</p>`,
       submit: () =>
         accessPoint(name(), {
           method: 'PUT',

@@ -71,7 +71,7 @@ const OBJECT_LOCK = {
     const commits = after.mode === 'COMPLIANCE' && bucketLockXml(after) !== bucketLockXml(before);
     const action = enables ? 'Enable Object Lock' : 'Use compliance mode';
     return enables || commits
-      ? {title: action, action, text: `${enables ? PERMANENT : ''} ${commits ? complianceWarning(after) : ''}`, type: 'confirm'}
+      ? {title: action, action, text: `${enables ? PERMANENT : ''} ${commits ? complianceWarning(after) : ''}`, type: 'lock'}
       : undefined;
   },
 };

@@ -140,7 +140,7 @@ class BucketObjects extends View {
 
   /** @param {Entry} entry */
   name({key, folder, versionId, deleted, latest}) {
-    const name = key.slice(this.prefix.length);
+    const name = key.slice(this.prefix.length) || '(this folder)';
     if (folder) {
       return html`${icon('folder')}<a
           class="verbatim"

@@ -26,6 +26,7 @@ export function blockSummary(block) {
     ? html`<p><span class="badge good">On</span> All public access is blocked.</p>`
     : html`<p>
         <span class="badge warning">${on === 0 ? 'Off' : 'Partly on'}</span> A policy or an ACL can make objects public.
+        ${on > 0 ? `In force: ${Object.entries(BLOCKS).filter(([name]) => block[name]).map(([, label]) => label).join('; ')}.` : ''}
       </p>`;
 }
 

@@ -59,12 +59,12 @@ export function editRetention(place, {retention, retained}) {
       ${needsBypass() ? bypassField(model, refresh) : nothing}
       ${model.mode === 'COMPLIANCE'
         ? html`${warningBox(`This cannot be undone. Nobody will be able to delete this version, or its bucket, before ${dateTime(until()) || 'that time'}.`)}
-          ${confirmationField('confirm')}`
+          ${confirmationField('lock')}`
         : nothing}`;
     },
     submit: async (data) => {
       if (model.mode === 'COMPLIANCE') {
-        requireTyped(data, 'confirm');
+        requireTyped(data, 'lock');
       }
       if (current && needsBypass() && !model.bypass) {
         throw new Error('To shorten, remove or change a retention in governance mode, you must bypass it.');
