@@ -50,6 +50,7 @@ public enum Failure {
       "The list of parts was not in ascending order. Parts must be ordered by part number."),
   PART_TOO_SMALL("EntityTooSmall", "Your proposed upload is smaller than the minimum allowed size"),
   OBJECT_TOO_LARGE("EntityTooLarge", "Your proposed upload exceeds the maximum allowed size"),
+  QUOTA_EXCEEDED("QuotaExceeded", "The request would exceed a quota."),
   TOO_MANY_PARTS(
       "TooManyParts",
       "You have attempted to add more parts than the maximum of 10000 that are allowed for this"

@@ -122,6 +122,7 @@ public enum S3Error {
       404, "Object Lock configuration does not exist for this bucket"),
   OwnershipControlsNotFoundError(404, "The bucket ownership controls were not found"),
   PreconditionFailed(412, Failure.CONDITION_FAILED.message()),
+  QuotaExceeded(403, Failure.QUOTA_EXCEEDED.message()),
   ReplicationConfigurationNotFoundError(404, "The replication configuration was not found"),
   RequestHeaderSectionTooLarge(
       400, "Your request header section exceeds the maximum allowed size."),

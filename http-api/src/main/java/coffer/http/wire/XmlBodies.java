@@ -74,6 +74,11 @@ public final class XmlBodies {
   public static final XmlSchema ABAC =
       element("AbacStatus", text("Status", oneOf("Enabled", "Disabled")));
 
+  /** PutBucketQuota, which is Coffer's own. */
+  public static final XmlSchema QUOTA =
+      element(
+          "QuotaConfiguration", text("Bytes", LONG).optional(), text("Objects", LONG).optional());
+
   /** PutBucketVersioning. */
   public static final XmlSchema VERSIONING =
       element(

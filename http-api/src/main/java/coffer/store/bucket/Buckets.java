@@ -2,6 +2,7 @@ package coffer.store.bucket;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -43,4 +44,9 @@ public interface Buckets {
    * @param limit maximum number of buckets, 1 to 10,000
    */
   CompletionStage<List<Bucket>> list(BucketKind kind, String account, String after, int limit);
+
+  /** What counts against the bucket's quota, with all acknowledged writes; empty if not known. */
+  default CompletionStage<Optional<QuotaUse>> use(Bucket bucket) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
 }

@@ -14,6 +14,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import coffer.store.bucket.Buckets;
+import coffer.store.bucket.QuotaUse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -163,6 +164,11 @@ public final class ShardedBuckets implements Buckets {
   public CompletionStage<List<Bucket>> list(
       BucketKind kind, String account, String after, int limit) {
     return index.listBuckets(kind, account, after, limit);
+  }
+
+  @Override
+  public CompletionStage<Optional<QuotaUse>> use(Bucket bucket) {
+    return index.quotas().use(bucket);
   }
 
   /** Completes once no actor can still serve the previous configuration. */

@@ -64,6 +64,7 @@ public final class CofferCommand {
           "quarantine",
           "pace",
           "account",
+          "quota",
           "audit",
           "doctor",
           "root-credentials",
@@ -132,6 +133,7 @@ public final class CofferCommand {
       case "quarantine" -> Optional.of(new QuarantineCommand());
       case "pace" -> Optional.of(new PaceCommand());
       case "account" -> Optional.of(new AccountCommand());
+      case "quota" -> Optional.of(new QuotaCommand());
       case "audit" -> Optional.of(new AuditCommand());
       case "doctor" -> Optional.of(new DoctorCommand());
       case "root-credentials" -> Optional.of(new RootCredentialsCommand());

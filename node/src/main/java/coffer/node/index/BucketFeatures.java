@@ -3,6 +3,7 @@ package coffer.node.index;
 import coffer.store.bucket.BlockedEncryption;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketAbac;
+import coffer.store.bucket.Quota;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -20,6 +21,9 @@ final class BucketFeatures {
     if (begins(BucketAbac::isEnabled, present, changed)
         || begins(BlockedEncryption::blocksCustomerKeys, present, changed)) {
       return Optional.of(FeatureCheck.BUCKET_GUARDS);
+    }
+    if (begins(Quota::isSet, present, changed)) {
+      return Optional.of(FeatureCheck.QUOTAS);
     }
     return begins(BucketFeatures::hasDocuments, present, changed)
         ? Optional.of(FeatureCheck.BUCKET_DOCUMENTS)

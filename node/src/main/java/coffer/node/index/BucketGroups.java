@@ -1,12 +1,17 @@
 package coffer.node.index;
 
+import coffer.node.index.call.IndexCalls;
+import coffer.node.index.group.IndexGroup;
+import coffer.node.index.quota.Quotas;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The mapping of buckets to Raft groups: directory buckets belong to their zone's group, all others
@@ -64,6 +69,20 @@ final class BucketGroups {
       case GENERAL_PURPOSE -> List.of(REGION);
       case DIRECTORY -> zones().stream().map(BucketGroups::ofZone).toList();
     };
+  }
+
+  /**
+   * The quotas over all these groups.
+   *
+   * @param own this node's replicas
+   */
+  Quotas quotas(IndexCalls calls, Map<String, IndexGroup> own) {
+    return new Quotas(
+        calls,
+        own.entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, group -> group.getValue().quotas())),
+        bucket -> of(bucket.name()).orElseThrow(() -> new StoreException(Failure.NO_SUCH_BUCKET)),
+        () -> of(BucketKind.DIRECTORY));
   }
 
   private TreeSet<String> zones() {

@@ -45,6 +45,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Records of accounts, without which a node serves one that is suspended. */
   public static final String ACCOUNTS = "accounts";
 
+  /** Buckets with a quota, which leaders of earlier releases would not enforce. */
+  static final String QUOTAS = "quotas";
+
   /** Answered with the node's level, in one byte. */
   private static final String LEVEL = "level";
 
@@ -53,6 +56,7 @@ public final class FeatureCheck implements PeerHandler {
           BUCKET_DOCUMENTS, FeatureLevel.DOCUMENTS,
           ACCESS_POINTS, FeatureLevel.DOCUMENTS,
           BLOB_FILES, FeatureLevel.DOCUMENTS,
+          QUOTAS, FeatureLevel.PARTITIONS,
           ACCOUNTS, FeatureLevel.PARTITIONS,
           IMPORTED_KEYS, FeatureLevel.PARTITIONS,
           ROOT_CREDENTIALS, FeatureLevel.PARTITIONS,

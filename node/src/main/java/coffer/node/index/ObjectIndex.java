@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.node.index.quota.Quotas;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
@@ -133,6 +134,9 @@ public interface ObjectIndex {
   /** As {@code Objects.setAcl}. */
   CompletionStage<Optional<ObjectInfo>> setAcl(
       Bucket bucket, String key, Optional<String> versionId, Acl acl);
+
+  /** The quotas that writes are checked against, and their use. */
+  Quotas quotas();
 
   CompletionStage<Void> rename(Objects.Rename rename);
 

@@ -5,6 +5,7 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.group.IndexGroup;
+import coffer.node.index.quota.Quotas;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
@@ -44,6 +45,7 @@ final class ReplicatedIndex implements ObjectIndex {
   private final IndexCalls calls;
   private final Map<String, IndexGroup> own;
   private final BucketGroups groups;
+  private final Quotas quotas;
   private final Function<String, CompletionStage<Void>> features;
   private final ExpiryListeners expiries = new ExpiryListeners();
 
@@ -60,6 +62,12 @@ final class ReplicatedIndex implements ObjectIndex {
     this.calls = calls;
     this.own = Map.copyOf(own);
     this.groups = groups;
+    this.quotas = groups.quotas(calls, own);
+  }
+
+  @Override
+  public Quotas quotas() {
+    return quotas;
   }
 
   /**

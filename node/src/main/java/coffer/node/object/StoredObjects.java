@@ -28,15 +28,17 @@ import java.util.function.Consumer;
 public final class StoredObjects implements Objects {
   private final ObjectIndex index;
   private final StoredStreams streams;
+  private final EarlyQuotaCheck room;
 
   public StoredObjects(ObjectIndex index, StoredStreams streams) {
     this.index = index;
     this.streams = streams;
+    this.room = new EarlyQuotaCheck(index);
   }
 
   @Override
   public CompletionStage<ObjectInfo> put(Put put) {
-    return stored(put)
+    return room.put(put.bucket(), put.key(), put.body(), () -> stored(put))
         .thenCompose(
             extent -> {
               var record = record(put, extent);
@@ -54,7 +56,7 @@ public final class StoredObjects implements Objects {
         .thenCompose(
             found -> {
               found.ifPresent(present -> checkAppend(present, put, offset));
-              return stored(put);
+              return room.append(put.bucket(), put.body(), () -> stored(put));
             })
         .thenCompose(
             extent ->

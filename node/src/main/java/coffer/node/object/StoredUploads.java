@@ -25,10 +25,12 @@ import java.util.concurrent.CompletionStage;
 public final class StoredUploads implements Uploads {
   private final ObjectIndex index;
   private final StoredStreams streams;
+  private final EarlyQuotaCheck room;
 
   public StoredUploads(ObjectIndex index, StoredStreams streams) {
     this.index = index;
     this.streams = streams;
+    this.room = new EarlyQuotaCheck(index);
   }
 
   @Override
@@ -78,9 +80,13 @@ public final class StoredUploads implements Uploads {
             found -> {
               var under =
                   found.orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD)).sealedKey();
-              return streams
-                  .writer()
-                  .write(bucket, number, under, upload.etagRule(), body, requester);
+              var writer = streams.writer();
+              return room.part(
+                  bucket,
+                  upload,
+                  number,
+                  body,
+                  () -> writer.write(bucket, number, under, upload.etagRule(), body, requester));
             })
         .thenCompose(
             extent -> {

@@ -22,6 +22,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.mirror.Mirrors;
+import coffer.node.index.quota.QuotaMetrics;
 import coffer.node.object.StoredObjects;
 import coffer.node.object.StoredStreams;
 import coffer.node.object.StoredUploads;
@@ -131,6 +132,8 @@ final class ClientServices {
     var metrics = services.metrics();
     var kms = services.kms();
     BucketMetrics.register(metrics, index.usages(), settings.zone(), settings.metricsBuckets());
+    var quotas = index.index().quotas();
+    QuotaMetrics.register(metrics, quotas::states, quotas::refusals, settings.metricsBuckets());
     var opened = new OpenedKeys();
     NodeMetrics.register(metrics, opened);
     var kmsActor =
@@ -175,7 +178,9 @@ final class ClientServices {
                     !folder.hasStrictDefaults()),
                 new AccessPoints(index.keyRing(), index::requireAccessPoints),
                 fileSystems()));
-    keys.addTo(housekeeping(keys.accounts()::ids, quarantine, metrics));
+    var housekeeping = housekeeping(keys.accounts()::ids, quarantine, metrics);
+    NodeQuotas.start(index, keys.accounts(), housekeeping);
+    keys.addTo(housekeeping);
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);
     deliveries.inventory(keys.accounts()::ids);
     // Other nodes of the cluster may have S3, and this one their objects.

@@ -8,6 +8,7 @@ import coffer.node.index.row.BucketCodec;
 import coffer.store.bucket.BlockedEncryption;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketAbac;
+import coffer.store.bucket.Quota;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,15 @@ final class BucketFeaturesTest {
   void nobodyIsAskedWhileAGuardStaysOrEnds() {
     assertEquals(Optional.empty(), BucketFeatures.added(Optional.of(BOTH), BOTH));
     assertEquals(Optional.empty(), BucketFeatures.added(Optional.of(BOTH), DISABLED));
+  }
+
+  @Test
+  void quotaIsAskedForOnlyWhenItBegins() {
+    var limited = new Quota(Optional.of(5L), Optional.empty()).in(DISABLED);
+    var raised = new Quota(Optional.of(6L), Optional.of(1L)).in(limited);
+    assertEquals(
+        Optional.of(FeatureCheck.QUOTAS), BucketFeatures.added(Optional.of(DISABLED), limited));
+    assertEquals(Optional.empty(), BucketFeatures.added(Optional.of(limited), raised));
   }
 
   @Test

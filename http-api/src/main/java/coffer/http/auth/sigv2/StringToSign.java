@@ -65,6 +65,7 @@ final class StringToSign {
           "ownershipControls",
           "policyStatus",
           "publicAccessBlock",
+          "quota",
           "renameObject",
           "retention",
           "select",

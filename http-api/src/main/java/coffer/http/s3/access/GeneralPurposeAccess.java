@@ -27,6 +27,9 @@ final class GeneralPurposeAccess {
 
   private static final Set<String> ACL_ACTIONS = Set.of("s3:GetBucketAcl", "s3:PutBucketAcl");
 
+  /** The caller's own policies must allow it, or whoever writes the bucket policy could too. */
+  private static final String SETS_QUOTA = "s3:PutBucketQuota";
+
   private static final String EXISTING_TAG = "s3:existingobjecttag/";
 
   /**
@@ -129,7 +132,12 @@ final class GeneralPurposeAccess {
       return Optional.empty();
     }
     var acl = acl(call, bucket, Action.of(action, ""));
-    return decide(call, bucket, new Question(action, "", given, acl));
+    var refusal = decide(call, bucket, new Question(action, "", given, acl));
+    if (refusal.isPresent() || !action.equals(SETS_QUOTA)) {
+      return refusal;
+    }
+    var resource = PolicyResource.of(bucket, bucket.tags(), Optional.empty());
+    return points.ownRefusal(call, action, bucket.arn(), resource, given);
   }
 
   /**

@@ -26,7 +26,7 @@ public final class S3ExpressTable {
       GetEncryptionConfiguration GetInventoryConfiguration GetLifecycleConfiguration
       GetMetricsConfiguration ListTagsForResource PutBucketPolicy PutEncryptionConfiguration
       PutInventoryConfiguration PutLifecycleConfiguration PutMetricsConfiguration TagResource
-      UntagResource
+      UntagResource GetBucketQuota PutBucketQuota
       """;
 
   private static final String OF_ACCESS_POINTS =

@@ -25,6 +25,7 @@ import coffer.http.s3.operation.bucketconfig.OwnershipControlsKind;
 import coffer.http.s3.operation.bucketconfig.PolicyKind;
 import coffer.http.s3.operation.bucketconfig.PublicAccessBlockKind;
 import coffer.http.s3.operation.bucketconfig.PutConfiguration;
+import coffer.http.s3.operation.bucketconfig.QuotaKind;
 import coffer.http.s3.operation.bucketconfig.RequestPaymentKind;
 import coffer.http.s3.operation.bucketconfig.TaggingKind;
 import coffer.http.s3.operation.bucketconfig.VersioningKind;
@@ -51,6 +52,7 @@ final class ConfigurationOperations {
     var table = new ConfigurationOperations(routes, of);
     table.configurations();
     table.inventory();
+    table.quota();
     table.absentConfigurations();
   }
 
@@ -182,6 +184,19 @@ final class ConfigurationOperations {
         "GET ?location",
         "GetBucketLocation",
         new GetBucketLocation(environment.access()));
+  }
+
+  private void quota() {
+    var all = new RouteSection(routes, BUCKET, Kinds.ALL, MANAGEMENT);
+    var quota = new QuotaKind();
+    all.addWithAction(
+        "GetBucketQuota",
+        "GET ?quota",
+        "GetBucketQuota",
+        action -> quota.getWithUse(environment.buckets(), environment.access(), action));
+    all.addWithAction("PutBucketQuota", "PUT ?quota", "PutBucketQuota", put(quota));
+    all.addWithAction(
+        "DeleteBucketQuota", "DELETE ?quota", "PutBucketQuota", delete(quota::without));
   }
 
   private void inventory() {

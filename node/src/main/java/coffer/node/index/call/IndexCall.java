@@ -40,6 +40,8 @@ public sealed interface IndexCall {
         case Find find -> true;
         case FindUpload find -> true;
         case Barrier barrier -> true;
+        case CheckRoom check -> true;
+        case CountUse count -> count.bucket().isPresent();
         case ListBuckets list -> false;
         case ListObjects list -> false;
         case ListVersions list -> false;
@@ -210,6 +212,16 @@ public sealed interface IndexCall {
    * @param from the earliest date of interest; ignored by earlier versions
    */
   record OldestGarbage(int limit, Optional<Instant> from) implements Read {}
+
+  /**
+   * Asks what counts against quotas. Earlier versions refuse it.
+   *
+   * @param bucket empty for the sums of all accounts in the called group
+   */
+  record CountUse(Optional<Bucket> bucket) implements Read {}
+
+  /** Fails if that many more bytes would exceed a quota now. Earlier versions refuse it. */
+  record CheckRoom(Bucket bucket, long bytes) implements Read {}
 
   /**
    * Confirms leadership and returns the read index.

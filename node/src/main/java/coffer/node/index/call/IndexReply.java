@@ -6,6 +6,7 @@ import coffer.node.index.record.UploadRecord;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.QuotaUse;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
@@ -45,6 +46,11 @@ public sealed interface IndexReply {
   record Parts(List<Uploads.Part> parts) implements IndexReply {}
 
   record UploadListing(Uploads.Listing listing) implements IndexReply {}
+
+  /**
+   * @param uses by the name of the bucket, or by account; empty while they are being counted
+   */
+  record Uses(Optional<Map<String, QuotaUse>> uses) implements IndexReply {}
 
   record GarbageRuns(List<Garbage> runs) implements IndexReply {}
 

@@ -6,6 +6,7 @@ import coffer.node.index.row.BucketCount.BucketId;
 import coffer.node.index.row.CountedObject;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.QuotaUse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -36,6 +37,8 @@ public final class BucketCounters {
   private static final byte[] BEFORE_ALL = {};
 
   private final StoredCounts stored;
+  private final UploadCounters uploads;
+  private final BucketOwners owners = new BucketOwners();
   private final WriteOptions write;
   private final Map<BucketId, BucketCount> counts = new ConcurrentHashMap<>();
   private final Map<String, BucketId> names = new ConcurrentHashMap<>();
@@ -53,6 +56,7 @@ public final class BucketCounters {
 
   BucketCounters(RowGuard guard, WriteOptions write) {
     stored = new StoredCounts(guard, write);
+    uploads = new UploadCounters(guard, write);
     this.write = write;
   }
 
@@ -75,14 +79,32 @@ public final class BucketCounters {
     return complete() ? Optional.of(!names.isEmpty()) : Optional.empty();
   }
 
+  /** Whether objects and unfinished uploads are counted, so that {@link #use} is right. */
+  public boolean knowsUse() {
+    return complete() && uploads.complete();
+  }
+
+  /** What counts against the quota of a bucket. */
+  public QuotaUse use(BucketId bucket) {
+    var count = counts.getOrDefault(bucket, BucketCount.NONE);
+    return new QuotaUse(count.bytes(), count.objects()).plus(uploads.of(bucket));
+  }
+
+  /** The accounts and quotas of the buckets. */
+  public BucketOwners owners() {
+    return owners;
+  }
+
+  UploadCounters uploads() {
+    return uploads;
+  }
+
   /** Reads the names of the buckets, and the counts as far as they are valid. */
   void load(RocksDB rocks, LogPosition applied) {
     replace();
+    uploads.load(rocks);
     try {
-      StoredCounts.forEach(
-          rocks,
-          RowKeys.kind(RowKeys.BUCKET),
-          (key, row) -> names.put(name(key), BucketId.ofBucket(row)));
+      StoredCounts.forEach(rocks, RowKeys.kind(RowKeys.BUCKET), this::bucketStored);
       last = stored.load(rocks, applied, counts).orElse(null);
     } catch (RocksDBException damaged) {
       LOG.warn("the objects of buckets cannot be counted: {}", damaged.getMessage());
@@ -187,9 +209,22 @@ public final class BucketCounters {
           .forEach(
               (key, row) ->
                   row.ifPresentOrElse(
-                      bucket -> names.put(name(key), BucketId.ofBucket(bucket)),
-                      () -> names.remove(name(key))));
+                      bucket -> bucketStored(key, bucket), () -> bucketDeleted(key)));
     }
+  }
+
+  /** One entry may have deleted a bucket and created another of its name. */
+  private void bucketStored(byte[] key, byte[] row) {
+    var id = BucketId.ofBucket(row);
+    var before = names.put(name(key), id);
+    if (before != null && !before.equals(id)) {
+      owners.remove(before);
+    }
+    owners.put(name(key), row);
+  }
+
+  private void bucketDeleted(byte[] key) {
+    Optional.ofNullable(names.remove(name(key))).ifPresent(owners::remove);
   }
 
   private void keep(Map<BucketId, BucketCount> changed) {
@@ -257,6 +292,7 @@ public final class BucketCounters {
   void replace() {
     counts.clear();
     names.clear();
+    owners.clear();
     entries.incrementAndGet();
     unreadable = false;
     last = BEFORE_ALL;

@@ -44,6 +44,7 @@ final class EntryWriter {
       }
       batch.put(RowKeys.meta(), guard.toDisk(RowKeys.meta(), PositionCodec.encode(at)));
       var counts = counters.change(rocks, batch, changes, at);
+      var uploads = counters.uploads().change(rocks, batch, changes);
       var listed = list.change(rocks, batch, changes, at);
       boolean ofBucket = changes.touches(RowKeys.BUCKET);
       if (ofBucket) {
@@ -54,6 +55,7 @@ final class EntryWriter {
         buckets.changed(rocks.getLatestSequenceNumber());
       }
       counters.written(counts, changes);
+      uploads.run();
       listed.run();
     }
   }

@@ -145,7 +145,8 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   /** As {@link #bindNext}: counts the next objects that an older release wrote. */
   public boolean countNext() {
     return writes.maintain(
-        "cannot count the objects of buckets", rocks -> counters.countNext(rocks, applied));
+        "cannot count the objects of buckets",
+        rocks -> counters.uploads().countNext(rocks) || counters.countNext(rocks, applied));
   }
 
   /**

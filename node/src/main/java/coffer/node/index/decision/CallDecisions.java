@@ -124,6 +124,8 @@ public final class CallDecisions {
       case IndexCall.OldestGarbage(var limit, var from) ->
           new IndexReply.GarbageRuns(
               GarbageDecisions.oldest(view, from.orElse(Instant.EPOCH), limit));
+      case IndexCall.CountUse _, IndexCall.CheckRoom _ ->
+          throw new IllegalArgumentException("the leader's counters answer this, not rows");
       case IndexCall.Barrier barrier -> new IndexReply.Applied(PositionCodec.of(view).index());
     };
   }

@@ -21,7 +21,7 @@ public final class RestoreDecision {
   private RestoreDecision() {}
 
   static Decision<Void> restore(IndexView view, byte[] encoded) {
-    if (encoded.length > 0 && encoded[0] == RestoredObjects.VERSION) {
+    if (isOfObjects(encoded)) {
       return ObjectRestoreDecision.restore(view, RestoredObjects.decode(encoded));
     }
     var changes = new RowChanges();
@@ -35,6 +35,11 @@ public final class RestoreDecision {
               }
             });
     return BucketDecisions.done(changes);
+  }
+
+  /** Whether a call restores objects into a bucket that is in use, and not a whole store. */
+  public static boolean isOfObjects(byte[] encoded) {
+    return encoded.length > 0 && encoded[0] == RestoredObjects.VERSION;
   }
 
   /** A delete marker that follows a version at once, the same for each call. */

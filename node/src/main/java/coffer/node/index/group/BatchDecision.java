@@ -5,6 +5,7 @@ import coffer.node.index.call.IndexCodec;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.decision.Decision;
 import coffer.node.index.log.ReplicatedLog;
+import coffer.node.index.quota.WriteLimits;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.store.Failure;
@@ -39,11 +40,20 @@ final class BatchDecision {
    * A waiting request; its answer is completed exactly once.
    *
    * @param id empty when the call is never retried
+   * @param limited whether quotas apply to it
    */
   record Request(
       Optional<CallId> id,
       Function<IndexView, Decision<IndexReply>> decide,
-      CompletableFuture<IndexReply> answer) {}
+      CompletableFuture<IndexReply> answer,
+      boolean limited) {
+    Request(
+        Optional<CallId> id,
+        Function<IndexView, Decision<IndexReply>> decide,
+        CompletableFuture<IndexReply> answer) {
+      this(id, decide, answer, true);
+    }
+  }
 
   /** The result of a request, delivered once its batch is durable. */
   sealed interface Outcome {
@@ -64,10 +74,12 @@ final class BatchDecision {
   private final BatchOverlay pending = new BatchOverlay();
   private final IndexView view;
   private final RecentCalls recent;
+  private final WriteLimits limits;
   private final Batch batch = new Batch(new RowChanges(), new ArrayList<>(), new LinkedHashMap<>());
   private long bytes;
 
-  private BatchDecision(IndexView applied, RecentCalls recent) {
+  private BatchDecision(IndexView applied, RecentCalls recent, WriteLimits limits) {
+    this.limits = limits;
     this.view = pending.over(applied);
     this.recent = recent;
   }
@@ -78,8 +90,12 @@ final class BatchDecision {
    * @param row the key of the row for the calls, used if there are any
    */
   static Batch decide(
-      IndexView applied, ArrayDeque<Request> waiting, RecentCalls recent, byte[] row) {
-    var decision = new BatchDecision(applied, recent);
+      IndexView applied,
+      ArrayDeque<Request> waiting,
+      RecentCalls recent,
+      WriteLimits limits,
+      byte[] row) {
+    var decision = new BatchDecision(applied, recent, limits);
     while (!waiting.isEmpty()
         && decision.batch.outcomes().size() < REQUESTS
         && decision.bytes < BYTES
@@ -131,6 +147,9 @@ final class BatchDecision {
     }
     if (bytes + added > room) {
       return false;
+    }
+    if (request.limited()) {
+      limits.admit(view, changes);
     }
     bytes += added;
     pending.add(changes);

@@ -10,11 +10,13 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.PartialRead;
 import coffer.node.index.decision.CallDecisions;
 import coffer.node.index.decision.Decision;
+import coffer.node.index.decision.RestoreDecision;
 import coffer.node.index.group.BatchDecision.Request;
 import coffer.node.index.group.IndexGroupActor.Arrived;
 import coffer.node.index.group.IndexGroupActor.Command;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.VoterTerm;
+import coffer.node.index.quota.GroupQuotas;
 import coffer.node.index.row.IndexView;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -49,6 +51,7 @@ public final class IndexGroup implements GroupReplica {
   private static final AtomicLong NUMBERS = new AtomicLong();
 
   private final IndexRows rows;
+  private final GroupQuotas quotas;
   private final ReplicatedLog log;
   private final InstantSource clock;
   private final Supplier<Optional<Instant>> trusted;
@@ -76,6 +79,7 @@ public final class IndexGroup implements GroupReplica {
       BooleanSupplier room,
       boolean alone) {
     this.rows = rows;
+    this.quotas = new GroupQuotas(rows.counters());
     this.log = log;
     this.clock = clock;
     this.trusted = trusted;
@@ -87,7 +91,7 @@ public final class IndexGroup implements GroupReplica {
     actor =
         system.systemActorOf(
             IndexGroupActor.create(
-                new IndexGroupActor.Parts(rows, log, arrivals, clock, alone, answers)),
+                new IndexGroupActor.Parts(rows, quotas, log, arrivals, clock, alone, answers)),
             "index-" + name + "-" + NUMBERS.incrementAndGet(),
             Props.empty().withDispatcherFromConfig(DISPATCHER));
   }
@@ -95,6 +99,11 @@ public final class IndexGroup implements GroupReplica {
   /** Whether the log accepts writes; see {@link ReplicatedLog#writable}. */
   public boolean writable() {
     return log.writable();
+  }
+
+  /** The quotas of this replica's buckets. */
+  public GroupQuotas quotas() {
+    return quotas;
   }
 
   /** This replica's log. */
@@ -148,7 +157,7 @@ public final class IndexGroup implements GroupReplica {
     }
     var answer = new CompletableFuture<IndexReply>();
     var counted = answer.whenComplete((reply, failure) -> writing.decrementAndGet());
-    var request = new Request(id, view -> decide(view, call), answer);
+    var request = new Request(id, view -> decide(view, call), answer, !restoresStore(call));
     if (arrivals.add(request)) {
       actor.tell(new Arrived());
     }
@@ -157,6 +166,11 @@ public final class IndexGroup implements GroupReplica {
       answer.completeExceptionally(notLeading());
     }
     return counted;
+  }
+
+  /** A store is restored as it was, also where a bucket held more than its quota. */
+  private static boolean restoresStore(IndexCall.Write call) {
+    return call instanceof IndexCall.Restore(var saved) && !RestoreDecision.isOfObjects(saved);
   }
 
   private Decision<IndexReply> decide(IndexView view, IndexCall.Write call) {
@@ -181,8 +195,11 @@ public final class IndexGroup implements GroupReplica {
     return counted(
         () ->
             passed(barrier(call))
-                .thenCompose(
-                    passed -> readNowOrSoon(call, view -> CallDecisions.read(view, call))));
+                .thenCompose(passed -> readNowOrSoon(call, view -> answer(view, call))));
+  }
+
+  private IndexReply answer(IndexView view, IndexCall.Read call) {
+    return GroupQuotas.answers(call) ? quotas.answer(call) : CallDecisions.read(view, call);
   }
 
   private CompletionStage<Void> barrier(IndexCall.Read call) {
@@ -198,7 +215,7 @@ public final class IndexGroup implements GroupReplica {
 
   @Override
   public CompletionStage<Optional<IndexReply>> readFollowing(IndexCall.Read call, long position) {
-    if (!follows() || rows.applied().index() < position) {
+    if (!follows() || GroupQuotas.answers(call) || rows.applied().index() < position) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     return counted(() -> readNowOrSoon(call, view -> CallDecisions.readIfAt(view, call, position)))

@@ -10,6 +10,7 @@ import coffer.node.index.group.BatchDecision.Batch;
 import coffer.node.index.group.BatchDecision.Outcome;
 import coffer.node.index.group.BatchDecision.Request;
 import coffer.node.index.log.ReplicatedLog;
+import coffer.node.index.quota.GroupQuotas;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
@@ -73,6 +74,7 @@ final class IndexGroupActor {
    */
   record Parts(
       IndexRows rows,
+      GroupQuotas quotas,
       ReplicatedLog log,
       WriteQueue arrivals,
       InstantSource clock,
@@ -205,7 +207,7 @@ final class IndexGroupActor {
       recent.load(applied, term);
     }
     var row = RowKeys.calls(parts.clock().instant(), CallId.random(random).bytes());
-    return BatchDecision.decide(applied, waiting, recent, row);
+    return BatchDecision.decide(applied, waiting, recent, parts.quotas().nextBatch(), row);
   }
 
   private void onAcknowledged(Batch batch, Optional<Throwable> failure) {

@@ -1,5 +1,6 @@
 package coffer.node.index.row;
 
+import coffer.store.bucket.Bucket;
 import java.nio.ByteBuffer;
 
 /**
@@ -30,6 +31,11 @@ public record BucketCount(long objects, long bytes) {
     public static BucketId ofBucket(byte[] stored) {
       int from = RowBinding.headBytes(stored) + 1;
       return stored.length < from + RowKeys.ID_BYTES ? new BucketId(0, 0) : at(stored, from);
+    }
+
+    /** The id of a bucket. */
+    public static BucketId of(Bucket bucket) {
+      return at(RowWriter.parseId(bucket.id()), 0);
     }
 
     private static BucketId at(byte[] bytes, int from) {

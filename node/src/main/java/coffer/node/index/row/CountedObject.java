@@ -51,6 +51,12 @@ public final class CountedObject {
     return number(value, at, length).orElse(0);
   }
 
+  /** Whether the row is a delete marker; the value is as for {@link #bytes}. */
+  public static boolean isMarker(byte kind, byte[] value) {
+    int at = RowBinding.headBytes(value) + 1;
+    return kind == RowKeys.VERSION && at < value.length && value[at] == 0;
+  }
+
   /** The end of the number that begins there. */
   private static int after(byte[] value, int from, int length) {
     int at = from;

@@ -114,6 +114,14 @@ public final class ExtentCodec {
     }
   }
 
+  /** Decodes only the length of the plaintext. */
+  static long plainLength(byte[] row) {
+    var reader = new RowReader(row, VERSION);
+    blob(reader);
+    reader.count();
+    return reader.number();
+  }
+
   /** Decodes only the id of the blob, if the extent is stored in one. */
   public static Optional<String> blobId(byte[] row) {
     return blob(new RowReader(row, VERSION)).map(Extent.Blob::blobId);

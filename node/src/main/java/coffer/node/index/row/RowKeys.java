@@ -49,7 +49,8 @@ public final class RowKeys {
   /** Kind of extent rows. */
   public static final byte EXTENT = 3;
 
-  static final byte UPLOAD = 4;
+  /** Kind of rows of uploads in progress. */
+  public static final byte UPLOAD = 4;
 
   /** Kind of rows of garbage blobs, ordered by time. */
   public static final byte GARBAGE = 5;

@@ -17,6 +17,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.level.Sighting;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.bucket.QuotaUse;
 import coffer.store.bucket.Versioning;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
@@ -129,6 +130,8 @@ final class IndexCodecTest {
         new IndexCall.ListParts(bucket, upload.upload(), 1, 2),
         new IndexCall.ListUploads(new Uploads.ListQuery(bucket, "p", "/", "a", "b", 5)),
         new IndexCall.OldestGarbage(9, Optional.empty()),
+        new IndexCall.CountUse(Optional.empty()),
+        new IndexCall.CheckRoom(Samples.bucket("general", 1), 1L << 40),
         new IndexCall.Barrier(Optional.of(new VoterTerm("n1", 7))));
   }
 
@@ -165,6 +168,7 @@ final class IndexCodecTest {
         new IndexReply.UploadListing(
             new Uploads.Listing(
                 List.of(upload.upload()), List.of("p/"), Optional.of("k"), Optional.of("u"))),
+        new IndexReply.Uses(Optional.of(Map.of("account", new QuotaUse(1L << 40, 7)))),
         new IndexReply.GarbageRuns(List.of(new Garbage(Samples.id(1), Samples.NOW))),
         new IndexReply.Announced("n1"),
         new IndexReply.Refused("NoSuchKey", "no", Map.of("Key", "k")));

@@ -14,6 +14,7 @@ import coffer.node.index.decision.MapView;
 import coffer.node.index.group.BatchDecision.Batch;
 import coffer.node.index.group.BatchDecision.Outcome;
 import coffer.node.index.group.BatchDecision.Request;
+import coffer.node.index.quota.WriteLimits;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.RowKeys;
 import coffer.store.bucket.Bucket;
@@ -42,7 +43,8 @@ final class BatchDecisionTest {
   }
 
   private Batch decide(Request... requests) {
-    return BatchDecision.decide(view, new ArrayDeque<>(List.of(requests)), recent, ROW);
+    return BatchDecision.decide(
+        view, new ArrayDeque<>(List.of(requests)), recent, WriteLimits.NONE, ROW);
   }
 
   private static IndexReply reply(Batch batch, int number) {

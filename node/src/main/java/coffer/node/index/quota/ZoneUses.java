@@ -1,0 +1,57 @@
+package coffer.node.index.quota;
+
+import coffer.node.index.call.IndexCall;
+import coffer.node.index.call.IndexCalls;
+import coffer.node.index.call.IndexReply;
+import coffer.store.bucket.QuotaUse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The use of accounts in the groups of other zones, as their leaders last reported it. A zone that
+ * does not answer keeps its last figures. Thread-safe; nothing blocks.
+ */
+final class ZoneUses {
+  private final IndexCalls calls;
+  private final Map<String, Map<String, QuotaUse>> reported = new ConcurrentHashMap<>();
+  private final Set<String> asked = ConcurrentHashMap.newKeySet();
+
+  ZoneUses(IndexCalls calls) {
+    this.calls = calls;
+  }
+
+  /** Asks each of the groups that is not being asked already, and forgets all others. */
+  void refresh(List<String> groups, Duration deadline) {
+    reported.keySet().retainAll(groups);
+    for (var group : groups) {
+      if (asked.add(group)) {
+        calls
+            .call(group, new IndexCall.CountUse(Optional.empty()), deadline)
+            .whenComplete(
+                (reply, failure) -> {
+                  if (reply instanceof IndexReply.Uses(var uses)) {
+                    uses.ifPresent(known -> reported.put(group, known));
+                  }
+                  asked.remove(group);
+                });
+      }
+    }
+  }
+
+  /** Whether each of the groups has answered since this node started. */
+  boolean knows(List<String> groups) {
+    return reported.keySet().containsAll(groups);
+  }
+
+  QuotaUse of(String account) {
+    var sum = QuotaUse.NONE;
+    for (var uses : reported.values()) {
+      sum = sum.plus(uses.getOrDefault(account, QuotaUse.NONE));
+    }
+    return sum;
+  }
+}
