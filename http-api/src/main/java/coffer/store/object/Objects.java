@@ -48,7 +48,10 @@ public interface Objects {
       Body body,
       Requester requester) {}
 
-  /** Creates or replaces an object. */
+  /**
+   * Creates or replaces an object. If its headers have a {@link Provenance}, it fails like {@link
+   * #importMarker}.
+   */
   CompletionStage<ObjectInfo> put(Put put);
 
   /**
@@ -117,6 +120,14 @@ public interface Objects {
    */
   CompletionStage<Deletion> deleteBypassingGovernance(
       Bucket bucket, String key, String versionId, WriteCondition condition);
+
+  /**
+   * Adds a delete marker of another store. Fails with PreconditionFailed if the key has it already,
+   * and with ConditionalRequestConflict if it would replace a version that was not imported.
+   */
+  default CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker) {
+    throw new StoreException(Failure.NOT_SUPPORTED, "This bucket does not support imports");
+  }
 
   /**
    * Changes the retention or legal hold of an object, in a bucket with Object Lock. Fails like

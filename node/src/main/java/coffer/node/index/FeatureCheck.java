@@ -47,6 +47,8 @@ public final class FeatureCheck implements PeerHandler {
 
   /** Buckets with a quota, which leaders of earlier releases would not enforce. */
   static final String QUOTAS = "quotas";
+  /** Versions with a given id, time and ETag, which earlier releases would store as new ones. */
+  static final String IMPORTS = "imports";
 
   /** Answered with the node's level, in one byte. */
   private static final String LEVEL = "level";
@@ -59,6 +61,7 @@ public final class FeatureCheck implements PeerHandler {
           QUOTAS, FeatureLevel.PARTITIONS,
           ACCOUNTS, FeatureLevel.PARTITIONS,
           IMPORTED_KEYS, FeatureLevel.PARTITIONS,
+          IMPORTS, FeatureLevel.PARTITIONS,
           ROOT_CREDENTIALS, FeatureLevel.PARTITIONS,
           BUCKET_GUARDS, FeatureLevel.PARTITIONS);
   private static final int NOT_FOUND = 404;

@@ -15,6 +15,7 @@ import coffer.store.lock.LockChange;
 import coffer.store.object.ExpiryListeners;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
+import coffer.store.object.Provenance;
 import coffer.store.object.TagSet;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
@@ -207,4 +208,7 @@ public interface ObjectIndex {
   interface BlobVisitor {
     void visit(String group, String blobId);
   }
+
+  /** As {@link Objects#importMarker}. */
+  CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker);
 }

@@ -23,6 +23,7 @@ import coffer.store.lock.LockChange;
 import coffer.store.object.ExpiryListeners;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
+import coffer.store.object.Provenance;
 import coffer.store.object.TagSet;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
@@ -84,6 +85,11 @@ final class ReplicatedIndex implements ObjectIndex {
     } catch (StoreException refusal) {
       return CompletableFuture.failedFuture(refusal);
     }
+  }
+
+  /** Completes if all nodes know what to do with the headers of a write. */
+  private CompletionStage<Void> supported(Map<String, String> headers) {
+    return Provenance.of(headers).isPresent() ? features.apply(FeatureCheck.IMPORTS) : NOTHING;
   }
 
   private CompletionStage<Void> change(Bucket bucket, IndexCall.Write call) {
@@ -150,9 +156,22 @@ final class ReplicatedIndex implements ObjectIndex {
   public CompletionStage<Optional<String>> put(
       Bucket bucket, ObjectRecord record, WriteCondition condition) {
     var put = new IndexCall.Put(bucket, record, condition);
+    var supported = supported(record.info().headers());
+    return supported == NOTHING ? put(put) : supported.thenCompose(all -> put(put));
+  }
+
+  private CompletionStage<Optional<String>> put(IndexCall.Put put) {
+    var bucket = put.bucket();
     return bucket.versioning().isEmpty()
         ? change(bucket, put).thenApply(done -> Optional.empty())
         : call(bucket, put, IndexReply.Stored.class).thenApply(IndexReply.Stored::versionId);
+  }
+
+  @Override
+  public CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker) {
+    return features
+        .apply(FeatureCheck.IMPORTS)
+        .thenCompose(all -> change(bucket, new IndexCall.ImportMarker(bucket, key, marker)));
   }
 
   @Override
@@ -297,7 +316,8 @@ final class ReplicatedIndex implements ObjectIndex {
 
   @Override
   public CompletionStage<Void> createUpload(Bucket bucket, UploadRecord record) {
-    return change(bucket, new IndexCall.CreateUpload(bucket, record));
+    return supported(record.upload().headers())
+        .thenCompose(all -> change(bucket, new IndexCall.CreateUpload(bucket, record)));
   }
 
   @Override

@@ -13,6 +13,7 @@ import coffer.store.object.Expiry;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Plaintext;
+import coffer.store.object.Provenance;
 import coffer.store.object.Requester;
 import coffer.store.object.TagSet;
 import coffer.store.object.WriteCondition;
@@ -45,8 +46,17 @@ public final class StoredObjects implements Objects {
               return streams
                   .writer()
                   .committed(put.bucket(), extent, index.put(put.bucket(), record, put.condition()))
-                  .thenApply(version -> record.info().withVersionId(version));
+                  .thenApply(version -> asStored(record.info()).withVersionId(version));
             });
+  }
+
+  private static ObjectInfo asStored(ObjectInfo written) {
+    return Provenance.of(written.headers()).map(from -> from.appliedTo(written)).orElse(written);
+  }
+
+  @Override
+  public CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker) {
+    return index.importMarker(bucket, key, marker);
   }
 
   @Override

@@ -91,6 +91,7 @@ public final class AuditRecords implements KmsCallListener {
     addError(record, error);
     var parameters = new LinkedHashMap<String, Object>();
     bucket.ifPresent(name -> parameters.put("bucketName", name));
+    request.key().ifPresent(key -> parameters.put("key", key));
     request.headers().first("host").ifPresent(host -> parameters.put("host", host));
     for (var parameter : request.query().parameters()) {
       if (!parameter.name().toLowerCase(Locale.ROOT).startsWith("x-amz-")) {

@@ -33,7 +33,7 @@ public final class S3Table {
       GetObjectLegalHold GetObjectRetention GetObjectTagging GetObjectTorrent GetObjectVersion
       GetObjectVersionAcl GetObjectVersionAnnotation GetObjectVersionAnnotationForReplication
       GetObjectVersionAttributes GetObjectVersionForReplication GetObjectVersionTagging
-      GetObjectVersionTorrent InitiateReplication ListMultipartUploadParts ListObjectAnnotations
+      GetObjectVersionTorrent ImportObject InitiateReplication ListMultipartUploadParts ListObjectAnnotations
       ListObjectVersionAnnotations ObjectOwnerOverrideToBucketOwner PutObject PutObjectAcl
       PutObjectAnnotation PutObjectLegalHold PutObjectRetention PutObjectTagging PutObjectVersionAcl
       PutObjectVersionAnnotation PutObjectVersionTagging ReplicateDelete ReplicateObject

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The codec of encoded words (RFC 2047), such as {@code =?UTF-8?Q?caf=C3=A9?=}, in which S3 accepts
  * and returns user metadata that is not ASCII.
  */
-final class EncodedWords {
+public final class EncodedWords {
   private static final String START = "=?";
   private static final String END = "?=";
   private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -26,7 +26,7 @@ final class EncodedWords {
    * Decodes all encoded words of a value. Words that are malformed, in an unknown charset, or that
    * would yield control characters stay as they are.
    */
-  static String decode(String value) {
+  public static String decode(String value) {
     int from = value.indexOf(START);
     if (from < 0) {
       return value;

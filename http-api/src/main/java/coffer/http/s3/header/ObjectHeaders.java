@@ -6,6 +6,7 @@ import coffer.http.wire.Headers;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.lock.ObjectLock;
+import coffer.store.object.Provenance;
 import coffer.store.object.TagSet;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -27,7 +28,7 @@ public final class ObjectHeaders {
    */
   static final int MAX_METADATA_BYTES = 2048;
 
-  static final String DEFAULT_CONTENT_TYPE = "binary/octet-stream";
+  public static final String DEFAULT_CONTENT_TYPE = "binary/octet-stream";
 
   public static final String WEBSITE_REDIRECT = "x-amz-website-redirect-location";
 
@@ -76,6 +77,7 @@ public final class ObjectHeaders {
     kept.remove(StorageClasses.HEADER);
     kept.remove(WEBSITE_REDIRECT);
     kept.remove(Acl.HEADER);
+    kept.remove(Provenance.SOURCE_VERSION);
     kept.keySet().removeIf(name -> name.startsWith(ObjectLock.PREFIX));
     keepRedirect(kept, headers);
     StorageClasses.requested(bucket, headers)
@@ -121,7 +123,7 @@ public final class ObjectHeaders {
    * The content encoding without {@code aws-chunked}, which describes the transfer and not the
    * object.
    */
-  private static String contentEncoding(List<String> values) {
+  public static String contentEncoding(List<String> values) {
     if (values.isEmpty()) {
       return "";
     }
@@ -138,7 +140,8 @@ public final class ObjectHeaders {
     }
   }
 
-  private static void checkSize(Map<String, String> metadata) {
+  /** Fails with MetadataTooLarge for too much user metadata. */
+  public static void checkSize(Map<String, String> metadata) {
     var size = 0L;
     for (var entry : metadata.entrySet()) {
       size += entry.getKey().length() - METADATA_PREFIX.length();

@@ -51,6 +51,11 @@ public final class StorageClasses {
     return requested.filter(name -> !name.equals(of(bucket, Map.of())));
   }
 
+  /** Whether general purpose buckets accept the class. */
+  public static boolean isOfGeneralPurpose(String name) {
+    return WITHOUT_RESTORE.contains(name);
+  }
+
   /** The class of a stored object or upload, for XML. */
   public static String of(Bucket bucket, Map<String, String> stored) {
     return switch (bucket.kind()) {

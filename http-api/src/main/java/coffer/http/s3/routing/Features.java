@@ -16,6 +16,7 @@ final class Features {
           Map.entry("cors", "Cross-Origin Resource Sharing"),
           Map.entry("delete", "this form of delete"),
           Map.entry("encryption", "UpdateObjectEncryption"),
+          Map.entry("import", "imports"),
           Map.entry("intelligent-tiering", "Intelligent-Tiering"),
           Map.entry("inventory", "Inventory"),
           Map.entry("legal-hold", "Object Lock"),

@@ -30,6 +30,7 @@ import coffer.http.s3.operation.object.GetObjectAcl;
 import coffer.http.s3.operation.object.GetObjectAttributes;
 import coffer.http.s3.operation.object.GetObjectTagging;
 import coffer.http.s3.operation.object.HeadObject;
+import coffer.http.s3.operation.object.ImportDeleteMarker;
 import coffer.http.s3.operation.object.ObjectRead;
 import coffer.http.s3.operation.object.PutObject;
 import coffer.http.s3.operation.object.PutObjectAcl;
@@ -67,6 +68,7 @@ public final class S3Operations {
     table.objects();
     table.locks();
     table.uploads();
+    table.imports();
     table.refused();
     return List.copyOf(table.routes);
   }
@@ -190,6 +192,33 @@ public final class S3Operations {
         "DELETE ?tagging",
         "DeleteObjectTagging, DeleteObjectVersionTagging",
         new DeleteObjectTagging(access, objects));
+  }
+
+  /** Coffer's own operations, by which versions keep the id, time and ETag of another store. */
+  private void imports() {
+    var access = of.access();
+    new RouteSection(routes, BUCKET, Kinds.GENERAL_PURPOSE, NONE)
+        .add(
+            "ListImportedVersions",
+            "GET ?import",
+            "ListBucketVersions, ImportObject",
+            new ListObjectVersions(access, of.objects()));
+    var recorded = new RouteSection(routes, OBJECT, Kinds.GENERAL_PURPOSE, DATA);
+    recorded.add(
+        "ImportObject",
+        "PUT ?import",
+        "PutObject, ImportObject",
+        new PutObject(access, of.encryption(), of.objects(), of.clock()));
+    recorded.add(
+        "ImportMultipartUpload",
+        "POST ?import",
+        "PutObject, ImportObject",
+        new CreateMultipartUpload(access, of.encryption(), of.uploads(), of.clock()));
+    recorded.add(
+        "ImportDeleteMarker",
+        "DELETE ?import",
+        "DeleteObject, ImportObject",
+        new ImportDeleteMarker(access, of.objects(), of.clock()));
   }
 
   private void locks() {

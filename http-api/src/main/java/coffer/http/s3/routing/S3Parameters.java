@@ -19,6 +19,14 @@ import java.util.stream.Collectors;
 public final class S3Parameters {
   private static final String OF_ALL = "*";
   private static final String METADATA = "x-amz-meta-";
+
+  /** Operations of Coffer that take the parameters of one of S3. */
+  private static final Map<String, String> LIKE =
+      Map.of(
+          "ImportObject", "PutObject",
+          "ImportMultipartUpload", "CreateMultipartUpload",
+          "ListImportedVersions", "ListObjectVersions");
+
   private static final Map<String, S3Parameters> BY_OPERATION = byOperation();
   private static final S3Parameters WITHOUT_ROW = Objects.requireNonNull(BY_OPERATION.get(OF_ALL));
 
@@ -48,6 +56,7 @@ public final class S3Parameters {
             .collect(Collectors.toSet());
     var found = new HashMap<String, S3Parameters>();
     table.forEach((operation, own) -> found.put(operation, new S3Parameters(known, own)));
+    LIKE.forEach((own, ofS3) -> found.put(own, Objects.requireNonNull(found.get(ofS3))));
     return Map.copyOf(found);
   }
 

@@ -12,6 +12,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.lock.LockChange;
 import coffer.store.object.Objects;
+import coffer.store.object.Provenance;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
 import java.time.Instant;
@@ -111,6 +112,9 @@ public sealed interface IndexCall {
   /** Replaces the keys of an object's streams. Earlier versions refuse it. */
   record Reencrypt(Bucket bucket, String key, Optional<String> versionId, NewKeys keys)
       implements Write {}
+
+  /** Adds a delete marker of another store. Earlier versions refuse it. */
+  record ImportMarker(Bucket bucket, String key, Provenance marker) implements Write {}
 
   record Rename(Objects.Rename rename) implements Write {}
 

@@ -71,6 +71,8 @@ public final class CallDecisions {
       case IndexCall.Reencrypt(var bucket, var key, var versionId, var keys) ->
           KeyDecisions.reencrypt(view, bucket, key, versionId, keys, trusted)
               .map(IndexReply.Found::new);
+      case IndexCall.ImportMarker(var bucket, var key, var marker) ->
+          done(ImportDecisions.marker(view, bucket, key, marker, now));
       case IndexCall.Rename(var rename) -> done(RenameDecision.rename(view, rename, now));
       case IndexCall.CreateUpload(var bucket, var upload) ->
           done(UploadDecisions.create(view, bucket, upload));

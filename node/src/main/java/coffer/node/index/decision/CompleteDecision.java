@@ -82,13 +82,11 @@ final class CompleteDecision {
             Optional.of(upload.sealedKey()),
             Optional.empty());
     var changes = new RowChanges();
-    var version = VersionDecisions.displace(view, changes, bucket, key, target, row.tail(), now);
-    var placed = LockDecisions.withDefault(bucket, version.map(row::withVersion).orElse(row), now);
+    var placed = ObjectDecisions.place(view, changes, bucket, target, row, now);
     dropUnlisted(changes, view, complete, group, now);
     OtherChecksums.drop(view, changes, bucket.id(), group);
     var digest = CompletionDigest.of(complete);
     changes.delete(RowKeys.upload(bucket.id(), key, uploadId));
-    changes.put(RowKeys.object(bucket.id(), key), placed.encode());
     GarbageDecisions.putUntil(
         changes,
         now.plus(GarbageDecisions.REMEMBERED),

@@ -17,6 +17,7 @@ import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.ChecksumMath;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
+import coffer.store.object.Provenance;
 import coffer.store.object.WriteCondition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -106,17 +107,33 @@ final class ObjectDecisions {
       ObjectRow fresh,
       Instant now) {
     var changes = new RowChanges();
-    var key = record.info().key();
-    var version = VersionDecisions.displace(view, changes, bucket, key, present, fresh.tail(), now);
-    var placed =
-        LockDecisions.withDefault(bucket, version.map(fresh::withVersion).orElse(fresh), now);
+    var placed = place(view, changes, bucket, present, fresh, now);
     for (var extent : record.extents()) {
       changes.put(
           RowKeys.extent(bucket.id(), fresh.group(), extent.partNumber()),
           ExtentCodec.encode(extent, fresh.sealedKey()));
     }
-    changes.put(RowKeys.object(bucket.id(), key), placed.encode());
     return new Decision<>(changes, placed.info().versionId());
+  }
+
+  /** Stores the row of a new object, whose extents the caller stores; returns it as stored. */
+  static ObjectRow place(
+      IndexView view,
+      RowChanges changes,
+      Bucket bucket,
+      Optional<ObjectRow> present,
+      ObjectRow fresh,
+      Instant now) {
+    var imported = Provenance.of(fresh.info().headers());
+    if (imported.isPresent()) {
+      return ImportDecisions.object(view, changes, bucket, fresh, imported.get(), now);
+    }
+    var key = fresh.info().key();
+    var version = VersionDecisions.displace(view, changes, bucket, key, present, fresh.tail(), now);
+    var placed =
+        LockDecisions.withDefault(bucket, version.map(fresh::withVersion).orElse(fresh), now);
+    changes.put(RowKeys.object(bucket.id(), key), placed.encode());
+    return placed;
   }
 
   /** Makes the data of an object garbage; fails with AccessDenied if it has a lock. */

@@ -91,8 +91,7 @@ final class VersionDecisions {
    * The newest version with a row of its own whose order is less. Starts at that order: the rows of
    * newer versions may just have been deleted, and the database passes over each of them.
    */
-  private static Optional<VersionRow> newestBelow(
-      IndexView view, Bucket bucket, String key, long order) {
+  static Optional<VersionRow> newestBelow(IndexView view, Bucket bucket, String key, long order) {
     var prefix = RowKeys.versions(bucket.id(), key);
     try (var cursor = view.cursor()) {
       cursor.seek(RowKeys.version(bucket.id(), key, order - 1));
@@ -142,7 +141,7 @@ final class VersionDecisions {
         .or(() -> olderOrder(view, bucket, key, versionId));
   }
 
-  private static void put(RowChanges changes, Bucket bucket, String key, VersionRow row) {
+  static void put(RowChanges changes, Bucket bucket, String key, VersionRow row) {
     var order = row.version().order();
     changes.put(RowKeys.version(bucket.id(), key, order), row.encode());
     if (row.version().isNull()) {
@@ -150,14 +149,14 @@ final class VersionDecisions {
     }
   }
 
-  private static void forget(RowChanges changes, Bucket bucket, String key, VersionRow row) {
+  static void forget(RowChanges changes, Bucket bucket, String key, VersionRow row) {
     changes.delete(RowKeys.version(bucket.id(), key, row.version().order()));
     if (row.version().isNull()) {
       changes.delete(RowKeys.nullVersion(bucket.id(), key));
     }
   }
 
-  private static void drop(
+  static void drop(
       IndexView view, RowChanges changes, Bucket bucket, String key, VersionRow row, Instant now) {
     ObjectDecisions.dropDeletable(view, changes, bucket, row.object(), now);
     forget(changes, bucket, key, row);

@@ -86,8 +86,12 @@ public record ObjectRow(
 
   /** A copy with different headers. */
   public ObjectRow withHeaders(Map<String, String> headers) {
-    return new ObjectRow(
-        info.withHeaders(headers), group, extents, lastNumber, parted, sealedKey, version);
+    return withInfo(info.withHeaders(headers));
+  }
+
+  /** A copy with different metadata. */
+  public ObjectRow withInfo(ObjectInfo changed) {
+    return new ObjectRow(changed, group, extents, lastNumber, parted, sealedKey, version);
   }
 
   /** A copy whose extents are under another sealed key. */

@@ -26,12 +26,14 @@ import coffer.store.lock.LockChange;
 import coffer.store.lock.Retention;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
+import coffer.store.object.Provenance;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +89,8 @@ final class IndexCodecTest {
                 Optional.of(new Retention(Retention.Mode.COMPLIANCE, Samples.NOW)), true)),
         new IndexCall.SetAcl(bucket, "k", Optional.empty(), "a FULL_CONTROL:a"),
         new IndexCall.Tag(bucket, "k", Optional.empty(), "a=b"),
+        new IndexCall.ImportMarker(
+            bucket, "k", new Provenance("1".repeat(32), true, Instant.EPOCH, "", "null")),
         new IndexCall.Reencrypt(
             bucket,
             "k",

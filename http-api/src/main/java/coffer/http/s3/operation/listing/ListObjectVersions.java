@@ -6,6 +6,7 @@ import coffer.http.s3.access.Access.Need;
 import coffer.http.s3.header.NumberParameters;
 import coffer.http.s3.header.VersionIds;
 import coffer.http.s3.operation.S3Operation;
+import coffer.http.s3.operation.object.RequestProvenance;
 import coffer.http.wire.Query;
 import coffer.http.wire.S3Response;
 import coffer.store.bucket.Bucket;
@@ -20,7 +21,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * <a
  * href="https://docs.aws.amazon.com/AmazonS3/latest/API/API_ListObjectVersions.html">ListObjectVersions</a>.
- * Clients also call it to empty buckets without versioning.
+ * Clients also call it to empty buckets without versioning. With {@code ?import} it is Coffer's
+ * ListImportedVersions, which also shows each version's origin, tags and lock.
  */
 public final class ListObjectVersions implements S3Operation {
   private final Access access;
@@ -38,6 +40,9 @@ public final class ListObjectVersions implements S3Operation {
         .thenCompose(
             bucket -> {
               var query = call.request().query();
+              if (RequestProvenance.isIn(call)) {
+                access.on(call, bucket).requireWrite(RequestProvenance.ACTION, "*");
+              }
               var asked = query(bucket, query);
               return page(asked)
                   .thenApply(

@@ -4,9 +4,15 @@ import coffer.http.s3.header.HttpDates;
 import coffer.http.wire.Query;
 import coffer.store.bucket.Bucket;
 import coffer.store.identity.CanonicalId;
+import coffer.store.lock.ObjectLock;
 import coffer.store.object.Objects.ListedVersion;
 import coffer.store.object.Objects.VersionListing;
+import coffer.store.object.Provenance;
+import coffer.store.object.TagSet;
 import coffer.store.text.XmlWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The XML of ListObjectVersions. */
 final class VersionsXml {
@@ -14,7 +20,8 @@ final class VersionsXml {
 
   static byte[] of(Bucket bucket, Query query, VersionListing page, int maxKeys) {
     var text = KeyEncoding.of(query);
-    var xml = XmlWriter.listing("ListVersionsResult");
+    boolean imports = query.has("import");
+    var xml = XmlWriter.listing(imports ? "ListImportedVersionsResult" : "ListVersionsResult");
     xml.text("Name", bucket.name());
     xml.text("Prefix", text.of(query.first("prefix").orElse("")));
     xml.text("KeyMarker", text.of(query.first("key-marker").orElse("")));
@@ -25,17 +32,23 @@ final class VersionsXml {
     xml.text("MaxKeys", Integer.toString(maxKeys));
     xml.text("EncodingType", text.encodingType());
     xml.text("IsTruncated", Boolean.toString(page.next().isPresent()));
-    page.versions().forEach(version -> version(xml, bucket, version, text));
+    page.versions().forEach(version -> version(xml, bucket, version, text, imports));
     ListingXml.commonPrefixes(xml, page.commonPrefixes(), text);
     return xml.bytes();
   }
 
   private static void version(
-      XmlWriter xml, Bucket bucket, ListedVersion version, KeyEncoding text) {
+      XmlWriter xml, Bucket bucket, ListedVersion version, KeyEncoding text, boolean imports) {
     xml.open(version.object().isPresent() ? "Version" : "DeleteMarker");
     xml.text("VersionId", version.versionId());
     xml.text("IsLatest", Boolean.toString(version.latest()));
+    if (imports) {
+      xml.text("ExactTime", version.lastModified().toString());
+    }
     if (version.object().isPresent()) {
+      if (imports) {
+        state(xml, version.object().get().headers());
+      }
       ListingXml.entry(xml, bucket, version.object().get(), text, true);
     } else {
       xml.text("Key", text.of(version.key()));
@@ -43,5 +56,16 @@ final class VersionsXml {
       ListingXml.identity(xml, "Owner", CanonicalId.of(bucket.account()));
       xml.close();
     }
+  }
+
+  /** What can change without a new version, in the elements of MinIO's listings with metadata. */
+  private static void state(XmlWriter xml, Map<String, String> headers) {
+    xml.text("SourceVersionId", Optional.ofNullable(headers.get(Provenance.SOURCE_VERSION)));
+    xml.text("UserTags", Optional.ofNullable(headers.get(TagSet.HEADER)));
+    xml.open("UserMetadata");
+    for (var name : List.of(ObjectLock.MODE, ObjectLock.RETAIN_UNTIL, ObjectLock.LEGAL_HOLD)) {
+      xml.text(name, Optional.ofNullable(headers.get(name)));
+    }
+    xml.close();
   }
 }

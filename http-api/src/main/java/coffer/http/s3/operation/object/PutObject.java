@@ -34,7 +34,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * PutObject: stores an object or, with {@code x-amz-write-offset-bytes} in a directory bucket,
- * appends to one. All headers are validated before the body is read.
+ * appends to one. With {@code ?import} it is Coffer's ImportObject. All headers are validated
+ * before the body is read.
  */
 public final class PutObject implements S3Operation {
   static final String WRITE_OFFSET = "x-amz-write-offset-bytes";
@@ -94,7 +95,8 @@ public final class PutObject implements S3Operation {
     var plan = Parameters.of(bucket, ObjectKeys.of(call.request()), headers);
     RequestTags.authorize(access, call, bucket, plan.key());
     var owned = RequestAcl.add(access, call, bucket, plan.key(), plan.headers());
-    var kept = RequestLock.add(access, call, bucket, plan.key(), clock, owned);
+    var dated = RequestProvenance.add(access, call, bucket, plan.key(), clock, owned);
+    var kept = RequestLock.add(access, call, bucket, plan.key(), clock, dated);
     RequestLock.requireChecksum(bucket, kept, headers, "Put Object");
     var requester = call.requester();
     return encryption

@@ -12,10 +12,12 @@ import coffer.store.bucket.Bucket;
 import coffer.store.lock.ObjectLock;
 import coffer.store.lock.ObjectLockConfiguration;
 import coffer.store.lock.Retention;
+import coffer.store.object.Provenance;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
 
@@ -45,7 +47,9 @@ public final class RequestLock {
     if (!ObjectLockConfiguration.isOn(bucket)) {
       throw new S3Exception(S3Error.InvalidRequest, "Bucket is missing ObjectLockConfiguration");
     }
-    var lock = parse(headers, clock);
+    // An imported version keeps its retention even if that has ended.
+    boolean imported = Provenance.of(kept).isPresent();
+    var lock = parse(headers, imported ? Clock.fixed(Instant.EPOCH, ZoneOffset.UTC) : clock);
     if (lock.retention().isPresent()) {
       access.on(call, bucket).requireWrite("s3:PutObjectRetention", key);
     }
@@ -112,7 +116,8 @@ public final class RequestLock {
   }
 
   /**
-   * Requires a checksum of data that will be locked, by the request, its upload or the bucket.
+   * Requires a checksum of data that will be locked, by the request, its upload or the bucket. An
+   * import needs none, since it streams bodies whose checksums the source may not know.
    *
    * @param stored the headers to store with the object
    * @param request S3's name for the request in the error message
@@ -120,6 +125,7 @@ public final class RequestLock {
   public static void requireChecksum(
       Bucket bucket, Map<String, String> stored, Headers headers, String request) {
     if (!ObjectLockConfiguration.isOn(bucket)
+        || Provenance.of(stored).isPresent()
         || headers.has("content-md5")
         || DeclaredChecksums.of(headers).algorithm().isPresent()) {
       return;

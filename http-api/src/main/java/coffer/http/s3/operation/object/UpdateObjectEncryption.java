@@ -147,7 +147,7 @@ public final class UpdateObjectEncryption implements S3Operation {
             info ->
                 S3Response.empty(200)
                     .withAll(VersionIds.ofRead(bucket, info))
-                    .with(audited(key, info.encryption())));
+                    .with(audited(info.encryption())));
   }
 
   private CompletionStage<ObjectInfo> require(
@@ -159,13 +159,13 @@ public final class UpdateObjectEncryption implements S3Operation {
     return NotFound.requireObject(access, call, bucket, key, version, looking);
   }
 
-  private static S3Response.Audited audited(String key, ObjectEncryption now) {
+  private static S3Response.Audited audited(ObjectEncryption now) {
     var kms =
         Map.of(
             "KMSKeyArn", now.kmsKeyArn().orElse(""),
             "BucketKeyEnabled", now.bucketKey());
     return new S3Response.Audited(
-        Map.of("key", key, "ObjectEncryption", Map.of("SSE-KMS", kms)), Map.of(), Map.of());
+        Map.of("ObjectEncryption", Map.of("SSE-KMS", kms)), Map.of(), Map.of());
   }
 
   private static S3Exception invalid(String message) {

@@ -16,6 +16,7 @@ import coffer.http.s3.header.VersionIds;
 import coffer.http.s3.header.WriteConditions;
 import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
+import coffer.http.s3.operation.object.RequestProvenance;
 import coffer.http.wire.Headers;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -142,10 +143,11 @@ public final class CompleteMultipartUpload implements S3Operation {
   }
 
   /** Checks that the request fits the upload in progress, and that the bucket still takes it. */
-  private static void requireFit(
+  private void requireFit(
       S3Call call, Bucket bucket, Upload upload, Optional<CustomerKey> customerKey) {
     var headers = call.request().headers();
     var algorithm = upload.encryption().algorithm();
+    RequestProvenance.authorize(access, call, bucket, upload.key(), upload.headers());
     call.requireSignatureFor(algorithm);
     BlockedEncryption.requireAllowed(bucket, algorithm == SseAlgorithm.CUSTOMER);
     requireSameType(upload, headers);

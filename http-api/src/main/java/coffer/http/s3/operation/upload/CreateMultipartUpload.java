@@ -13,20 +13,26 @@ import coffer.http.s3.header.WriteHeaders;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.object.RequestAcl;
 import coffer.http.s3.operation.object.RequestLock;
+import coffer.http.s3.operation.object.RequestProvenance;
 import coffer.http.s3.operation.object.RequestTags;
 import coffer.http.s3.operation.object.UnsupportedObjectHeaders;
 import coffer.http.wire.S3Response;
+import coffer.policy.Principal;
 import coffer.store.bucket.Bucket;
+import coffer.store.object.Provenance;
 import coffer.store.object.Uploads;
 import coffer.store.object.Uploads.Upload;
 import coffer.store.text.XmlWriter;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** CreateMultipartUpload: determines all properties of the new object except its data. */
 public final class CreateMultipartUpload implements S3Operation {
+  private static final int RESUMABLE_MAX = 100;
+
   private final Access access;
   private final EncryptionDecider encryption;
   private final Uploads uploads;
@@ -54,7 +60,8 @@ public final class CreateMultipartUpload implements S3Operation {
     RequestTags.authorize(access, call, bucket, key);
     var metadata =
         RequestAcl.add(access, call, bucket, key, ObjectHeaders.ofRequest(bucket, headers));
-    var kept = RequestLock.add(access, call, bucket, key, clock, metadata);
+    var dated = RequestProvenance.add(access, call, bucket, key, clock, metadata);
+    var kept = RequestLock.add(access, call, bucket, key, clock, dated);
     var algorithm = ChecksumHeaders.algorithm(headers);
     var type = ChecksumHeaders.uploadType(algorithm, ChecksumHeaders.type(headers));
     var principal = call.caller().principal();
@@ -74,7 +81,9 @@ public final class CreateMultipartUpload implements S3Operation {
                       algorithm,
                       type,
                       principal.arn());
-              return uploads.create(bucket, draft, principal);
+              return RequestProvenance.isIn(call)
+                  ? resume(bucket, draft, principal)
+                  : uploads.create(bucket, draft, principal);
             })
         .thenApply(
             upload ->
@@ -82,6 +91,21 @@ public final class CreateMultipartUpload implements S3Operation {
                     .withAll(WriteHeaders.ofEncryption(upload.encryption(), headers))
                     .withAll(LifecycleHeaders.ofUpload(bucket, upload))
                     .withAll(checksumHeaders(upload)));
+  }
+
+  /** An import that was interrupted gets its upload back, with the parts that have arrived. */
+  private CompletionStage<Upload> resume(Bucket bucket, Upload draft, Principal principal) {
+    var wanted = Provenance.of(draft.headers());
+    return uploads
+        .list(new Uploads.ListQuery(bucket, draft.key(), "", "", "", RESUMABLE_MAX))
+        .thenCompose(
+            listed ->
+                listed.uploads().stream()
+                    .filter(upload -> upload.key().equals(draft.key()))
+                    .filter(upload -> Provenance.of(upload.headers()).equals(wanted))
+                    .findFirst()
+                    .<CompletionStage<Upload>>map(CompletableFuture::completedStage)
+                    .orElseGet(() -> uploads.create(bucket, draft, principal)));
   }
 
   private static byte[] xml(Bucket bucket, Upload upload) {

@@ -13,6 +13,7 @@ import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.object.LimitedBody;
 import coffer.http.s3.operation.object.RequestLock;
+import coffer.http.s3.operation.object.RequestProvenance;
 import coffer.http.s3.operation.object.UnsupportedObjectHeaders;
 import coffer.http.wire.Headers;
 import coffer.http.wire.S3Response;
@@ -59,6 +60,7 @@ public final class UploadPart implements S3Operation {
         .thenCompose(
             found -> {
               var upload = found.orElseThrow(() -> UploadRequest.noSuchUpload(id));
+              RequestProvenance.authorize(access, call, bucket, key, upload.headers());
               call.requireSignatureFor(upload.encryption().algorithm());
               var requester = call.requester();
               CustomerKeyRules.requireForPart(upload.encryption(), requester.customerKey());

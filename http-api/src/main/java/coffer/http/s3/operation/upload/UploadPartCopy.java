@@ -15,6 +15,7 @@ import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.object.CopySource;
 import coffer.http.s3.operation.object.LimitedBody;
+import coffer.http.s3.operation.object.RequestProvenance;
 import coffer.http.s3.operation.object.SourceRead;
 import coffer.http.wire.Headers;
 import coffer.http.wire.S3Response;
@@ -79,6 +80,7 @@ public final class UploadPartCopy implements S3Operation {
                     .thenCompose(
                         found -> {
                           var upload = found.orElseThrow(() -> UploadRequest.noSuchUpload(id));
+                          RequestProvenance.authorize(access, call, bucket, key, upload.headers());
                           call.requireSignatureFor(upload.encryption().algorithm());
                           CustomerKeyRules.requireForPart(
                               upload.encryption(), call.requester().customerKey());
