@@ -71,6 +71,7 @@ public final class CofferCommand {
           "root-key",
           "backup",
           "restore",
+          "import",
           "cluster",
           "lab",
           "version");
@@ -139,6 +140,7 @@ public final class CofferCommand {
       case "root-credentials" -> Optional.of(new RootCredentialsCommand());
       case "root-key" -> Optional.of(new RootKeyCommand());
       case "backup" -> Optional.of(new BackupCommand());
+      case "import" -> Optional.of(new ImportCommand());
       case "restore" -> Optional.of(new RestoreCommand());
       case "cluster" -> Optional.of(new ClusterCommand());
       case "lab" -> Optional.of(new LabCommand());

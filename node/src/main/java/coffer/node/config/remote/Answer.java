@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * A successful answer, read to its end.
  *
- * @param headers by their names in lower case; each character of a value is one byte
+ * @param headers by their names in lower case
  */
 public record Answer(int status, Map<String, String> headers, byte[] body) {
   public Optional<String> header(String name) {

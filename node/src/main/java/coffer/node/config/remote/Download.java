@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * A successful answer whose body is still arriving.
  *
- * @param headers by their names in lower case; each character of a value is one byte
+ * @param headers by their names in lower case
  * @param connection is dropped by {@link #close}, unless the body has been read to its end
  */
 public record Download(

@@ -3,8 +3,10 @@ package coffer.node.config.remote;
 import coffer.kms.stage.Reason;
 import coffer.store.StoreException;
 import coffer.store.text.XmlElement;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 
 /** A request that a server refused, or did not answer. The message is a sentence for the user. */
@@ -27,10 +29,11 @@ public final class RemoteFailure extends RuntimeException {
     return new RemoteFailure(0, "", server + what + Reason.of(failed), untrusted);
   }
 
-  /** An answer that is an error, in the form of S3 or of IAM, or in none. */
+  /** An answer that is an error, in the form of S3, IAM or KMS, or in none. */
   public static RemoteFailure refused(int status, byte[] body) {
     var error =
         parse(body, "Error").or(() -> parse(body, "ErrorResponse").flatMap(e -> e.child("Error")));
+    error = error.or(() -> ofJson(body));
     var code = error.flatMap(found -> found.childText("Code")).orElse("");
     var message = error.flatMap(found -> found.childText("Message")).orElse("");
     return new RemoteFailure(
@@ -38,6 +41,18 @@ public final class RemoteFailure extends RuntimeException {
         code,
         code.isEmpty() ? "HTTP status " + status + " without an S3 error" : code + ": " + message,
         false);
+  }
+
+  /** The error of KMS, as S3 would write it. */
+  private static Optional<XmlElement> ofJson(byte[] body) {
+    try {
+      var json = new ObjectMapper().readTree(body);
+      var code = new XmlElement("Code", json.path("__type").asText(), List.of());
+      var message = new XmlElement("Message", json.path("message").asText(), List.of());
+      return Optional.of(new XmlElement("Error", "", List.of(code, message)));
+    } catch (IOException other) {
+      return Optional.empty();
+    }
   }
 
   private static Optional<XmlElement> parse(byte[] body, String root) {

@@ -28,6 +28,7 @@ public record S3Access(
     Optional<URI> endpoint,
     boolean custom,
     Optional<CaBundle> authorities) {
+  private static final String SOURCE = "COFFER_SOURCE_";
   private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
 
   /**
@@ -36,7 +37,7 @@ public record S3Access(
    * @throws StartException when one is missing or malformed
    */
   public static S3Access of(Map<String, String> environment) {
-    return of(environment, keysIn(environment), Optional.empty());
+    return of(environment, keysIn(environment, "AWS_"), Optional.empty());
   }
 
   /**
@@ -52,7 +53,7 @@ public record S3Access(
       var files = ProfileFileSupplier.defaultSupplier();
       var profile = files.get().profile(named.orElse("default"));
       if (text(environment, KEY_ID).isPresent()) {
-        return of(environment, keysIn(environment), profile);
+        return of(environment, keysIn(environment, "AWS_"), profile);
       }
       if (named.isEmpty()) {
         return of(environment, firstFound(), profile);
@@ -70,6 +71,21 @@ public record S3Access(
       throw new StartException(
           "the AWS profile " + named.orElse("default") + " is unusable: " + Reason.of(unusable));
     }
+  }
+
+  /**
+   * The source of an import, by variables of its own.
+   *
+   * @throws StartException when one is missing, or something is malformed
+   */
+  public static S3Access ofSource(String url, Map<String, String> environment) {
+    var endpoint = uri("--from", url);
+    return new S3Access(
+        keysIn(environment, SOURCE),
+        text(environment, SOURCE + "REGION").orElse("us-east-1"),
+        Optional.of(endpoint),
+        true,
+        text(environment, SOURCE + "CA_BUNDLE").map(file -> new CaBundle(UserPath.of(file))));
   }
 
   private static AwsCredentialsProvider firstFound() {
@@ -100,7 +116,7 @@ public record S3Access(
         text(environment, "AWS_ENDPOINT_URL_S3")
             .or(() -> text(environment, "AWS_ENDPOINT_URL"))
             .or(() -> profile.flatMap(S3Access::endpointOf))
-            .map(S3Access::uri);
+            .map(text -> uri("AWS_ENDPOINT_URL", text));
     var inProfile =
         profile.flatMap(
             found -> found.property("endpoint_url").or(() -> found.property("services")));
@@ -122,17 +138,17 @@ public record S3Access(
         .or(() -> profile.property("endpoint_url"));
   }
 
-  private static AwsCredentialsProvider keysIn(Map<String, String> environment) {
-    var id = required(environment, KEY_ID);
-    var secret = required(environment, "AWS_SECRET_ACCESS_KEY");
-    var token = text(environment, "AWS_SESSION_TOKEN");
+  private static AwsCredentialsProvider keysIn(Map<String, String> environment, String prefix) {
+    var id = required(environment, prefix + "ACCESS_KEY_ID");
+    var secret = required(environment, prefix + "SECRET_ACCESS_KEY");
+    var token = text(environment, prefix + "SESSION_TOKEN");
     return StaticCredentialsProvider.create(
         token.isPresent()
             ? AwsSessionCredentials.create(id, secret, token.get())
             : AwsBasicCredentials.create(id, secret));
   }
 
-  private static URI uri(String text) {
+  private static URI uri(String name, String text) {
     try {
       var uri = URI.create(text);
       if (uri.getHost() != null
@@ -142,7 +158,7 @@ public record S3Access(
     } catch (IllegalArgumentException malformed) {
       // Refused below.
     }
-    throw new StartException("AWS_ENDPOINT_URL is not a URL: " + text);
+    throw new StartException(name + " is not a URL: " + text.replaceAll("[^/]*@", ""));
   }
 
   private static Optional<String> text(Map<String, String> environment, String name) {

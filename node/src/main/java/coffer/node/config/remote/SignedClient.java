@@ -2,11 +2,14 @@ package coffer.node.config.remote;
 
 import coffer.http.auth.sigv4.RequestSigner;
 import coffer.node.config.StartException;
+import coffer.store.text.Ascii;
 import coffer.store.text.PercentCoding;
 import coffer.store.text.XmlElement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,11 +31,15 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /**
  * Signed requests to one server, for the commands that are its clients. Unlike the SDK it reaches
- * Coffer's own operations, passes headers on byte for byte, and keeps the order of a listing. It
- * follows no redirect and repeats no request. All calls block, and fail with {@link RemoteFailure}.
+ * Coffer's own operations, passes on headers in UTF-8, and keeps the order of a listing. It follows
+ * no redirect and repeats no request. All calls block, and fail with {@link RemoteFailure}.
  */
 public final class SignedClient implements AutoCloseable {
   private static final int ANSWER_BYTES_MAX = 16 << 20;
+
+  /** A server that refuses a longer body may close the connection before its reason is read. */
+  private static final int UNANNOUNCED_BYTES_MAX = 64 << 10;
+
   private static final byte[] NOTHING = {};
 
   private final S3Access access;
@@ -196,14 +203,21 @@ public final class SignedClient implements AutoCloseable {
     var rawQuery = encoded(query);
     var request = new HttpUriRequestBase(method, endpoint);
     request.setPath(rawQuery.isEmpty() ? rawPath : rawPath + "?" + rawQuery);
-    signed.apply(rawPath, rawQuery).forEach(request::addHeader);
+    signed
+        .apply(rawPath, rawQuery)
+        .forEach((name, value) -> request.addHeader(name, toWire(value)));
+    if (body != null && body.getContentLength() > UNANNOUNCED_BYTES_MAX) {
+      request.addHeader("expect", "100-continue");
+    }
     request.setEntity(body);
     try {
       var response = http.executeOpen(host, request, null);
       var headers = new HashMap<String, String>();
       for (var header : response.getHeaders()) {
         headers.merge(
-            header.getName().toLowerCase(Locale.ROOT), header.getValue(), (a, b) -> a + "," + b);
+            header.getName().toLowerCase(Locale.ROOT),
+            fromWire(header.getValue()),
+            (a, b) -> a + "," + b);
       }
       var entity = response.getEntity();
       var download =
@@ -227,6 +241,24 @@ public final class SignedClient implements AutoCloseable {
       return new Answer(download.status(), download.headers(), body);
     } catch (IOException failed) {
       throw RemoteFailure.unanswered(endpoint, failed);
+    }
+  }
+
+  /** The connection sends each character as one byte. */
+  private static String toWire(String value) {
+    return new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+  }
+
+  /** UTF-8 where the bytes are that, and otherwise Latin-1. */
+  private static String fromWire(String value) {
+    if (Ascii.only(value, c -> c < 0x80)) {
+      return value;
+    }
+    try {
+      var bytes = ByteBuffer.wrap(value.getBytes(StandardCharsets.ISO_8859_1));
+      return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+    } catch (CharacterCodingException other) {
+      return value;
     }
   }
 

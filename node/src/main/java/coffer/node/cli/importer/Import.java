@@ -1,0 +1,164 @@
+package coffer.node.cli.importer;
+
+import coffer.kms.stage.Reason;
+import coffer.node.cli.importer.bucket.BucketExport;
+import coffer.node.cli.importer.bucket.Settings;
+import coffer.node.cli.importer.bucket.TargetBucket;
+import coffer.node.cli.importer.iam.IamImport;
+import coffer.node.cli.importer.object.Job;
+import coffer.node.cli.importer.object.KmsKeys;
+import coffer.node.cli.importer.object.Workers;
+import coffer.node.cli.importer.report.PrintedReport;
+import coffer.node.cli.importer.report.Progress;
+import coffer.node.cli.importer.report.Tally;
+import coffer.node.cli.importer.report.Tally.Outcome;
+import coffer.node.cli.importer.report.VersionTable;
+import coffer.node.cli.importer.side.Side;
+import coffer.node.cli.importer.side.SideFailure;
+import coffer.node.config.StartException;
+import coffer.node.config.remote.S3Access;
+import coffer.node.config.remote.SignedClient;
+import coffer.node.runtime.pace.RateLimit;
+import coffer.node.runtime.pace.Throttle;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** One run of {@code coffer import}. It keeps nothing: the next compares both sides again. */
+public final class Import {
+  private static final String SOURCE = "COFFER_SOURCE_";
+
+  private final ImportOptions options;
+  private final Map<String, String> environment;
+  private final PrintedReport report;
+  private final PrintStream progress;
+
+  /**
+   * @param environment with the source's credentials
+   */
+  public Import(
+      ImportOptions options,
+      Map<String, String> environment,
+      PrintStream out,
+      PrintStream progress) {
+    this.options = options;
+    this.environment = environment;
+    this.report = new PrintedReport(out, options.mode() == Job.Mode.DRY_RUN);
+    this.progress = progress;
+  }
+
+  /**
+   * @throws StartException if the run ends early, leaves something behind or finds a difference
+   */
+  public void run(Supplier<SignedClient> ofTarget) {
+    long start = System.nanoTime();
+    var exported =
+        options
+            .bucketExport()
+            .<Map<String, Settings>>map(file -> BucketExport.read(file, report))
+            .orElse(Map.of());
+    var identities = options.iamExport().map(IamImport::read);
+    try (var from = options.from().map(this::sourceClient).orElse(null);
+        var to = ofTarget.get();
+        var workers = new Workers(options.concurrency());
+        var table = VersionTable.open(options.versionTable())) {
+      var target = new Side("target", to, options.patience());
+      var source =
+          Optional.ofNullable(from).map(client -> new Side("source", client, options.patience()));
+      source.ifPresent(side -> greet(side, to));
+      var account = account(target);
+      var job =
+          new Job(
+              options.mode(),
+              options.deletes(),
+              options.rechecks(),
+              options.verbose(),
+              target,
+              new KmsKeys(target, report),
+              limit(options.bytesPerSecond()),
+              limit(options.versionsPerSecond()),
+              workers,
+              report,
+              new Progress(start),
+              table);
+      var tally =
+          new BucketImport(job, source, account, options.merges())
+              .run(options.buckets(), exported, progress);
+      table.commit();
+      // Last, so that no application finds a bucket before its policy is in force.
+      identities.ifPresent(export -> identities(export, to));
+      conclude(tally, source.isPresent(), Duration.ofNanos(System.nanoTime() - start));
+    } catch (SideFailure failed) {
+      throw new StartException(Reason.of(failed));
+    }
+  }
+
+  private void identities(IamImport export, SignedClient target) {
+    var root = environment.get(SOURCE + "ACCESS_KEY_ID");
+    (root == null ? export : export.withRoot(root))
+        .run(target, options.mode() == Job.Mode.DRY_RUN, report);
+  }
+
+  private SignedClient sourceClient(String url) {
+    return SignedClient.of(S3Access.ofSource(url, environment));
+  }
+
+  /** A wrong address or credential is reported at once, without retries. */
+  private void greet(Side source, SignedClient target) {
+    if (TargetBucket.origin(source.client().endpoint())
+        .equals(TargetBucket.origin(target.endpoint()))) {
+      throw new StartException("--from names the target itself: AWS_ENDPOINT_URL must name Coffer");
+    }
+    if (options.buckets().isEmpty()) {
+      source.once(() -> source.client().send("GET", "/", Map.of())).xml("ListAllMyBucketsResult");
+    } else {
+      var query = Map.of("list-type", "2", "max-keys", "1");
+      var bucket = "/" + options.buckets().getFirst();
+      source.once(() -> source.client().send("GET", bucket, query)).xml("ListBucketResult");
+    }
+  }
+
+  private static String account(Side target) {
+    try {
+      return target
+          .once(() -> target.client().query("sts", "GetCallerIdentity", Map.of()))
+          .childText("Account")
+          .orElse("");
+    } catch (SideFailure failed) {
+      boolean other = failed.status() != 0 && failed.status() != 403;
+      throw new StartException(
+          failed.getMessage() + (other ? " (is " + target.client().endpoint() + " Coffer?)" : ""));
+    }
+  }
+
+  private static Throttle limit(long perSecond) {
+    return perSecond == 0
+        ? count -> {}
+        : new RateLimit(perSecond, System::nanoTime, RateLimit.Sleeper.THREAD);
+  }
+
+  private void conclude(Tally tally, boolean withObjects, Duration taken) {
+    boolean dryRun = options.mode() == Job.Mode.DRY_RUN;
+    if (withObjects) {
+      report.line("total: " + tally.text(dryRun) + "; " + Progress.duration(taken.toSeconds()));
+    }
+    if (tally.count(Outcome.OVERTAKEN) > 0) {
+      report.line(
+          "The source is still in use: run the import again after its writers have stopped.");
+    }
+    if (tally.count(Outcome.GONE) > 0) {
+      report.line("To delete the versions that are gone from the source, add --delete.");
+    }
+    long left = report.leftBehindCount();
+    if (options.mode() == Job.Mode.VERIFY && left + report.differenceCount() > 0) {
+      throw new StartException(
+          "source and target differ; findings: " + (left + report.differenceCount()));
+    }
+    if (left > 0) {
+      throw new StartException(
+          "not everything " + (dryRun ? "can be" : "was") + " carried over; findings: " + left);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package coffer.node.cli.importer.side;
+
+import coffer.node.config.remote.RemoteFailure;
+import java.util.Set;
+
+/** A request that the source or the target refused, or did not answer. */
+public final class SideFailure extends RuntimeException {
+  private static final Set<String> OF_EVERYTHING =
+      Set.of(
+          "ExpiredToken",
+          "InvalidAccessKeyId",
+          "InvalidToken",
+          "NoSuchBucket",
+          "RequestTimeTooSkewed",
+          "SignatureDoesNotMatch");
+
+  private final transient Side side;
+  private final RemoteFailure remote;
+
+  SideFailure(Side side, RemoteFailure remote) {
+    super(side + (remote.status() == 0 ? " " : " answers ") + remote.getMessage());
+    this.side = side;
+    this.remote = remote;
+  }
+
+  public Side side() {
+    return side;
+  }
+
+  public RemoteFailure remote() {
+    return remote;
+  }
+
+  public int status() {
+    return remote.status();
+  }
+
+  /** Whether it would also meet every other request in the bucket. */
+  public boolean isGeneral() {
+    return OF_EVERYTHING.contains(remote.code());
+  }
+
+  /** Whether the bucket is there, and what was asked for is not. */
+  public boolean isAbsence() {
+    return status() == 404 && !isGeneral();
+  }
+}

@@ -1,0 +1,379 @@
+package coffer.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.cli.importer.Import;
+import coffer.node.cli.importer.ImportOptions;
+import coffer.node.cli.importer.object.Job;
+import coffer.node.cli.importer.side.Version;
+import coffer.node.config.StartException;
+import coffer.node.config.remote.RemoteFailure;
+import coffer.node.config.remote.S3Access;
+import coffer.node.config.remote.SignedClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
+import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
+import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
+import software.amazon.awssdk.services.s3.model.ObjectLockMode;
+import software.amazon.awssdk.services.s3.model.ObjectLockRetentionMode;
+import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
+import software.amazon.awssdk.services.s3.model.Tag;
+
+/**
+ * {@code coffer import} from one Coffer into another; each test has a bucket of its own. {@code
+ * deploy/import/check.py} does the same with MinIO.
+ */
+final class ImportIT {
+  private static final String ODD = "a b+c/../ü\n%?#";
+  private static final Map<String, String> OF_SOURCE =
+      Map.of(
+          "COFFER_SOURCE_ACCESS_KEY_ID", StartedServer.ACCESS_KEY,
+          "COFFER_SOURCE_SECRET_ACCESS_KEY", StartedServer.SECRET);
+
+  private static StartedServer source;
+  private static StartedServer target;
+  private static S3Client old;
+  private static S3Client fresh;
+
+  @BeforeAll
+  static void start() throws Exception {
+    source = StartedServer.start();
+    target = StartedServer.start();
+    old = source.s3();
+    fresh = target.s3();
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    try (var _ = source;
+        var _ = target;
+        var _ = old) {
+      fresh.close();
+    }
+  }
+
+  private static Map<String, String> ofTarget(String key, String secret) {
+    return Map.of(
+        "AWS_ENDPOINT_URL",
+        target.endpoint().toString(),
+        "AWS_ACCESS_KEY_ID",
+        key,
+        "AWS_SECRET_ACCESS_KEY",
+        secret);
+  }
+
+  private static SignedClient root() {
+    return SignedClient.of(S3Access.of(ofTarget(StartedServer.ACCESS_KEY, StartedServer.SECRET)));
+  }
+
+  /** Runs it in this process; returns what it prints, and its failure after {@code coffer:}. */
+  private static String run(String bucket, Job.Mode mode, String... flags) {
+    var given = List.of(flags);
+    var options =
+        new ImportOptions(
+            Optional.of(source.endpoint().toString()),
+            List.of(bucket),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            mode,
+            given.contains("delete"),
+            given.contains("merge"),
+            given.contains("recheck"),
+            false,
+            0,
+            0,
+            4,
+            Duration.ofSeconds(5));
+    var printed = new ByteArrayOutputStream();
+    var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+    try {
+      new Import(options, OF_SOURCE, out, out).run(ImportIT::root);
+    } catch (StartException failed) {
+      out.println("coffer: " + failed.getMessage());
+    }
+    return printed.toString(StandardCharsets.UTF_8);
+  }
+
+  private static void assertSays(String expected, String printed) {
+    assertTrue(printed.contains(expected), printed);
+    assertEquals(expected.contains("coffer: "), printed.contains("coffer: "), printed);
+  }
+
+  private static String put(S3Client s3, String bucket, String key, String content) {
+    return s3.putObject(put -> put.bucket(bucket).key(key), RequestBody.fromString(content))
+        .versionId();
+  }
+
+  private static String get(String bucket, String key) {
+    return fresh.getObjectAsBytes(get -> get.bucket(bucket).key(key)).asUtf8String();
+  }
+
+  private static List<String> history(S3Client s3, String bucket) {
+    var page = s3.listObjectVersions(list -> list.bucket(bucket).encodingType("url"));
+    return Stream.concat(
+            page.versions().stream()
+                .map(one -> one.key() + one.eTag() + one.lastModified() + one.isLatest()),
+            page.deleteMarkers().stream()
+                .map(one -> one.key() + one.lastModified() + one.isLatest()))
+        .toList();
+  }
+
+  @Test
+  void commandCopiesVersionsLocksAndSettings(@TempDir Path folder) throws Exception {
+    var bucket = "whole";
+    old.createBucket(create -> create.bucket(bucket));
+    put(old, bucket, ODD, "before versioning");
+    old.putBucketVersioning(
+        put ->
+            put.bucket(bucket)
+                .versioningConfiguration(on -> on.status(BucketVersioningStatus.ENABLED)));
+    var first = put(old, bucket, ODD, "first");
+    old.deleteObject(delete -> delete.bucket(bucket).key(ODD));
+    old.putObjectLockConfiguration(
+        put ->
+            put.bucket(bucket)
+                .objectLockConfiguration(
+                    lock ->
+                        lock.objectLockEnabled(ObjectLockEnabled.ENABLED)
+                            .rule(
+                                rule ->
+                                    rule.defaultRetention(
+                                        days ->
+                                            days.mode(ObjectLockRetentionMode.GOVERNANCE)
+                                                .days(1)))));
+    var until = Instant.now().plus(Duration.ofDays(9)).truncatedTo(ChronoUnit.SECONDS);
+    old.putObject(
+        put ->
+            put.bucket(bucket)
+                .key("large")
+                .tagging("a=b+c")
+                .metadata(Map.of("name", "=?UTF-8?Q?caf=C3=A9?="))
+                .serverSideEncryption(ServerSideEncryption.AWS_KMS)
+                .objectLockMode(ObjectLockMode.COMPLIANCE)
+                .objectLockRetainUntilDate(until)
+                .objectLockLegalHoldStatus(ObjectLockLegalHoldStatus.ON),
+        RequestBody.fromString("0123456789a".repeat(1 << 20)));
+    assertSays("total: 4 to copy (11.0 MiB)", run(bucket, Job.Mode.DRY_RUN));
+    assertTrue(fresh.listBuckets().buckets().stream().noneMatch(one -> one.name().equals(bucket)));
+
+    var table = folder.resolve("ids.csv");
+    var words =
+        List.of(
+            "import",
+            "--from",
+            source.endpoint().toString(),
+            "--bucket",
+            bucket,
+            "--version-table",
+            table.toString());
+    var command = new ProcessBuilder(StartedServer.command(words)).redirectErrorStream(true);
+    command.environment().putAll(OF_SOURCE);
+    command.environment().putAll(ofTarget(StartedServer.ACCESS_KEY, StartedServer.SECRET));
+    command.environment().put("COFFER_JAVA_OPTS", "-Dcoffer.import.whole-bytes=" + (10 << 20));
+    var process = command.start();
+    assertSays(
+        "total: 4 copied",
+        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+    assertEquals(0, process.waitFor());
+
+    assertEquals(history(old, bucket), history(fresh, bucket));
+    var renamed =
+        Files.readAllLines(table).stream()
+            .filter(row -> row.contains(first))
+            .findFirst()
+            .orElseThrow()
+            .split(",")[3];
+    var version = fresh.getObjectAsBytes(get -> get.bucket(bucket).key(ODD).versionId(renamed));
+    assertEquals("first", version.asUtf8String());
+    assertEquals(null, version.response().objectLockMode());
+    var large = fresh.headObject(head -> head.bucket(bucket).key("large").partNumber(1));
+    assertEquals(
+        List.of(3, until, ServerSideEncryption.AWS_KMS),
+        List.of(
+            large.partsCount(), large.objectLockRetainUntilDate(), large.serverSideEncryption()));
+    assertEquals(
+        old.getObjectLockConfiguration(get -> get.bucket(bucket)).objectLockConfiguration(),
+        fresh.getObjectLockConfiguration(get -> get.bucket(bucket)).objectLockConfiguration());
+    assertSays("total: 4 equal", run(bucket, Job.Mode.VERIFY));
+
+    old.putObjectLegalHold(
+        put ->
+            put.bucket(bucket)
+                .key("large")
+                .legalHold(hold -> hold.status(ObjectLockLegalHoldStatus.OFF)));
+    assertSays("total: 1 with new tags or locks, 3 unchanged", run(bucket, Job.Mode.COPY));
+    assertSays("total: 4 equal", run(bucket, Job.Mode.VERIFY));
+  }
+
+  @Test
+  void laterRunsCopyChangesAndSpareWhatClientsWrote() {
+    var bucket = "changing";
+    old.createBucket(create -> create.bucket(bucket));
+    Stream.of("changed", "deleted", "same", "tagged", "taken")
+        .forEach(key -> put(old, bucket, key, "old"));
+    assertSays("total: 5 copied", run(bucket, Job.Mode.COPY));
+    put(old, bucket, "changed", "new");
+    old.deleteObject(delete -> delete.bucket(bucket).key("deleted"));
+    old.putObjectTagging(
+        put ->
+            put.bucket(bucket)
+                .key("tagged")
+                .tagging(set -> set.tagSet(Tag.builder().key("a").value("b").build())));
+    fresh.copyObject(
+        copy ->
+            copy.sourceBucket(bucket)
+                .sourceKey("same")
+                .destinationBucket(bucket)
+                .destinationKey("own"));
+    assertSays("coffer: source and target differ; findings: 3", run(bucket, Job.Mode.VERIFY));
+    assertSays(
+        "1 copied (3 B), 1 with new tags or locks, 2 unchanged, 1 gone from the source and kept, 1"
+            + " only in the target",
+        run(bucket, Job.Mode.COPY, "recheck"));
+    assertEquals(List.of("new", "old"), List.of(get(bucket, "changed"), get(bucket, "deleted")));
+
+    put(fresh, bucket, "taken", "of a client");
+    assertSays(
+        "coffer: not everything was carried over; findings: 1",
+        run(bucket, Job.Mode.COPY, "delete"));
+    var keys =
+        fresh.listObjectsV2(list -> list.bucket(bucket)).contents().stream()
+            .map(one -> one.key())
+            .toList();
+    assertEquals(List.of("changed", "own", "same", "tagged", "taken"), keys);
+    assertEquals("of a client", get(bucket, "taken"));
+  }
+
+  @Test
+  void bucketWithOtherObjectsIsLeftAloneWithoutMerge() {
+    var bucket = "existing";
+    old.createBucket(create -> create.bucket(bucket));
+    put(old, bucket, "theirs", "x");
+    fresh.createBucket(create -> create.bucket(bucket));
+    put(fresh, bucket, "ours", "y");
+    assertTrue(run(bucket, Job.Mode.COPY).contains("--merge imports into it"));
+    assertEquals(1, history(fresh, bucket).size());
+    assertSays(
+        "1 copied (1 B), 1 only in the target", run(bucket, Job.Mode.COPY, "merge", "delete"));
+  }
+
+  @Test
+  void fullTargetEndsTheRunWhichCanBeRepeated() {
+    var bucket = "full";
+    old.createBucket(create -> create.bucket(bucket));
+    put(old, bucket, "large", "x".repeat(1 << 20));
+    fresh.createBucket(create -> create.bucket(bucket));
+    try (var client = root()) {
+      var quota = "<QuotaConfiguration><Bytes>1000</Bytes></QuotaConfiguration>";
+      client.send(
+          "PUT",
+          "/" + bucket,
+          Map.of("quota", ""),
+          Map.of(),
+          quota.getBytes(StandardCharsets.UTF_8));
+      assertSays(
+          "coffer: full/large: the target answers QuotaExceeded", run(bucket, Job.Mode.COPY));
+      client.send("DELETE", "/" + bucket, Map.of("quota", ""));
+    }
+    assertSays("total: 1 copied", run(bucket, Job.Mode.COPY));
+  }
+
+  @Test
+  void verifyFindsOtherContentUnderTheSameEtag() {
+    var bucket = "forged";
+    old.createBucket(create -> create.bucket(bucket));
+    put(old, bucket, "k", "abc");
+    var listed = old.listObjectsV2(list -> list.bucket(bucket)).contents().getFirst();
+    fresh.createBucket(create -> create.bucket(bucket));
+    try (var client = root()) {
+      forge(client, bucket, listed.lastModified(), Version.bareEtag(listed.eTag()));
+    }
+    assertTrue(run(bucket, Job.Mode.VERIFY).contains("forged/k: the content differs at byte 2"));
+  }
+
+  private static void forge(SignedClient client, String bucket, Instant time, String etag) {
+    var query =
+        Map.of(
+            "import",
+            "",
+            "position",
+            "0001" + "0".repeat(28),
+            "last-modified",
+            time.toString(),
+            "etag",
+            etag,
+            "source-version-id",
+            "null");
+    client.send(
+        "PUT", "/" + bucket + "/k", query, Map.of(), "abd".getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void settingATimeNeedsItsOwnPermissionAndIsAudited() throws Exception {
+    var bucket = "guarded";
+    fresh.createBucket(create -> create.bucket(bucket));
+    try (var root = root()) {
+      var user = Map.of("UserName", "writer");
+      root.query("iam", "CreateUser", user);
+      var policy =
+          "{\"Version\":\"2012-10-17\",\"Statement\":{\"Effect\":\"Allow\",\"NotAction\":\"s3:ImportObject\",\"Resource\":\"*\"}}";
+      root.query(
+          "iam",
+          "PutUserPolicy",
+          Map.of("UserName", "writer", "PolicyName", "all", "PolicyDocument", policy));
+      var key = root.query("iam", "CreateAccessKey", user).child("AccessKey").orElseThrow();
+      var access =
+          ofTarget(
+              key.childText("AccessKeyId").orElseThrow(),
+              key.childText("SecretAccessKey").orElseThrow());
+      try (var writer = SignedClient.of(S3Access.of(access))) {
+        writer.send("PUT", "/guarded/plain", Map.of());
+        for (var method : List.of("PUT", "POST", "DELETE")) {
+          assertEquals(
+              "AccessDenied",
+              assertThrows(
+                      RemoteFailure.class,
+                      () -> writer.send(method, "/guarded/k", Map.of("import", "")))
+                  .code());
+        }
+      }
+      var tomorrow = Instant.now().plus(Duration.ofDays(1));
+      assertEquals(
+          "InvalidArgument",
+          assertThrows(RemoteFailure.class, () -> forge(root, bucket, tomorrow, "e")).code());
+      forge(root, bucket, Instant.parse("2001-02-03T04:05:06Z"), "chosen");
+    }
+    target.restart();
+    assertTrue(
+        Files.readAllLines(target.data().resolve("audit.log")).stream()
+            .anyMatch(
+                line ->
+                    Stream.of(
+                            "\"ImportObject\"",
+                            "\"key\":\"k\"",
+                            "2001-02-03T04:05:06Z",
+                            "\"chosen\"")
+                        .allMatch(line::contains)));
+  }
+}
