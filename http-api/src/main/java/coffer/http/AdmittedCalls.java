@@ -41,7 +41,7 @@ record AdmittedCalls(Admission admission, Buckets buckets) {
   private static CompletionStage<S3Response> paced(
       S3Call call, Meter meter, Function<S3Call, CompletionStage<S3Response>> operation) {
     return meter.limitsBytes()
-        ? operation.apply(call.with(meter.paced(call.request()))).thenApply(meter::paced)
+        ? meter.handle(call.request(), request -> operation.apply(call.with(request)))
         : operation.apply(call);
   }
 }

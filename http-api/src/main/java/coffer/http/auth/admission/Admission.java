@@ -34,7 +34,7 @@ public final class Admission {
   public Admission(Supplier<KnownAccounts> accounts, String operator, LongSupplier nanoTime) {
     this.accounts = accounts;
     this.operator = operator;
-    this.allowances = new Allowances(NOBODY, Map.of(), nanoTime);
+    this.allowances = new Allowances(NOBODY, Map.of(), nanoTime, limited);
   }
 
   public void register(Metrics metrics) {
@@ -92,23 +92,15 @@ public final class Admission {
           "Account " + account + " is suspended. Ask the operator of this store.");
     }
     if (!(service.equals("iam") && account.equals(operator))) {
-      take(now.of(caller), account);
+      now.of(caller).takeRequest();
     }
   }
 
   /** Counts a request without a signature to a bucket of an account. Fails with SlowDown. */
   public Meter admitUnsigned(String owner) {
     var meter = current().ofUnsigned(owner);
-    take(meter, owner);
+    meter.takeRequest();
     return meter;
-  }
-
-  private void take(Meter meter, String account) {
-    var refusal = meter.takeRequest();
-    if (refusal.isPresent()) {
-      limited.merge(account, 1L, Long::sum);
-      throw RateRefusal.of(account, refusal.get());
-    }
   }
 
   /** What charges a caller for its bodies. */

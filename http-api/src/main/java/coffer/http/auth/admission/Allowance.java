@@ -1,6 +1,7 @@
 package coffer.http.auth.admission;
 
 import coffer.iam.record.RateLimit;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -11,11 +12,17 @@ import java.util.Optional;
 final class Allowance {
   private static final double SECOND = 1e9;
 
-  /** As many bodies as this can be under way before further requests are refused. */
+  /** Small enough that the transfers under way do not overdraw the bucket by themselves. */
   private static final int SLICES_PER_SECOND = 64;
 
   private static final int SLICE_BYTES_MAX = 1 << 20;
 
+  /** More than the AWS CLI's 10, and a third of what a node with 2 GiB has buffers for. */
+  private static final int TRANSFERS_MIN = 12;
+
+  private static final long BYTES_PER_TRANSFER = 4 << 20;
+
+  private final TransferSlots transfers = new TransferSlots(Duration.ofSeconds(10));
   private final String holder;
   private RateLimit limit = RateLimit.NONE;
   private double requests;
@@ -36,6 +43,8 @@ final class Allowance {
       limit = now;
       requests = now.requests() == null ? 0 : now.requests();
       bytes = now.bytes() == null ? 0 : now.bytes();
+      long rate = now.bytes() == null ? Long.MAX_VALUE : now.bytes();
+      transfers.resize(Math.clamp(rate / BYTES_PER_TRANSFER, TRANSFERS_MIN, Integer.MAX_VALUE));
     }
   }
 
@@ -43,7 +52,7 @@ final class Allowance {
   synchronized Optional<String> takeRequest(long now) {
     fill(now);
     if (limit.bytes() != null && bytes < -limit.bytes()) {
-      return Optional.of(holder + " is limited to " + limit.bytes() + " bytes per second.");
+      return Optional.of(bytesRefusal());
     }
     if (limit.requests() != null) {
       if (requests < 1) {
@@ -52,6 +61,14 @@ final class Allowance {
       requests--;
     }
     return Optional.empty();
+  }
+
+  synchronized String bytesRefusal() {
+    return holder + " is limited to " + limit.bytes() + " bytes per second.";
+  }
+
+  TransferSlots transfers() {
+    return transfers;
   }
 
   /** Gives back a request that another allowance has refused. */

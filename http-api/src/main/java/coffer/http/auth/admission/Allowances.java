@@ -1,5 +1,6 @@
 package coffer.http.auth.admission;
 
+import coffer.http.error.S3Exception;
 import coffer.iam.directory.KnownAccounts;
 import coffer.iam.record.RateLimit;
 import coffer.policy.Principal;
@@ -15,8 +16,13 @@ import java.util.function.LongSupplier;
  *
  * @param byHolder under the ID of an account, that ID and {@code /user}, or {@link #UNSIGNED} and
  *     that ID
+ * @param refused counts the refusals of each account
  */
-record Allowances(KnownAccounts accounts, Map<String, Allowance> byHolder, LongSupplier nanoTime) {
+record Allowances(
+    KnownAccounts accounts,
+    Map<String, Allowance> byHolder,
+    LongSupplier nanoTime,
+    Map<String, Long> refused) {
   private static final String UNSIGNED = "unsigned/";
 
   /** Those for a later state. What was drawn stays drawn, and bodies under way follow a change. */
@@ -36,7 +42,7 @@ record Allowances(KnownAccounts accounts, Map<String, Allowance> byHolder, LongS
             allowance.set(RateLimit.NONE);
           }
         });
-    return new Allowances(now, next, nanoTime);
+    return new Allowances(now, next, nanoTime, refused);
   }
 
   private void carry(Map<String, Allowance> next, String holder, String shown, RateLimit limit) {
@@ -53,16 +59,16 @@ record Allowances(KnownAccounts accounts, Map<String, Allowance> byHolder, LongS
       return Meter.FREE;
     }
     return account.userLimits().isEmpty()
-        ? meter(List.of(account.id()))
-        : meter(List.of(account.id() + "/" + userOf(caller), account.id()));
+        ? meter(account.id(), List.of(account.id()))
+        : meter(account.id(), List.of(account.id() + "/" + userOf(caller), account.id()));
   }
 
   /** Apart from the account's own, which anybody could otherwise use up. */
   Meter ofUnsigned(String owner) {
-    return meter(List.of(UNSIGNED + owner));
+    return meter(owner, List.of(UNSIGNED + owner));
   }
 
-  private Meter meter(List<String> holders) {
+  private Meter meter(String account, List<String> holders) {
     var found = new ArrayList<Allowance>(2);
     for (var holder : holders) {
       var allowance = byHolder.get(holder);
@@ -70,7 +76,12 @@ record Allowances(KnownAccounts accounts, Map<String, Allowance> byHolder, LongS
         found.add(allowance);
       }
     }
-    return found.isEmpty() ? Meter.FREE : new Meter(found, nanoTime);
+    return found.isEmpty() ? Meter.FREE : new Meter(found, nanoTime, why -> refusal(account, why));
+  }
+
+  private S3Exception refusal(String account, String why) {
+    refused.merge(account, 1L, Long::sum);
+    return RateRefusal.of(account, why);
   }
 
   /** The user that signed, or that asked for the temporary credentials; empty if none did. */

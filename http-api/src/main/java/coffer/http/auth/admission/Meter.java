@@ -3,12 +3,14 @@ package coffer.http.auth.admission;
 import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import coffer.kms.stage.RequestScope;
+import coffer.store.object.Plaintext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -18,27 +20,73 @@ import org.apache.pekko.util.ByteString;
  * stream is slowed down by back-pressure, and holds no thread while it waits.
  */
 public final class Meter {
-  static final Meter FREE = new Meter(List.of(), System::nanoTime);
+  static final Meter FREE = new Meter(List.of(), System::nanoTime, IllegalStateException::new);
 
   private final List<Allowance> allowances;
   private final LongSupplier nanoTime;
+  private final Function<String, RuntimeException> refusal;
 
-  Meter(List<Allowance> allowances, LongSupplier nanoTime) {
+  /**
+   * @param refusal counts a refusal, and makes its error from the reason
+   */
+  Meter(
+      List<Allowance> allowances,
+      LongSupplier nanoTime,
+      Function<String, RuntimeException> refusal) {
+    this.refusal = refusal;
     this.allowances = allowances;
     this.nanoTime = nanoTime;
   }
 
-  /** Takes one request from all allowances or from none; returns why not. */
-  Optional<String> takeRequest() {
+  /** Takes one request from all allowances or from none. Fails with SlowDown. */
+  void takeRequest() {
     long now = nanoTime.getAsLong();
     for (int at = 0; at < allowances.size(); at++) {
-      var refusal = allowances.get(at).takeRequest(now);
-      if (refusal.isPresent()) {
+      var reason = allowances.get(at).takeRequest(now);
+      if (reason.isPresent()) {
         allowances.subList(0, at).forEach(Allowance::returnRequest);
-        return refusal;
+        throw refusal.apply(reason.get());
       }
     }
-    return Optional.empty();
+  }
+
+  /**
+   * Handles a request within the limits of bytes. One that may be large first waits for its turn,
+   * and fails with SlowDown if that does not come.
+   */
+  public CompletionStage<S3Response> handle(
+      S3Request request, Function<S3Request, CompletionStage<S3Response>> operation) {
+    if (!Transfer.isPossible(request)) {
+      return operation.apply(paced(request)).thenApply(this::paced);
+    }
+    var ended = new CompletableFuture<Boolean>();
+    CompletionStage<Boolean> turn = CompletableFuture.completedFuture(true);
+    for (var allowance : allowances) {
+      turn = turn.thenCompose(earlier -> slot(allowance, ended));
+    }
+    return RequestScope.keep(turn)
+        .thenCompose(taken -> operation.apply(paced(request)))
+        .thenApply(response -> Transfer.watched(paced(response), ended))
+        .whenComplete(
+            (response, failure) -> {
+              if (failure != null) {
+                ended.complete(false);
+              }
+            });
+  }
+
+  private CompletionStage<Boolean> slot(Allowance allowance, CompletableFuture<Boolean> ended) {
+    var slots = allowance.transfers();
+    return slots
+        .take()
+        .thenApply(
+            taken -> {
+              if (!taken) {
+                throw refusal.apply(allowance.bytesRefusal());
+              }
+              ended.thenRun(slots::release);
+              return true;
+            });
   }
 
   public boolean limitsBytes() {
@@ -61,8 +109,22 @@ public final class Meter {
     };
   }
 
+  /** The source of a copy, charged as it is read. */
+  public Plaintext paced(Plaintext copied) {
+    if (!limitsBytes()) {
+      return copied;
+    }
+    return switch (copied) {
+      case Plaintext.Whole(var content) -> {
+        takeBytes(content.size());
+        yield copied;
+      }
+      case Plaintext.Streamed(var bytes) -> new Plaintext.Streamed(paced(bytes));
+    };
+  }
+
   /** The response with a body that is charged as it is sent. */
-  public S3Response paced(S3Response response) {
+  S3Response paced(S3Response response) {
     return switch (response.content()) {
       case S3Response.Whole(var bytes) -> {
         takeBytes(bytes.length);

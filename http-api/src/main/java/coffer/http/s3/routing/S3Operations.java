@@ -143,7 +143,7 @@ public final class S3Operations {
         "CopyObject",
         "PUT x-amz-copy-source",
         "PutObject",
-        new CopyObject(access, encryption, objects, of.clock()));
+        new CopyObject(access, encryption, objects, of.authentication().admission(), of.clock()));
     all.add("GetObject", "GET", "GetObject, GetObjectVersion", new GetObject(read));
     all.add("HeadObject", "HEAD", "GetObject, GetObjectVersion", new HeadObject(read));
     all.add(
@@ -264,7 +264,13 @@ public final class S3Operations {
         "UploadPartCopy",
         "PUT ?uploadId x-amz-copy-source",
         "PutObject",
-        new UploadPartCopy(access, encryption, of.objects(), uploads, of.clock()));
+        new UploadPartCopy(
+            access,
+            encryption,
+            of.objects(),
+            uploads,
+            of.authentication().admission(),
+            of.clock()));
     all.add(
         "CompleteMultipartUpload",
         "POST ?uploadId",

@@ -1,6 +1,7 @@
 package coffer.http.s3.operation.object;
 
 import coffer.http.auth.S3Call;
+import coffer.http.auth.admission.Admission;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
@@ -47,9 +48,16 @@ public final class CopyObject implements S3Operation {
   private final EncryptionDecider encryption;
   private final Objects objects;
   private final SourceRead sources;
+  private final Admission admission;
   private final Clock clock;
 
-  public CopyObject(Access access, EncryptionDecider encryption, Objects objects, Clock clock) {
+  public CopyObject(
+      Access access,
+      EncryptionDecider encryption,
+      Objects objects,
+      Admission admission,
+      Clock clock) {
+    this.admission = admission;
     this.access = access;
     this.encryption = encryption;
     this.objects = objects;
@@ -155,6 +163,7 @@ public final class CopyObject implements S3Operation {
     var algorithm = asked.or(() -> info.checksum().map(Checksum::algorithm));
     return source
         .read(0, info.size(), SourceRead.requester(call))
+        .thenApply(admission.meter(call.caller().principal())::paced)
         .thenCompose(
             plaintext -> {
               var body =

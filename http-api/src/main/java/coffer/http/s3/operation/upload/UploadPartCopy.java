@@ -1,6 +1,7 @@
 package coffer.http.s3.operation.upload;
 
 import coffer.http.auth.S3Call;
+import coffer.http.auth.admission.Admission;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
@@ -42,9 +43,16 @@ public final class UploadPartCopy implements S3Operation {
   private final EncryptionDecider encryption;
   private final Uploads uploads;
   private final SourceRead sources;
+  private final Admission admission;
 
   public UploadPartCopy(
-      Access access, EncryptionDecider encryption, Objects objects, Uploads uploads, Clock clock) {
+      Access access,
+      EncryptionDecider encryption,
+      Objects objects,
+      Uploads uploads,
+      Admission admission,
+      Clock clock) {
+    this.admission = admission;
     this.access = access;
     this.encryption = encryption;
     this.uploads = uploads;
@@ -97,6 +105,7 @@ public final class UploadPartCopy implements S3Operation {
     var slice = slice(call.request().headers(), source.info());
     return source
         .read(slice.from(), slice.length(), SourceRead.requester(call))
+        .thenApply(admission.meter(call.caller().principal())::paced)
         .thenCompose(
             plaintext ->
                 uploads.putPart(
