@@ -3,7 +3,7 @@
 import {html, nothing} from 'lit';
 import {session} from './api/session.js';
 import {uploads} from './api/upload.js';
-import {SECTIONS} from './routes.js';
+import {offeredSections, SECTIONS} from './routes.js';
 import {address, routeOf} from './ui/address.js';
 import {errorBox} from './ui/error.js';
 import {icon} from './ui/icons.js';
@@ -118,7 +118,7 @@ class Shell extends PageElement {
       <header class="bar">
         <a class="brand" href="#/">${this.logo()} <span>Coffer</span></a>
         <nav aria-label="Sections">
-          ${SECTIONS.map(
+          ${offeredSections(user, () => this.requestUpdate()).map(
             (section) =>
               html`<a
                 href=${address([section.name])}

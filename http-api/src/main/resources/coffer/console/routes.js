@@ -9,6 +9,8 @@ import {LAB} from './lab.js';
  * @property {import('./ui/icons.js').Icon} icon
  * @property {(parts: string[]) => Promise<string>} open loads the module of the view for the parts of
  *     an address; returns the name of its element
+ * @property {() => Promise<boolean>} [offered] whether the navigation shows it to the signed-in user;
+ *     without it, to all
  */
 
 /** @type {Section[]} */
@@ -57,6 +59,20 @@ export const SECTIONS = [
     },
   },
   {
+    name: 'accounts',
+    title: 'Accounts',
+    icon: 'accounts',
+    offered: async () => (await import('./api/accounts.js')).mayListAccounts(),
+    open: async ([, account]) => {
+      if (account) {
+        await import('./view/accounts/account.js');
+        return 'account-view';
+      }
+      await import('./view/accounts.js');
+      return 'accounts-view';
+    },
+  },
+  {
     name: 'audit',
     title: 'Audit',
     icon: 'audit',
@@ -76,3 +92,26 @@ export const SECTIONS = [
   },
   ...LAB,
 ];
+
+/** @type {WeakMap<object, Set<Section>>} */
+const offers = new WeakMap();
+
+/**
+ * The sections that the navigation shows, as far as that is known yet.
+ *
+ * @param {import('./api/session.js').User} user
+ * @param {() => void} changed is called when another one is known
+ */
+export function offeredSections(user, changed) {
+  const known = offers.get(user) ?? new Set();
+  if (!offers.has(user)) {
+    offers.set(user, known);
+    SECTIONS.forEach(async (section) => {
+      if (await section.offered?.()) {
+        known.add(section);
+        changed();
+      }
+    });
+  }
+  return SECTIONS.filter((section) => !section.offered || known.has(section));
+}

@@ -289,6 +289,15 @@ final class ConsoleIT {
   }
 
   @Test
+  void accountsAreManaged() throws Exception {
+    var accounts = new AccountsSteps(browser);
+    accounts.create();
+    accounts.setQuotaAndLimits();
+    accounts.beTheTenant();
+    accounts.suspendAndDelete();
+  }
+
+  @Test
   void usersAreManagedAndAudited() throws Exception {
     var users = new UsersSteps(browser);
     users.createWithAccessKey();
