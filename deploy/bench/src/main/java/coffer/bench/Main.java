@@ -48,6 +48,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       CommandLine.HelpCommand.class,
       GrowthCommand.class,
       ExpiryCommand.class,
+      TenantsCommand.class,
       RowsCommand.class
     },
     sortOptions = false,

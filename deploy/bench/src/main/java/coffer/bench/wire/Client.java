@@ -108,6 +108,21 @@ public final class Client implements AutoCloseable {
     return connection.exchange(head, body, false, new ContentSink.Text());
   }
 
+  /** Calls IAM with encoded parameters, and returns the text of its response. */
+  public String iam(String form) throws IOException {
+    var body = Body.of((form + "&Version=2010-05-08").getBytes(StandardCharsets.UTF_8));
+    var type = Map.of("content-type", "application/x-www-form-urlencoded");
+    var head =
+        signer(target.credentials().forService("iam"))
+            .head(new Request("POST", "/", "", type, body.length(), body.sha256Hex()));
+    var text = new ContentSink.Text();
+    var answer = connection.exchange(head, body, false, text);
+    if (answer.status() >= 300) {
+      throw new IOException(form + ": " + answer.error());
+    }
+    return text.toString();
+  }
+
   /** Creates a session for all further requests. */
   public void createSession() throws IOException {
     var headers = target.encryption().whenWriting();
