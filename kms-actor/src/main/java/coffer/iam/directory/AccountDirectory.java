@@ -78,15 +78,17 @@ public final class AccountDirectory {
     return known;
   }
 
-  /** Finds an account, also a deleted one. One that has no row yet has the version 0. */
+  /**
+   * Finds an account, also a deleted one. One that has no row yet has the version 0. The file
+   * brings a deleted one back, which is the way to a bucket of it that was restored.
+   */
   public Optional<Stored<Account>> find(String id) {
-    return table
-        .find(ACCOUNTS + id)
-        .or(
-            () ->
-                isConfigured(id)
-                    ? Optional.of(new Stored<>(ACCOUNTS + id, 0, Account.configured(id)))
-                    : Optional.empty());
+    var row = table.find(ACCOUNTS + id);
+    if (!isConfigured(id) || row.filter(of -> of.value().state() != State.DELETED).isPresent()) {
+      return row;
+    }
+    long version = row.map(Stored::version).orElse(0L);
+    return Optional.of(new Stored<>(ACCOUNTS + id, version, Account.configured(id)));
   }
 
   /** Finds an account that is not deleted. */

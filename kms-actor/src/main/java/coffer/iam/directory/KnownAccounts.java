@@ -27,6 +27,8 @@ public record KnownAccounts(
     for (var account : stored) {
       if (account.state() != State.DELETED) {
         ids.add(account.id());
+      } else if (configured.contains(account.id())) {
+        continue;
       }
       if (!account.quota().equals(AccountQuota.NONE)) {
         quotas.put(account.id(), account.quota());

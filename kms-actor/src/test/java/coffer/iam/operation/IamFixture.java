@@ -2,6 +2,8 @@ package coffer.iam.operation;
 
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
+import coffer.iam.directory.AccountDirectory;
+import coffer.iam.directory.AccountHost;
 import coffer.iam.directory.ConfiguredUser;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.record.Identity.Kind;
@@ -17,6 +19,7 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 
 /** The IAM service on a key ring in memory, with the user {@code fixed} of a configuration file. */
@@ -32,13 +35,18 @@ public final class IamFixture {
   }
 
   public IamFixture(MemoryKeyRing ring) {
+    this(ring, new AccountDirectory(ring, ACCOUNT, Set.of(ACCOUNT), AccountHost.ALONE));
+  }
+
+  IamFixture(MemoryKeyRing ring, AccountDirectory accounts) {
     this.ring = ring;
     this.iam =
         new IamService(
             ring,
             new IamDirectory(
                 ring,
-                List.of(new ConfiguredUser(ACCOUNT, "fixed", "AIDAfixed", List.of(), List.of()))),
+                List.of(new ConfiguredUser(ACCOUNT, "fixed", "AIDAfixed", List.of(), List.of())),
+                accounts),
             RootKey.copyOf(new byte[32]),
             policy -> {},
             new SecureRandom(),
