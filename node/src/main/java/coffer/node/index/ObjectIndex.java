@@ -193,7 +193,9 @@ public interface ObjectIndex {
    * The blobs that nothing in the group refers to any more, oldest first, with the time they became
    * garbage.
    */
-  CompletionStage<List<Garbage>> garbage(String group, int limit);
+  default CompletionStage<List<Garbage>> garbage(String group, int limit) {
+    return garbage(group, Instant.EPOCH, limit);
+  }
 
   /** As {@link #garbage(String, int)}; may leave out the garbage dated before {@code from}. */
   default CompletionStage<List<Garbage>> garbage(String group, Instant from, int limit) {

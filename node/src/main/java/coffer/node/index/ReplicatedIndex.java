@@ -381,11 +381,6 @@ final class ReplicatedIndex implements ObjectIndex {
   }
 
   @Override
-  public CompletionStage<List<Garbage>> garbage(String group, int limit) {
-    return garbage(group, Instant.EPOCH, limit);
-  }
-
-  @Override
   public CompletionStage<List<Garbage>> garbage(String group, Instant from, int limit) {
     return calls
         .call(
