@@ -7,6 +7,7 @@ import coffer.bench.tenant.Neighbours;
 import coffer.bench.wire.Endpoint;
 import coffer.bench.wire.TrustedCertificates;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,6 +59,13 @@ final class TenantsCommand implements Callable<Integer> {
       description = "turns of 3 s with and without each flood (default: ${DEFAULT-VALUE})")
   private int turns;
 
+  @Option(
+      names = "--warmup",
+      paramLabel = "SECONDS",
+      defaultValue = "120",
+      description = "time before the first turn (default: ${DEFAULT-VALUE})")
+  private int warmUp;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     var server =
@@ -67,6 +75,7 @@ final class TenantsCommand implements Callable<Integer> {
             NumberRange.check("--requests", requests, 1, 1_000_000),
             (long) NumberRange.check("--mib", mebibytes, 1, 1_000_000) << 20,
             NumberRange.check("--turns", turns, 1, 1_000),
+            Duration.ofSeconds(NumberRange.check("--warmup", warmUp, 0, 3_600)),
             System.out)
         .run(server, TrustedCertificates.ofJvm());
     return 0;

@@ -19,9 +19,8 @@ import javax.net.ssl.SSLSocketFactory;
  * @param requests the flooding account's limit
  * @param bytes its limit of bytes per second
  */
-public record Neighbours(int connections, int requests, long bytes, int turns, PrintStream out) {
+public record Neighbours(int connections, int requests, long bytes, int turns, Duration warmUp, PrintStream out) {
   private static final Body LARGE = Body.ofLength(4 << 20);
-  private static final Duration WARM_UP = Duration.ofSeconds(4);
   private static final Duration TURN = Duration.ofSeconds(3);
 
   /** Until a flood has its connections, and has used up the burst that a limit allows. */
@@ -39,10 +38,12 @@ public record Neighbours(int connections, int requests, long bytes, int turns, P
         filling.put("large", LARGE);
       }
       client.put("large", Latencies.STREAMED);
-      loud.limit(5_000, 100 << 20);
       for (var request : floods().values()) {
-        try (var _ = new Flood(loud, 4, request)) {
-          new Latencies().add(client, WARM_UP);
+        loud.limit(2_000, 100 << 20);
+        try (var flood = new Flood(loud, connections, request)) {
+          new Latencies().add(client, warmUp.dividedBy(floods().size()));
+          flood.stop();
+          loud.limit("none", "none");
         }
       }
       out.printf(
