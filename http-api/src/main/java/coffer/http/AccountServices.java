@@ -5,6 +5,8 @@ import coffer.http.console.Console;
 import coffer.http.console.ConsoleRedirect;
 import coffer.http.error.S3Errors;
 import coffer.http.iam.QueryEndpoint;
+import coffer.http.iam.SignOnEndpoint;
+import coffer.http.iam.SignOnSettings;
 import coffer.http.iam.StsAnswer;
 import coffer.http.iam.StsException;
 import coffer.http.iam.StsForm;
@@ -16,6 +18,7 @@ import coffer.http.wire.Addressing;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.IamException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,8 @@ final class AccountServices {
   private final KmsEndpoint kms;
   private final TrailEndpoint trail;
   private final QueryEndpoint query;
+  private final Optional<SignOnEndpoint> signOn;
+  private final String provider;
   private final String region;
 
   /** Created at the first request for it, as a start need not load its classes. */
@@ -45,17 +50,17 @@ final class AccountServices {
     health = new HealthEndpoint(parts.metrics(), parts.ready(), parts.status());
     kms = new KmsEndpoint(authentication, parts.kms());
     trail = new TrailEndpoint(authentication, parts.trail(), audit, parts.clock(), parts.region());
-    query =
-        new QueryEndpoint(
-            authentication,
+    var sts =
+        new StsOperations(
             parts.iam(),
-            new StsOperations(
-                parts.iam(),
-                parts.tickets().temporary(),
-                parts.clock(),
-                parts.region(),
-                parts.identities()),
-            audit);
+            parts.tickets().temporary(),
+            parts.clock(),
+            parts.region(),
+            parts.identities(),
+            parts.signOn());
+    query = new QueryEndpoint(authentication, parts.iam(), sts, audit);
+    signOn = parts.signOn().map(given -> new SignOnEndpoint(given, sts, audit, parts.clock()));
+    provider = parts.signOn().map(SignOnSettings::name).orElse("");
   }
 
   /** Handles a request; returns null if it is for S3. */
@@ -64,6 +69,13 @@ final class AccountServices {
       if (request.rawPath().startsWith("/-/console")) {
         request.facts().operation("Console");
         return console().handle(request);
+      }
+      if (request.rawPath().startsWith(SignOnEndpoint.PATH)) {
+        return responses.respond(
+            "STS",
+            request,
+            () -> signOn.orElseThrow(SignOnEndpoint::absent).handle(request),
+            of -> stsRefusal(request, of));
       }
       request.facts().operation("Health");
       return health.handle(request);
@@ -101,7 +113,7 @@ final class AccountServices {
   private Console console() {
     var known = console;
     if (known == null) {
-      known = new Console(region);
+      known = new Console(region, provider);
       console = known;
     }
     return known;

@@ -8,6 +8,7 @@ import coffer.http.auth.admission.Admission;
 import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.http.iam.SignOnSettings;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -16,6 +17,7 @@ import coffer.kms.service.KmsService;
 import coffer.metrics.Metrics;
 import coffer.store.identity.Identities;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -35,6 +37,7 @@ public final class KeyServiceGateway {
    * @param region the region that signatures must name
    * @param ready whether this node can serve requests now
    * @param status the state of the cluster as JSON, without secrets
+   * @param signOn empty without single sign-on
    */
   public record Dependencies(
       Identities identities,
@@ -48,7 +51,8 @@ public final class KeyServiceGateway {
       Clock clock,
       String region,
       BooleanSupplier ready,
-      Supplier<CompletionStage<String>> status) {}
+      Supplier<CompletionStage<String>> status,
+      Optional<SignOnSettings> signOn) {}
 
   public KeyServiceGateway(Dependencies parts) {
     responses = new CountedResponses(parts.metrics(), parts.clock());

@@ -2,6 +2,7 @@
 
 import {html, nothing} from 'lit';
 import {session} from './api/session.js';
+import {askNextTime, PROVIDER} from './api/sign-on.js';
 import {uploads} from './api/upload.js';
 import {offeredSections, SECTIONS} from './routes.js';
 import {address, routeOf} from './ui/address.js';
@@ -11,6 +12,7 @@ import './ui/notify.js';
 import './ui/upload-panel.js';
 import {PageElement, View} from './ui/view.js';
 import './view/sign-in.js';
+import './view/sign-on.js';
 
 const THEMES = ['system', 'light', 'dark'];
 
@@ -98,11 +100,13 @@ class Shell extends PageElement {
   welcome() {
     return html`<main class="welcome">
       <h1>${this.logo()} Coffer</h1>
-      <p>Sign in with an access key of this server.</p>
+      ${PROVIDER ? html`<sign-on></sign-on>` : nothing}
+      <p class=${PROVIDER ? 'other-sign-in' : nothing}>
+        ${PROVIDER ? 'Or use' : 'Sign in with'} an access key of this server.
+      </p>
       <sign-in></sign-in>
       <p class="faint">
-        The console exchanges the key for temporary credentials, which stay in this tab until you
-        sign out or close it.
+        The console keeps only temporary credentials, in this tab, until you sign out.
       </p>
     </main>`;
   }
@@ -156,6 +160,9 @@ class Shell extends PageElement {
 
   signOut() {
     void uploads.clear();
+    if (session.user?.role) {
+      askNextTime();
+    }
     session.signOut();
     document.querySelectorAll('coffer-dialog').forEach((dialog) => dialog.remove());
   }
@@ -169,10 +176,12 @@ class Shell extends PageElement {
       <div class="dialog-content">
         <h2 id="again">Sign in again</h2>
         <p>
-          The credentials of <strong>${user.name}</strong> have expired. Sign in to continue; your forms
-          and uploads are kept.
+          The credentials of <strong>${user.name}</strong> have expired. Sign in to continue;
+          ${user.role
+            ? 'you return to this page, but without unsaved forms and unfinished uploads.'
+            : 'your forms and uploads are kept.'}
         </p>
-        <sign-in></sign-in>
+        ${user.role ? html`<sign-on .lastRole=${user.role}></sign-on>` : html`<sign-in></sign-in>`}
         <button type="button" class="quiet" @click=${this.signOut}>Sign out instead</button>
       </div>
     </dialog>`;

@@ -26,7 +26,14 @@ public final class Console {
    * @param region the region that signatures must name
    */
   public Console(String region) {
-    page = new ConsolePage(region);
+    this(region, "");
+  }
+
+  /**
+   * @param provider the name of the identity provider for single sign-on; empty if there is none
+   */
+  public Console(String region, String provider) {
+    page = new ConsolePage(region, provider);
   }
 
   /** Answers a request whose path begins with {@code /-/console}. */

@@ -14,8 +14,11 @@ final class ConsolePage {
   private final byte[] html;
   private final String securityPolicy;
 
-  ConsolePage(String region) {
-    var text = ConsoleFiles.text("index.html").replace("{region}", escape(region));
+  ConsolePage(String region, String provider) {
+    var text =
+        ConsoleFiles.text("index.html")
+            .replace("{region}", escape(region))
+            .replace("{provider}", escape(provider));
     int start = text.indexOf(IMPORT_MAP) + IMPORT_MAP.length();
     var imports = text.substring(start, text.indexOf("</script>", start));
     html = text.getBytes(StandardCharsets.UTF_8);

@@ -6,6 +6,7 @@ import coffer.iam.operation.IamParameters;
 import coffer.policy.Principal;
 import coffer.policy.Principal.TemporarySession;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +31,7 @@ record SessionRequest(
     Optional<String> externalId,
     Map<String, List<String>> claims) {
   /** For an operation that issues nothing. */
-  static final SessionRequest NONE =
-      plain("", Optional.empty(), SessionPolicies.NONE, SessionTags.NONE);
+  static final SessionRequest NONE = named("");
 
   private static final int SECONDS_MIN = 900;
   private static final int ROLE_SECONDS_MAX = 43_200;
@@ -58,6 +58,10 @@ record SessionRequest(
 
   /** What the parameters say; the rest comes {@linkplain #with from the token}. */
   static SessionRequest ofWebIdentity(IamParameters parameters) {
+    return ofWebIdentity(parameters, name(parameters, "RoleSessionName", 64));
+  }
+
+  static SessionRequest ofWebIdentity(IamParameters parameters, String name) {
     if (parameters.has("ProviderId")) {
       throw new IamException(
           Code.ValidationError,
@@ -65,7 +69,7 @@ record SessionRequest(
               + " ID tokens of OpenID Connect.");
     }
     return plain(
-        name(parameters, "RoleSessionName", 64),
+        name,
         seconds(parameters, ROLE_SECONDS_MAX),
         SessionPolicies.of(parameters),
         SessionTags.NONE);
@@ -84,6 +88,10 @@ record SessionRequest(
     return plain("", seconds(parameters, USER_SECONDS_MAX), SessionPolicies.NONE, SessionTags.NONE);
   }
 
+  static SessionRequest named(String name) {
+    return plain(name, Optional.empty(), SessionPolicies.NONE, SessionTags.NONE);
+  }
+
   private static SessionRequest plain(
       String name, Optional<Integer> seconds, SessionPolicies policies, SessionTags tags) {
     return new SessionRequest(
@@ -100,6 +108,17 @@ record SessionRequest(
         identity.sourceIdentity(),
         externalId,
         identity.sessionKeys());
+  }
+
+  SessionRequest withClaim(String key, List<String> values) {
+    var all = new HashMap<>(claims);
+    all.put(key, values);
+    return new SessionRequest(name, seconds, policies, tags, sourceIdentity, externalId, all);
+  }
+
+  SessionRequest lastingByDefault(int usual) {
+    var lasting = Optional.of(seconds.orElse(usual));
+    return new SessionRequest(name, lasting, policies, tags, sourceIdentity, externalId, claims);
   }
 
   /** The actions that must be allowed: the operation's own, and those of what it sets. */

@@ -40,10 +40,20 @@ public final class StsOperations {
       Clock clock,
       String region,
       Identities identities) {
+    this(iam, credentials, clock, region, identities, Optional.empty());
+  }
+
+  public StsOperations(
+      IamService iam,
+      TemporaryCredentials credentials,
+      Clock clock,
+      String region,
+      Identities identities,
+      Optional<SignOnSettings> signOn) {
     this.identities = identities;
     this.iam = iam;
     this.issuer = new CredentialIssuer(iam, credentials, clock);
-    this.exchange = new WebIdentityExchange(iam, issuer, clock, region);
+    this.exchange = new WebIdentityExchange(iam, issuer, clock, region, signOn);
     this.clock = clock;
     this.region = region;
   }
@@ -161,6 +171,10 @@ public final class StsOperations {
     return caller instanceof Caller.Iam signer
         && signer.key().isPresent()
         && identities.accessKey(caller.accessKeyId()).isEmpty();
+  }
+
+  WebIdentityExchange webIdentities() {
+    return exchange;
   }
 
   CompletionStage<Fields> assumeRoleWithWebIdentity(StsCall call) {

@@ -191,10 +191,18 @@ public final class ReplicatedIdentities implements Identities {
       case SESSION -> issuer(ticket).map(session::ofUser);
       case FEDERATION -> issuer(ticket).flatMap(session::federatedBy);
       case ROLE ->
-          identity(ticket.issuerArn())
+          SignOnRole.of(ticket)
+              .filter(this::hasAllPolicies)
+              .or(() -> identity(ticket.issuerArn()))
               .filter(role -> role.id().equals(ticket.issuerId()))
               .flatMap(session::ofRole);
     };
+  }
+
+  /** IAM deletes a policy that only sessions have. Its denials would be gone, so these end. */
+  private boolean hasAllPolicies(Identity role) {
+    return role.grants().attached().stream()
+        .allMatch(arn -> iam.directory().policy(arn).isPresent());
   }
 
   private Optional<Principal> issuer(TemporaryTicket ticket) {

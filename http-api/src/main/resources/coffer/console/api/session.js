@@ -13,7 +13,8 @@ import {first, parseXml, text} from './xml.js';
  * @typedef {object} User
  * @property {string} arn
  * @property {string} account
- * @property {string} name the last part of the ARN
+ * @property {string} name as the identity provider has it, or else the last part of the ARN
+ * @property {string} [role] known after single sign-on
  * @property {Date} [expires] unknown if temporary credentials were typed
  */
 
@@ -60,6 +61,16 @@ class Session extends EventTarget {
     const temporary = typed.sessionToken
       ? {credentials: typed, expires: undefined}
       : await exchange(typed);
+    await this.begin(temporary);
+  }
+
+  /**
+   * Begins or continues the session with temporary credentials. Fails with ServiceError.
+   *
+   * @param {{credentials: Credentials, expires?: Date}} temporary
+   * @param {{name: string, role: string}} [person] after single sign-on
+   */
+  async begin(temporary, person) {
     const identity = first(
       await query('sts', 'GetCallerIdentity', {}, temporary.credentials),
       'GetCallerIdentityResult',
@@ -79,6 +90,7 @@ class Session extends EventTarget {
       account: text(identity, 'Account'),
       name: arn.slice(arn.lastIndexOf(':') + 1).replace(/^(user|assumed-role)\//, ''),
       expires: temporary.expires,
+      ...person,
     };
     keep({credentials: this.#credentials, user: this.user});
     this.ended = false;
@@ -160,7 +172,12 @@ class Session extends EventTarget {
 /** @param {Credentials} typed */
 async function exchange(typed) {
   const root = await query('sts', 'GetSessionToken', {}, typed);
-  const issued = first(root, 'GetSessionTokenResult/Credentials');
+  return issuedIn(first(root, 'GetSessionTokenResult'));
+}
+
+/** The temporary credentials in a result of STS. @param {Element | undefined} result */
+export function issuedIn(result) {
+  const issued = first(result, 'Credentials');
   return {
     credentials: {
       accessKeyId: text(issued, 'AccessKeyId'),

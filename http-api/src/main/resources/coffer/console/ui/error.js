@@ -18,6 +18,7 @@ const ADVICE = {
   MalformedPolicy: 'Fix the policy and save it again.',
   MalformedPolicyDocument: 'Fix the policy and save it again.',
   NoAnswer: 'Check that it is running and reachable, then try again.',
+  NoSignOnAccess: 'Ask an administrator for access, or sign in as somebody else.',
   NoSuchBucket: 'It may have been deleted in the meantime.',
   NoSuchKey: 'It may have been deleted or renamed in the meantime.',
   NotFound: 'It may have been deleted or renamed in the meantime.',

@@ -84,6 +84,10 @@ final class TwoAccounts {
   }
 
   TwoAccounts() {
+    this(Optional.empty());
+  }
+
+  TwoAccounts(Optional<SignOnSettings> signOn) {
     IamService iam = EmptyServices.iam(CLOCK);
     var identities =
         new ReplicatedIdentities(
@@ -96,7 +100,7 @@ final class TwoAccounts {
         new QueryEndpoint(
             authentication,
             iam,
-            new StsOperations(iam, tickets.temporary(), CLOCK, REGION, identities),
+            new StsOperations(iam, tickets.temporary(), CLOCK, REGION, identities, signOn),
             new AuditRecords(record -> audited.add(JSON.valueToTree(record)), CLOCK, REGION));
   }
 

@@ -69,6 +69,7 @@ public final class CofferCommand {
           "doctor",
           "root-credentials",
           "root-key",
+          "login",
           "backup",
           "restore",
           "import",
@@ -138,6 +139,7 @@ public final class CofferCommand {
       case "audit" -> Optional.of(new AuditCommand());
       case "doctor" -> Optional.of(new DoctorCommand());
       case "root-credentials" -> Optional.of(new RootCredentialsCommand());
+      case "login" -> Optional.of(new LoginCommand());
       case "root-key" -> Optional.of(new RootKeyCommand());
       case "backup" -> Optional.of(new BackupCommand());
       case "import" -> Optional.of(new ImportCommand());

@@ -1,5 +1,6 @@
 package coffer.node.config;
 
+import coffer.http.iam.SignOnSettings;
 import coffer.http.server.TrustedProxies;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.policy.Cidr;
@@ -12,13 +13,15 @@ import java.util.stream.Stream;
  *
  * @param certificate empty for none, or one of the cluster's own authority
  * @param kmsRequiresSigV4 see {@code Gateway.Settings}; empty for the default of the store
+ * @param signOn empty without single sign-on
  */
 public record ClientSettings(
     Optional<OperatorCertificate> certificate,
     TrustedProxies proxies,
-    Optional<Boolean> kmsRequiresSigV4) {
+    Optional<Boolean> kmsRequiresSigV4,
+    Optional<SignOnSettings> signOn) {
   static final ClientSettings DEFAULT =
-      new ClientSettings(Optional.empty(), TrustedProxies.NONE, Optional.empty());
+      new ClientSettings(Optional.empty(), TrustedProxies.NONE, Optional.empty(), Optional.empty());
 
   static final String CERTIFICATE = "tls-certificate-file";
   static final String KEY = "tls-key-file";
@@ -30,9 +33,12 @@ public record ClientSettings(
   /**
    * @throws StartException for an invalid value
    */
-  static ClientSettings of(NodeOptions options, SettingsFile file) {
+  static ClientSettings of(NodeOptions options, SettingsFile file, String account) {
     return new ClientSettings(
-        certificate(options, file), proxies(options, file), file.optionalFlag(SIGV4));
+        certificate(options, file),
+        proxies(options, file),
+        file.optionalFlag(SIGV4),
+        file.find(SignOnSection.GROUP).map(group -> SignOnSection.settings(group, account)));
   }
 
   private static Optional<OperatorCertificate> certificate(NodeOptions options, SettingsFile file) {

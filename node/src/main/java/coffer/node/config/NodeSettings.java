@@ -230,7 +230,8 @@ public record NodeSettings(
     var file = SettingsFile.read(options.config());
     var data = options.data().or(() -> file.path("data")).orElse(DATA).toAbsolutePath();
     var store = ClusterId.given(options, file, data);
-    var clients = ClientSettings.of(options, file);
+    var account = file.text("account").orElse("000000000000");
+    var clients = ClientSettings.of(options, file, account);
     var settings =
         new NodeSettings(
             data,
@@ -244,7 +245,7 @@ public record NodeSettings(
             environment.text("COFFER_REGION").or(() -> file.text("region")).orElse("us-east-1"),
             options.tls() || file.flag("tls") || clients.certificate().isPresent(),
             domains(options, file),
-            file.text("account").orElse("000000000000"),
+            account,
             rootCredentials(environment),
             rootKey(environment, file),
             file.optionalFlag("s3").orElse(true),

@@ -42,6 +42,7 @@ final class SettingsFile {
           ClientSettings.KEY,
           ClientSettings.PROXIES,
           ClientSettings.SIGV4,
+          SignOnSection.GROUP,
           "domains",
           "account",
           "root-key-file",
@@ -128,6 +129,7 @@ final class SettingsFile {
     return KNOWN.contains(word)
         || GROUPS.values().stream().anyMatch(names -> names.contains(word))
         || FILE_SYSTEM.contains(word)
+        || SignOnSection.NAMES.contains(word)
         || SealSettings.NAMES.contains(word)
         || AccountSettings.NAMES.contains(word);
   }

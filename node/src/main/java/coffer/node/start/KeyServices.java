@@ -178,7 +178,8 @@ final class KeyServices {
             clock,
             settings.region(),
             ready,
-            () -> health.status().thenApply(StatusPage::json));
+            () -> health.status().thenApply(StatusPage::json),
+            settings.clients().signOn());
   }
 
   /** The tickets follow the root key that all nodes have. */

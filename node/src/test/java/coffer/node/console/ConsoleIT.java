@@ -30,17 +30,20 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 final class ConsoleIT {
   private static final int FIRST_VIEW_BYTES_MAX = 300 * 1024;
 
+  private static FakeSignOnProvider provider;
   private static ConsoleNode node;
   private static ConsoleBrowser browser;
 
   @BeforeAll
-  static void start() throws Exception {
+  static void start(@TempDir Path folder) throws Exception {
     var chromium = ConsoleBrowser.chromium();
     if (chromium.isEmpty() && System.getenv("CI") == null) {
       System.out.println("the console is not tested: no chromium is installed");
       assumeTrue(false, "no chromium is installed");
     }
-    node = ConsoleNode.start();
+    provider = new FakeSignOnProvider();
+    node = ConsoleNode.start(SignOnSteps.settings(provider, folder));
+    SignOnSteps.createRole(provider, node.endpoint());
     // Over plain HTTP, browsers keep much from pages of other hosts than localhost.
     var lan = URI.create("http://coffer.lan:" + node.endpoint().getPort());
     browser = new ConsoleBrowser(lan, chromium.orElseThrow());
@@ -53,6 +56,9 @@ final class ConsoleIT {
     }
     if (node != null) {
       node.close();
+    }
+    if (provider != null) {
+      provider.close();
     }
   }
 
@@ -96,6 +102,23 @@ final class ConsoleIT {
     browser.complaints();
     browser.signInTemporarily();
     browser.heading("Buckets").waitFor();
+  }
+
+  @Test
+  void singleSignOn() throws Exception {
+    var steps = new SignOnSteps(browser, provider);
+    steps.signInByGroup();
+    steps.chooseRoleAndReturnToIt();
+    steps.beRefused();
+  }
+
+  @Test
+  void singleSignOnOfTheCommandLine(@TempDir Path home) throws Exception {
+    var steps = new LoginSteps(browser, provider, node.endpoint(), home);
+    steps.signInForAwsCli();
+    steps.renewWithoutPrompt();
+    steps.useDeviceAndSeveralRoles();
+    steps.signOut();
   }
 
   @Test

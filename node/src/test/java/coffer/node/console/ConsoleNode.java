@@ -28,10 +28,19 @@ final class ConsoleNode implements AutoCloseable {
     this.endpoint = endpoint;
   }
 
-  static ConsoleNode start() throws IOException {
+  static ConsoleNode start(Path settings) throws IOException {
     var data = Files.createTempDirectory("coffer-console");
     var launcher = System.getProperty("coffer.checkout") + "/deploy/bin/coffer";
-    var command = List.of(launcher, "serve", "--data", data.toString(), "--port", "0");
+    var command =
+        List.of(
+            launcher,
+            "serve",
+            "--data",
+            data.toString(),
+            "--port",
+            "0",
+            "--config",
+            settings.toString());
     var builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("COFFER_BUILD", "never");
     builder.environment().put("COFFER_JAVA_OPTS", "-Dcoffer.warming-rounds=0");

@@ -53,6 +53,7 @@ final class SecretParameters {
         return true;
       }
     }
-    return false;
+    // An identity provider sends the browser back to the console with it.
+    return name.equals("code");
   }
 }

@@ -7,7 +7,6 @@ import coffer.http.auth.sigv2.SigV2Request;
 import coffer.http.s3.routing.Route;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.iam.record.Identity;
 import coffer.kms.key.KmsCallListener;
 import coffer.kms.stage.RequestScope;
 import coffer.store.bucket.Bucket;
@@ -189,7 +188,7 @@ public final class AuditRecords implements KmsCallListener {
     role.ifPresent(
         one ->
             record.put("resources", List.of(resource(one.account(), "AWS::IAM::Role", one.arn()))));
-    var owner = role.map(Identity::account).orElse(caller.account());
+    var owner = signIn.account().orElse(caller.account());
     boolean readOnly = READ_ONLY_PREFIXES.stream().anyMatch(call.operation()::startsWith);
     if (caller.hasAccount() && !owner.equals(caller.account())) {
       record.put("sharedEventID", UUID.randomUUID().toString());

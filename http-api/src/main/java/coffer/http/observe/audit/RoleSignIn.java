@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class RoleSignIn {
   private final Map<String, Object> parameters = new LinkedHashMap<>();
   private @Nullable Identity role;
+  private @Nullable String account;
   private @Nullable Map<String, Object> webIdentity;
 
   /** Notes the role that is asked for. */
@@ -25,9 +26,23 @@ public final class RoleSignIn {
     return Optional.ofNullable(role);
   }
 
+  /** Notes whose event it is, if no role is asked for yet. */
+  public void account(String owner) {
+    account = owner;
+  }
+
+  Optional<String> account() {
+    return role().map(Identity::account).or(() -> Optional.ofNullable(account));
+  }
+
   /** Notes the holder of an ID token, once its signature has been verified. */
   public void webIdentity(String providerArn, String client, String subject) {
     webIdentity = UserIdentity.ofWeb(providerArn, client, subject);
+  }
+
+  /** Calls the holder by a name instead of the subject, which stays in the principal's ID. */
+  public void userName(String name) {
+    webIdentity().ifPresent(holder -> holder.put("userName", name));
   }
 
   Optional<Map<String, Object>> webIdentity() {

@@ -6,6 +6,7 @@ import coffer.node.config.UserPath;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -86,6 +87,24 @@ public record S3Access(
         Optional.of(endpoint),
         true,
         text(environment, SOURCE + "CA_BUNDLE").map(file -> new CaBundle(UserPath.of(file))));
+  }
+
+  /**
+   * The server that these variables or their profile name, for the command that gets credentials.
+   *
+   * @throws StartException when something is malformed
+   */
+  public static S3Access anonymous(Map<String, String> environment) {
+    var named = text(environment, "AWS_PROFILE");
+    try {
+      var profile = ProfileFileSupplier.defaultSupplier().get().profile(named.orElse("default"));
+      if (named.isPresent() && profile.isEmpty()) {
+        throw new StartException("the AWS configuration files have no profile " + named.get());
+      }
+      return of(environment, AnonymousCredentialsProvider.create(), profile);
+    } catch (SdkException | IllegalArgumentException | IllegalStateException unusable) {
+      throw new StartException("the AWS configuration is unusable: " + Reason.of(unusable));
+    }
   }
 
   private static AwsCredentialsProvider firstFound() {

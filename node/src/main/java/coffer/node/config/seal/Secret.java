@@ -43,7 +43,7 @@ public final class Secret {
   }
 
   /** A secret that only a file can have. */
-  static Secret in(Path file) {
+  public static Secret in(Path file) {
     return new Secret(file.toString(), Optional.of(file), Optional.empty());
   }
 
@@ -57,7 +57,7 @@ public final class Secret {
    *
    * @throws RootKeyException if there is none
    */
-  String read() {
+  public String read() {
     var text = file.map(Secret::content).or(() -> value).orElse("");
     if (text.isEmpty()) {
       throw new RootKeyException(
