@@ -1,0 +1,69 @@
+package coffer.node.config.remote;
+
+import com.sun.net.httpserver.HttpServer;
+import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.ConcurrentHashMap;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+final class SignedClientTest {
+  private final Set<Integer> clientPorts = ConcurrentHashMap.newKeySet();
+  private final HttpServer server;
+  private final SignedClient client;
+
+  /** The server answers with the status in the path, and returns the header {@code echo}. */
+  SignedClientTest() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          clientPorts.add(exchange.getRemoteAddress().getPort());
+          exchange.getResponseHeaders().add("echo", "" + exchange.getRequestHeaders().getFirst("echo"));
+          exchange.getResponseHeaders().add("location", "/200");
+          exchange.sendResponseHeaders(Integer.parseInt(exchange.getRequestURI().getPath().substring(1)), 100);
+          try (var body = exchange.getResponseBody()) {
+            body.write(new byte[100]);
+          }
+        });
+    server.start();
+    var url = "http://127.0.0.1:" + server.getAddress().getPort();
+    client = SignedClient.of(S3Access.of(Map.of("AWS_ENDPOINT_URL", url, "AWS_ACCESS_KEY_ID", "a", "AWS_SECRET_ACCESS_KEY", "b")));
+  }
+
+  @AfterEach
+  void stop() {
+    client.close();
+    server.stop(0);
+  }
+
+  @Test
+  void downloadsThatAreReadToTheirLengthShareAConnection() throws IOException {
+    for (int round = 0; round < 3; round++) {
+      try (var download = client.download("/200", Map.of(), Map.of())) {
+        assertEquals(100, download.body().readNBytes(new byte[100], 0, 100));
+      }
+    }
+    assertEquals(1, clientPorts.size());
+  }
+
+  @Test
+  void headersKeepTheirText() {
+    var answer = client.send("GET", "/200", Map.of(), Map.of("echo", "café €1"), new byte[0]);
+    assertEquals(Optional.of("café €1"), answer.header("echo"));
+  }
+
+  @Test
+  void redirectIsNotFollowed() {
+    var failure = assertThrows(RemoteFailure.class, () -> client.send("GET", "/307", Map.of()));
+    assertEquals(307, failure.status());
+    assertFalse(failure.isPassing());
+  }
+}
