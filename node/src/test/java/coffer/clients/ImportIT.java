@@ -349,6 +349,14 @@ final class ImportIT {
               key.childText("SecretAccessKey").orElseThrow());
       try (var writer = SignedClient.of(S3Access.of(access))) {
         writer.send("PUT", "/guarded/plain", Map.of());
+        var grant =
+            "{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":{\"AWS\":\"arn:aws:iam::000000000000:user/writer\"},\"Action\":\"s3:*\",\"Resource\":\"arn:aws:s3:::guarded/*\"}}";
+        writer.send(
+            "PUT",
+            "/guarded",
+            Map.of("policy", ""),
+            Map.of(),
+            grant.getBytes(StandardCharsets.UTF_8));
         for (var method : List.of("PUT", "POST", "DELETE")) {
           assertEquals(
               "AccessDenied",

@@ -27,8 +27,9 @@ final class GeneralPurposeAccess {
 
   private static final Set<String> ACL_ACTIONS = Set.of("s3:GetBucketAcl", "s3:PutBucketAcl");
 
-  /** The caller's own policies must allow it, or whoever writes the bucket policy could too. */
-  private static final String SETS_QUOTA = "s3:PutBucketQuota";
+  /** The caller's own policies must allow these, or whoever writes the bucket policy could too. */
+  private static final Set<String> NOT_BY_BUCKET_POLICY =
+      Set.of("s3:ImportObject", "s3:PutBucketQuota");
 
   private static final String EXISTING_TAG = "s3:existingobjecttag/";
 
@@ -132,12 +133,7 @@ final class GeneralPurposeAccess {
       return Optional.empty();
     }
     var acl = acl(call, bucket, Action.of(action, ""));
-    var refusal = decide(call, bucket, new Question(action, "", given, acl));
-    if (refusal.isPresent() || !action.equals(SETS_QUOTA)) {
-      return refusal;
-    }
-    var resource = PolicyResource.of(bucket, bucket.tags(), Optional.empty());
-    return points.ownRefusal(call, action, bucket.arn(), resource, given);
+    return decide(call, bucket, new Question(action, "", given, acl));
   }
 
   /**
@@ -166,9 +162,16 @@ final class GeneralPurposeAccess {
   }
 
   private Optional<Refusal> decide(S3Call call, Bucket bucket, Question question) {
-    return call.caller() instanceof Caller.Session
-        ? Refusal.PLAIN
-        : points.refusal(call, bucket, question);
+    var refusal =
+        call.caller() instanceof Caller.Session
+            ? Refusal.PLAIN
+            : points.refusal(call, bucket, question);
+    if (refusal.isPresent() || !NOT_BY_BUCKET_POLICY.contains(question.action())) {
+      return refusal;
+    }
+    var arn = question.key().isEmpty() ? bucket.arn() : bucket.arn() + "/" + question.key();
+    var resource = PolicyResource.of(bucket, bucket.tags(), Optional.empty());
+    return points.ownRefusal(call, question.action(), arn, resource, question.subject());
   }
 
   private AclOutcome acl(S3Call call, Bucket bucket, Action asked) {

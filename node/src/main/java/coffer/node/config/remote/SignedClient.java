@@ -224,7 +224,9 @@ public final class SignedClient implements AutoCloseable {
           new Download(
               response.getCode(),
               headers,
-              entity == null ? InputStream.nullInputStream() : new CountedBody(entity.getContent(), entity.getContentLength()),
+              entity == null
+                  ? InputStream.nullInputStream()
+                  : new CountedBody(entity.getContent(), entity.getContentLength()),
               request::cancel);
       if (download.status() >= 300) {
         throw RemoteFailure.refused(download.status(), whole(download).body());

@@ -1,18 +1,19 @@
 package coffer.node.config.remote;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import com.sun.net.httpserver.HttpServer;
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 final class SignedClientTest {
   private final Set<Integer> clientPorts = ConcurrentHashMap.newKeySet();
@@ -26,16 +27,28 @@ final class SignedClientTest {
         "/",
         exchange -> {
           clientPorts.add(exchange.getRemoteAddress().getPort());
-          exchange.getResponseHeaders().add("echo", "" + exchange.getRequestHeaders().getFirst("echo"));
+          exchange
+              .getResponseHeaders()
+              .add("echo", "" + exchange.getRequestHeaders().getFirst("echo"));
           exchange.getResponseHeaders().add("location", "/200");
-          exchange.sendResponseHeaders(Integer.parseInt(exchange.getRequestURI().getPath().substring(1)), 100);
+          exchange.sendResponseHeaders(
+              Integer.parseInt(exchange.getRequestURI().getPath().substring(1)), 100);
           try (var body = exchange.getResponseBody()) {
             body.write(new byte[100]);
           }
         });
     server.start();
     var url = "http://127.0.0.1:" + server.getAddress().getPort();
-    client = SignedClient.of(S3Access.of(Map.of("AWS_ENDPOINT_URL", url, "AWS_ACCESS_KEY_ID", "a", "AWS_SECRET_ACCESS_KEY", "b")));
+    client =
+        SignedClient.of(
+            S3Access.of(
+                Map.of(
+                    "AWS_ENDPOINT_URL",
+                    url,
+                    "AWS_ACCESS_KEY_ID",
+                    "a",
+                    "AWS_SECRET_ACCESS_KEY",
+                    "b")));
   }
 
   @AfterEach
