@@ -38,13 +38,16 @@ const picture = (name) => page.screenshot({path: fileURLToPath(new URL(`${name}.
 /** Runs a step in a browser that the provider does not know yet. */
 async function step(name, body) {
   page = await browser.newPage();
-  page.setDefaultTimeout(90_000);
-  await body().catch(async (error) => {
-    await picture('failure');
-    throw error;
-  });
+  page.setDefaultTimeout(45_000);
+  try {
+    await body();
+    console.log(`ok: ${name}`);
+  } catch (error) {
+    console.log(`FAILED: ${name}\n${error.stack}`);
+    await picture(`failed-${name.replace(/\W+/g, '-')}`);
+    process.exitCode = 1;
+  }
   await page.close();
-  console.log(`ok: ${name}`);
 }
 
 async function authenticate(person) {
@@ -96,7 +99,8 @@ async function createRole() {
 }
 
 async function changeClient(...settings) {
-  const [{id}] = JSON.parse(await run(['kcadm.sh', 'get', 'clients', '-r', 'company', '-q', 'clientId=coffer']));
+  const found = await run(['kcadm.sh', 'get', 'clients', '-r', 'company', '-q', 'clientId=coffer', '--fields', 'id']);
+  const [id] = found.match(/[0-9a-f-]{36}/);
   await run(['kcadm.sh', 'update', `clients/${id}`, '-r', 'company', ...settings.flatMap((one) => ['-s', one])]);
 }
 
@@ -106,7 +110,7 @@ async function useConsole() {
     await button('Create bucket').waitFor();
     await page.reload();
     assert.equal(await page.locator('.who').textContent(), 'alice');
-    await page.getByRole('link', {name: 'Audit'}).click();
+    await page.goto(`${COFFER_URL}/-/console/#/audit`);
     await page.locator('main').getByText('alice').first().waitFor();
     await picture('audit');
     await button('Sign out').click();
@@ -164,8 +168,8 @@ try {
     await changeClient('publicClient=false', 'secret=another');
     await openConsole('alice');
     await page.getByText('sign-on.client-secret-file').waitFor();
-    await changeClient(`secret=${env.CLIENT_SECRET}`);
   });
+  await changeClient(`secret=${env.CLIENT_SECRET}`);
   await useCommandLine();
 } finally {
   await browser.close();

@@ -84,7 +84,7 @@ record SignOnAccess(SignOnSettings settings, IamDirectory directory) {
    */
   IamException nothingFor(IdentityToken token, List<String> ofRoles) {
     var reasons = new ArrayList<>(settings.mapping().misses(token));
-    reasons.addAll(ofRoles);
+    ofRoles.stream().distinct().forEach(reasons::add);
     return new IamException(
         Code.AccessDenied,
         "%s has no access to this server. %s"

@@ -120,6 +120,7 @@ final class WebIdentityExchange {
               return new Fields()
                   .with("UserName", name.shown())
                   .with("Subject", token.subject())
+                  .with("Region", region)
                   .with("RoleSessionName", name.ofSession())
                   .with("Roles", roles.stream().map(WebIdentityExchange::offered).toList());
             });
@@ -136,8 +137,12 @@ final class WebIdentityExchange {
           Code.AccessDenied, identity.provider().arn() + " lacks the client ID of the token");
     }
     var session = SessionRequest.named(PersonName.of(token).ofSession());
-    requireTrusted(
-        role, identity, session.lastingByDefault(secondsMax(found)).with(identity), request);
+    var longest = session.lastingByDefault(secondsMax(found)).with(identity);
+    try {
+      requireTrusted(role, identity, longest, request);
+    } catch (IamException denied) {
+      throw new IamException(Code.AccessDenied, "No role in sign-on.roles trusts the token");
+    }
     return found;
   }
 

@@ -129,6 +129,7 @@ final class SignOnSteps {
     browser.click(BUTTON);
     browser.see("carol has no access to this server.");
     browser.see("Nothing in the claim policy (AdministratorAccess) is listed");
+    browser.see("No role in sign-on.roles trusts the token.");
     browser.picture("sign-on-refused");
     provider.refuse();
     browser.click(BUTTON);

@@ -62,7 +62,7 @@ public final class Login {
         out.printf(
             "The provider gave no refresh token: sign in again at %s.%n", issued.expiration());
       }
-      out.print(profile(several ? " --role " + chosen.arn() : ""));
+      out.print(profile(offer.region(), several ? " --role " + chosen.arn() : ""));
     }
   }
 
@@ -80,16 +80,18 @@ public final class Login {
     return login;
   }
 
-  private String profile(String options) {
+  private String profile(String region, String options) {
     var bundle = authorities.map(given -> given.file().toAbsolutePath());
     return """
     To use it, put this into ~/.aws/config, once, and run aws --profile coffer:
 
     [profile coffer]
+    region = %s
     endpoint_url = %s
     %scredential_process = coffer login --credential-process --endpoint %s%s%s
     """
         .formatted(
+            region,
             endpoint,
             bundle.map(file -> "ca_bundle = " + file + "\n").orElse(""),
             endpoint,

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 record Offer(
     String name,
     String subject,
+    String region,
     String sessionName,
     String token,
     Optional<String> refreshToken,
@@ -35,6 +36,7 @@ record Offer(
     return new Offer(
         text(result, "UserName"),
         text(result, "Subject"),
+        text(result, "Region"),
         text(result, "RoleSessionName"),
         text(result, "WebIdentityToken"),
         result.childText("RefreshToken"),
