@@ -2,6 +2,7 @@ package coffer.node.cli.importer.iam;
 
 import coffer.http.s3.access.UserPolicies;
 import coffer.iam.IamException;
+import coffer.kms.stage.StageFailure;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamCall;
@@ -62,7 +63,7 @@ final class MemoryTarget {
       var answer = iam.perform(iam.operation(action).orElseThrow(), call);
       return xml("Result", answer.toCompletableFuture().join());
     } catch (IamException | CompletionException failed) {
-      var refused = (IamException) (failed instanceof IamException ? failed : failed.getCause());
+      var refused = (IamException) StageFailure.cause(failed);
       throw refusal(refused.code().name(), String.valueOf(refused.getMessage()));
     }
   }
