@@ -10,30 +10,31 @@ import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamCall;
 import coffer.iam.operation.IamParameters;
 import coffer.iam.operation.IamService;
+import coffer.iam.operation.KeyImportHost;
 import coffer.kms.key.KmsCallListener.Origin;
 import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.service.MovableClock;
 import coffer.policy.Principal;
 import coffer.store.identity.TemporaryTicket.Kind;
 import java.security.SecureRandom;
-import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class ReplicatedIdentitiesTest {
   private static final String ACCOUNT = "000000000000";
-  private static final Clock CLOCK =
-      Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC);
   private static final String TRUST =
       "{\"Statement\": {\"Effect\": \"Allow\", \"Principal\": {\"AWS\": \"000000000000\"},"
           + " \"Action\": \"sts:AssumeRole\"}}";
 
+  private final MovableClock clock = new MovableClock(Instant.parse("2026-01-01T00:00:00Z"));
   private final MemoryKeyRing ring = new MemoryKeyRing();
   private final IamService iam =
       new IamService(
@@ -42,9 +43,9 @@ final class ReplicatedIdentitiesTest {
           RootKey.copyOf(new byte[32]),
           policy -> {},
           new SecureRandom(),
-          CLOCK,
+          clock,
           "us-east-1");
-  private final KeyUses uses = new KeyUses(ring, iam.directory(), CLOCK, "us-east-1");
+  private final KeyUses uses = new KeyUses(ring, iam.directory(), clock, "us-east-1");
   private final ReplicatedIdentities identities =
       new ReplicatedIdentities(new ConfiguredIdentities(List.of()), iam, uses);
 
@@ -119,6 +120,44 @@ final class ReplicatedIdentitiesTest {
     call("DeleteRole", "RoleName", "r");
     assertTrue(identities.principal(ticket).isEmpty());
     call("CreateRole", "RoleName", "r", "AssumeRolePolicyDocument", TRUST);
+    assertTrue(identities.principal(ticket).isEmpty());
+  }
+
+  @Test
+  void cachedKeyAndItsSessionEndAtTheExpiration() {
+    iam.importKeysWith(
+        new KeyImportHost(ACCOUNT, id -> false, () -> CompletableFuture.completedStage(null)));
+    var user = call("CreateUser", "UserName", "ann");
+    call(
+        "ImportAccessKey",
+        "UserName",
+        "ann",
+        "AccessKeyId",
+        "app",
+        "SecretAccessKey",
+        "12345678",
+        "Expiration",
+        "2026-01-01T00:01:00Z");
+    var key = IssuingKey.of(identities.accessKey("app").orElseThrow());
+    var ticket =
+        new TemporaryTicket(
+            Kind.SESSION,
+            "ASIATEST",
+            text(user, "Arn"),
+            text(user, "UserId"),
+            "",
+            0,
+            0,
+            List.of(),
+            List.of(),
+            Map.of(),
+            key,
+            Set.of(),
+            null,
+            Map.of());
+    assertTrue(identities.principal(ticket).isPresent());
+    clock.advance(Duration.ofMinutes(1));
+    assertTrue(identities.accessKey("app").isEmpty());
     assertTrue(identities.principal(ticket).isEmpty());
   }
 

@@ -27,7 +27,7 @@ final class KeyImport {
   static final int KEYS_MAX = 1000;
 
   /** A comma would end the credential in the header Authorization. */
-  private static final Pattern ID = Pattern.compile("(?! )[ -~&&[^,]]{3,128}(?<! )");
+  private static final Pattern ID = Pattern.compile("(?! )[^,\\p{Cc}\\uFFFD-\\uFFFF]{3,128}(?<! )");
 
   private static final Pattern TEMPORARY = Pattern.compile("ASIA[A-Z0-9]{16}");
 
@@ -121,7 +121,8 @@ final class KeyImport {
     if (!ID.matcher(id).matches()) {
       throw IamParameters.violated(
           "AccessKeyId",
-          "Member must have 3 to 128 printable ASCII characters, no comma, and no space at an end");
+          "Member must have 3 to 128 characters, no comma or control character, and no space at an"
+              + " end");
     }
     if (TEMPORARY.matcher(id).matches()) {
       throw IamParameters.violated(

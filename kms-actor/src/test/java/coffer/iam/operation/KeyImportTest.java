@@ -114,7 +114,7 @@ final class KeyImportTest {
     "AccessKeyId, ab, ValidationError",
     "AccessKeyId, 'a,b', ValidationError",
     "AccessKeyId, 'abc ', ValidationError",
-    "AccessKeyId, jürgen, ValidationError",
+    "AccessKeyId, a\tb, ValidationError",
     "AccessKeyId, ASIAIOSFODNN7EXAMPLE, ValidationError",
     "SecretAccessKey, 1234567, ValidationError",
     "Expiration, tomorrow, ValidationError",

@@ -22,6 +22,12 @@ final class Remainder {
                     .forEach(
                         member ->
                             report.note("group " + name, "its member " + member + " is no user")));
+    if (!export.users().isEmpty() || !export.serviceAccounts().isEmpty()) {
+      report.note(
+          "all users",
+          "unlike in MinIO, listing buckets needs s3:ListAllMyBuckets, an upload with tags needs"
+              + " s3:PutObjectTagging, and a missing object is 403 without s3:ListBucket");
+    }
     export.unknown().forEach(what -> report.leftBehind(what, "this release does not know it"));
   }
 

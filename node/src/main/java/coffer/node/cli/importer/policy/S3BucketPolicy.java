@@ -66,15 +66,14 @@ record S3BucketPolicy(Consumer<PolicyDocument> rules, String account, Findings f
   /** Only {@code s3:*} has a short form without them; other patterns are reported. */
   private ObjectNode withoutReserved(ObjectNode statement) {
     var actions = PolicyJson.texts(statement.path("Action"));
-    var reserved = RESERVED.stream().filter(S3BucketPolicy::exists).toList();
-    if (!reserved.isEmpty() && (actions.contains("s3:*") || actions.contains("*"))) {
+    if (actions.contains("s3:*") || actions.contains("*")) {
       statement.remove("Action");
-      reserved.forEach(statement.putArray("NotAction")::add);
-      findings.notes.add("s3:* does not include " + String.join(" and ", reserved));
+      RESERVED.forEach(statement.putArray("NotAction")::add);
+      findings.notes.add("s3:* does not include " + String.join(" and ", RESERVED));
       return statement;
     }
     var excepted = PolicyJson.texts(statement.path("NotAction"));
-    for (var name : reserved) {
+    for (var name : RESERVED) {
       if (excepted.isEmpty() ? covers(actions, name) : !covers(excepted, name)) {
         findings.notes.add("an Allow also covers Coffer's own action " + name);
       }

@@ -2,7 +2,6 @@ package coffer.node.cli.importer.iam;
 
 import coffer.http.s3.access.UserPolicies;
 import coffer.iam.IamException;
-import coffer.kms.stage.StageFailure;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamCall;
@@ -12,6 +11,7 @@ import coffer.iam.operation.KeyImportHost;
 import coffer.kms.key.KmsCallListener.Origin;
 import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.stage.StageFailure;
 import coffer.node.config.remote.RemoteFailure;
 import coffer.policy.AccessRequest;
 import coffer.policy.PolicyEvaluator;

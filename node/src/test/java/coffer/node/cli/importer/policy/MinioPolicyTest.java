@@ -168,6 +168,15 @@ final class MinioPolicyTest {
   }
 
   @Test
+  void wildcardOfAnotherStoreLeavesOutCoffersOwnActions() {
+    var all = policy(READ.replace("s3:GetObject", "s3:*"));
+    var document = List.of(MinioPolicy.ofBucket(all, "b", ACCOUNT).document().orElseThrow());
+    var root = Principal.root(ACCOUNT);
+    assertEquals(Decision.ALLOW, decide(document, root, "s3:PutObject", "b/k", Map.of()));
+    assertEquals(Decision.NO_MATCH, decide(document, root, "s3:ImportObject", "b/k", Map.of()));
+  }
+
+  @Test
   void bucketPolicyWithoutItsDenialIsNotStored() {
     var denial = READ.replace("Allow", "Deny").replace("b/*", "b/${jwt:sub}/*");
     var json = policy(READ + "," + denial);
