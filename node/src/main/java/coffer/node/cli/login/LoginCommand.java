@@ -1,8 +1,5 @@
-package coffer.node.cli;
+package coffer.node.cli.login;
 
-import coffer.node.cli.login.Desktop;
-import coffer.node.cli.login.Flow;
-import coffer.node.cli.login.Login;
 import coffer.node.config.StartException;
 import coffer.node.config.remote.S3Access;
 import java.net.URI;
@@ -20,7 +17,7 @@ import picocli.CommandLine.Option;
     description = "Signs in through the server's identity provider, for the AWS CLI and SDKs.",
     sortOptions = false,
     usageHelpWidth = 100)
-final class LoginCommand implements Runnable {
+public final class LoginCommand implements Runnable {
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
