@@ -237,6 +237,13 @@ final class ConsoleIT {
   }
 
   @Test
+  void quotaIsSetAndShown() throws Exception {
+    try (var s3 = browser.s3()) {
+      new QuotaSteps(browser, s3).setFillAndRemove();
+    }
+  }
+
+  @Test
   void uploadsSurviveTroubles(@TempDir Path files) throws Exception {
     new UploadSteps(browser, files).uploadThroughTroubles();
   }

@@ -9,6 +9,7 @@ import {encryptionKind} from './encryption.js';
 import './inventory.js';
 import './lock.js';
 import {loggingKind} from './logging.js';
+import './quota.js';
 import {TAGS} from './tags.js';
 import {websiteKind} from './website.js';
 
@@ -74,6 +75,7 @@ class BucketProperties extends View {
         </div>
       </section>
       <bucket-config .bucket=${this.bucket} .kind=${encryptionKind(directory)}></bucket-config>
+      <bucket-quota .bucket=${this.bucket}></bucket-quota>
       ${directory
         ? nothing
         : html`<bucket-config id="versioning" .bucket=${this.bucket} .kind=${VERSIONING}></bucket-config>
