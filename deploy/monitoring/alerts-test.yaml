@@ -206,3 +206,27 @@ tests:
               summary: The scrub of coffer is behind schedule
               description: >-
                 Damage may go unnoticed. "coffer status" names the nodes, and "coffer pace" shows and changes their limits.
+
+  - name: A bucket fills its quota and keeps refusing writes; an account refuses a single one.
+    interval: 1m
+    input_series:
+      - { series: 'coffer_quota_used_percent{job="coffer", instance="a", scope="bucket", resource="bytes"}', values: '89x20 95x40' }
+      - { series: 'coffer_quota_used_percent{job="coffer", instance="b", scope="bucket", resource="bytes"}', values: '89x20 94x40' }
+      - { series: 'coffer_quota_refused_total{job="coffer", instance="a", scope="bucket"}', values: '0x20 1+1x40' }
+      - { series: 'coffer_quota_refused_total{job="coffer", instance="a", scope="account"}', values: '0x20 1x40' }
+    alert_rule_test:
+      - { eval_time: 30m, alertname: CofferQuotaNearlyFull }
+      - eval_time: 40m
+        alertname: CofferQuotaNearlyFull
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: coffer, scope: bucket, resource: bytes }
+            exp_annotations:
+              summary: The fullest bucket of coffer uses 95% of its quota of bytes
+              description: Writes are refused at 100%. Raise the quota or delete data; see docs/reference/quotas.md.
+      - eval_time: 40m
+        alertname: CofferQuotaRefusesWrites
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: coffer, scope: bucket }
+            exp_annotations:
+              summary: The bucket quotas of coffer keep refusing writes
+              description: The clients' errors name the quota. Raise it or delete data; see docs/reference/quotas.md.

@@ -219,6 +219,24 @@ groups:
           description: >-
             The node's log names the bucket and the cause. The log lines are queued in memory, so fix this before a restart.
 
+      - alert: CofferQuotaNearlyFull
+        expr: max by (job, scope, resource) (coffer_quota_used_percent) >= 90
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: The fullest {{ $labels.scope }} of {{ $labels.job }} uses {{ $value }}% of its quota of {{ $labels.resource }}
+          description: >-
+            Writes are refused at 100%. Raise the quota or delete data; see docs/reference/quotas.md.
+
+      - alert: CofferQuotaRefusesWrites
+        expr: sum by (job, scope) (increase(coffer_quota_refused_total[10m])) > 0
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: The {{ $labels.scope }} quotas of {{ $labels.job }} keep refusing writes
+          description: >-
+            The clients' errors name the quota. Raise it or delete data; see docs/reference/quotas.md.
+
       - alert: CofferAuditLost
         expr: increase(coffer_audit_lost_total[6h]) > 0
         labels: { severity: ticket }
