@@ -44,6 +44,7 @@ final class MetricsPageIT {
         var kms = server.kms()) {
       s3.createBucket(request -> request.bucket("counted"));
       s3.listObjectsV2(request -> request.bucket("counted"));
+      new QuotaSteps(server.endpoint()).limitBytes("counted", 1);
       kms.listKeys();
 
       // Blobs and objects have no series until the node has counted them.

@@ -121,6 +121,15 @@ final class ZonesIT {
   }
 
   @Test
+  void quotasHoldAcrossZones() throws Exception {
+    var steps = new QuotaSteps(cluster.url(1, 1));
+    clients.getFirst().createBucket(bucket -> bucket.bucket("limited"));
+    steps.fillExactly(clients, "limited");
+    steps.fillExactly(clients, create(clients.getFirst(), "limited", 3));
+    steps.shareAccountQuota((tenant, zone) -> create(tenant, "tenant", zone));
+  }
+
+  @Test
   void bucketsAreAccessibleFromAllZones() {
     var small = Bytes.of(3, 3_000);
     var large = Bytes.of(4, 2_500_000);
