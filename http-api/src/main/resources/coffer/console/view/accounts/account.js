@@ -28,7 +28,7 @@ class AccountView extends View {
   }
 
   /** @param {Promise<boolean>} change whether something was changed @param {string} note */
-  async after(change, note) {
+  async report(change, note) {
     try {
       if (await change) {
         notify(note);
@@ -48,12 +48,12 @@ class AccountView extends View {
       action: 'Suspend account',
       submit: () => iam('SuspendAccount', {AccountId: account.id}),
     });
-    return this.after(asked, 'Account suspended.');
+    return this.report(asked, 'Account suspended.');
   }
 
   /** @param {Account} account */
   resume({id}) {
-    return this.after(iam('ResumeAccount', {AccountId: id}).then(() => true), 'Account resumed.');
+    return this.report(iam('ResumeAccount', {AccountId: id}).then(() => true), 'Account resumed.');
   }
 
   /** @param {Account} account */
@@ -103,7 +103,7 @@ class AccountView extends View {
             <dt>Root access key</dt>
             <dd>
               <span class="verbatim">${rootKeyId}</span>
-              <button class="quiet" @click=${() => this.after(replaceRootKey(account), 'Key replaced.')}>
+              <button class="quiet" @click=${() => this.report(replaceRootKey(account), 'Key replaced.')}>
                 Replace
               </button>
             </dd>`
@@ -118,7 +118,7 @@ class AccountView extends View {
     return html`<section class="panel" aria-label="Use and quota">
       <header>
         <h2>Use and quota</h2>
-        <button aria-label="Edit quota" @click=${() => this.after(editQuota(account), 'Quota saved.')}>Edit</button>
+        <button aria-label="Edit quota" @click=${() => this.report(editQuota(account), 'Quota saved.')}>Edit</button>
       </header>
       <div>
         <dl class="facts">
@@ -134,7 +134,7 @@ class AccountView extends View {
   /** @param {Account} account */
   limits(account) {
     /** @param {import('../../api/accounts.js').Limit} limit @param {string} [user] */
-    const edit = (limit, user) => () => this.after(editLimit(account, limit, user), 'Limit saved.');
+    const edit = (limit, user) => () => this.report(editLimit(account, limit, user), 'Limit saved.');
     const rows = [{user: undefined, limit: account.limit}, ...account.userLimits];
     return html`<section class="panel" aria-label="Rate limits">
       <header>
