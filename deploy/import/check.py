@@ -170,7 +170,9 @@ class Move:
             first.kill()
         expect(self.parts(), "the importer was killed within a large object")
         with subprocess.Popen(slow, env=self.variables, stdout=subprocess.PIPE, text=True) as second:
-            time.sleep(4)
+            assert second.stdout is not None
+            next(line for line in second.stdout if line.startswith("copy: bucket files"))
+            time.sleep(2)
             killed = second.poll() is None
             for server in (self.coffer, self.minio):
                 server.kill()
