@@ -229,7 +229,7 @@ class Move:
         expect("Rule" in new.get_object_lock_configuration(Bucket="locks")["ObjectLockConfiguration"], "the default retention is on")
         expect(new.get_bucket_lifecycle_configuration(Bucket="versions")["Rules"], "the lifecycle rule is on")
         expect(new.head_object(Bucket="versions", Key="kms")["ServerSideEncryption"] == "aws:kms", "SSE-KMS stays SSE-KMS")
-        expect("1.0 GiB" in self.run(COFFER, "quota", "show", "files"), "the quota is set")
+        expect(str(1 << 30) in self.run(COFFER, "quota", "show", "files", "--json"), "the quota is set")
         public = f"{self.coffer.url}/files/{urllib.parse.quote(FILE_NAMES[5])}"
         self.run("curl", "--fail", "--silent", "--output", os.devnull, public)
         self.run("curl", "--fail", "--silent", f"{self.coffer.url}/files/plain.txt", status=22)

@@ -1,5 +1,7 @@
 package coffer.node.config.remote;
 
+import java.io.IOException;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;
@@ -23,6 +25,7 @@ final class Connections {
   static CloseableHttpClient of(S3Access access) {
     var pool =
         PoolingHttpClientConnectionManagerBuilder.create()
+.setTlsSocketStrategy(tls(access))
             .setMaxConnTotal(CONNECTIONS_MAX)
             .setMaxConnPerRoute(CONNECTIONS_MAX)
             .setConnectionFactory(
@@ -42,9 +45,6 @@ final class Connections {
                     .setSocketTimeout(Timeout.ofSeconds(60))
                     .setValidateAfterInactivity(TimeValue.ofSeconds(2))
                     .build());
-    access
-        .authorities()
-        .ifPresent(bundle -> pool.setTlsSocketStrategy(new DefaultClientTlsStrategy(tls(bundle))));
     return HttpClients.custom()
         .setConnectionManager(pool.build())
         .setUserAgent("coffer")
@@ -57,7 +57,20 @@ final class Connections {
         .build();
   }
 
-  private static SSLContext tls(CaBundle bundle) {
+  private static TlsSocketStrategy tls(S3Access access) {
+    if (access.endpoint().filter(url -> url.getScheme().equals("http")).isPresent()) {
+      // Loading Java's certificate authorities would slow the command's start.
+      return (socket, host, port, attachment, context) -> {
+        throw new IOException("TLS is not set up for " + host);
+      };
+    }
+    return access
+        .authorities()
+        .map(bundle -> new DefaultClientTlsStrategy(context(bundle)))
+        .orElseGet(DefaultClientTlsStrategy::createDefault);
+  }
+
+  private static SSLContext context(CaBundle bundle) {
     try {
       var context = SSLContext.getInstance("TLS");
       context.init(null, bundle.trustManagers(), null);
