@@ -52,7 +52,8 @@ def compare(here: Site, loads: list[tuple[str, int, int]], rounds: int) -> None:
             median = statistics.median(times)
             rates = f"{count / median:,.0f} objects/s, {count * size / median / 2**20:,.0f} MiB/s"
             print(
-                f"{count} x {size} bytes, {name}: {median:.1f} s ({min(times):.1f} to {max(times):.1f}), {rates}; import is {median / own:.2f}x as fast",
+                f"{count} x {size} bytes, {name}: {median:.1f} s ({min(times):.1f} to {max(times):.1f}), {rates};",
+                f"import is {median / own:.2f}x as fast",
                 flush=True,
             )
 

@@ -10,7 +10,6 @@ import subprocess
 import sys
 import time
 import urllib.parse
-from pathlib import Path
 from typing import Any
 
 import boto3

@@ -174,7 +174,7 @@ final class ImportIT {
                 .objectLockRetainUntilDate(until)
                 .objectLockLegalHoldStatus(ObjectLockLegalHoldStatus.ON),
         RequestBody.fromString("0123456789a".repeat(1 << 20)));
-    assertSays("total: 4 to copy (11.0 MiB)", run(bucket, Job.Mode.DRY_RUN));
+    assertSays("total: 4 to copy (11 MiB)", run(bucket, Job.Mode.DRY_RUN));
     assertTrue(fresh.listBuckets().buckets().stream().noneMatch(one -> one.name().equals(bucket)));
 
     var table = folder.resolve("ids.csv");

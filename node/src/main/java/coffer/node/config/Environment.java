@@ -18,6 +18,11 @@ record Environment(Map<String, String> variables) {
   /** All variables, including those that only the launcher reads. */
   static final List<String> KNOWN =
       List.of(
+          "COFFER_SOURCE_ACCESS_KEY_ID",
+          "COFFER_SOURCE_SECRET_ACCESS_KEY",
+          "COFFER_SOURCE_SESSION_TOKEN",
+          "COFFER_SOURCE_REGION",
+          "COFFER_SOURCE_CA_BUNDLE",
           "COFFER_ROOT_ACCESS_KEY_ID",
           "COFFER_ROOT_SECRET_ACCESS_KEY",
           "COFFER_ROOT_PASSPHRASE",

@@ -1,7 +1,6 @@
 package coffer.node.config.remote;
 
 import java.io.IOException;
-import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;
@@ -11,6 +10,7 @@ import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import org.apache.hc.core5.http.config.CharCodingConfig;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.util.TimeValue;
@@ -25,7 +25,7 @@ final class Connections {
   static CloseableHttpClient of(S3Access access) {
     var pool =
         PoolingHttpClientConnectionManagerBuilder.create()
-.setTlsSocketStrategy(tls(access))
+            .setTlsSocketStrategy(tls(access))
             .setMaxConnTotal(CONNECTIONS_MAX)
             .setMaxConnPerRoute(CONNECTIONS_MAX)
             .setConnectionFactory(

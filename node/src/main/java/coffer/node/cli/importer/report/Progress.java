@@ -1,5 +1,7 @@
 package coffer.node.cli.importer.report;
 
+import static coffer.node.cluster.status.ActivityText.size;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
@@ -86,13 +88,5 @@ public final class Progress {
         : seconds < 7200
             ? seconds / 60 + " min"
             : seconds / 3600 + " h " + seconds / 60 % 60 + " min";
-  }
-
-  static String size(long bytes) {
-    int unit = bytes < 1024 ? 0 : (Long.SIZE - 1 - Long.numberOfLeadingZeros(bytes)) / 10;
-    return unit == 0
-        ? bytes + " B"
-        : String.format(
-            Locale.ROOT, "%.1f %ciB", bytes / Math.pow(1024, unit), " KMGTPE".charAt(unit));
   }
 }

@@ -1,5 +1,6 @@
 package coffer.node.cli.importer.report;
 
+import coffer.node.cluster.status.ActivityText;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -71,7 +72,7 @@ public final class Tally {
         parts.add(
             String.format(Locale.ROOT, "%,d ", count(outcome))
                 + (dryRun ? outcome.planned : outcome.done)
-                + (sized ? " (" + Progress.size(bytes.sum()) + ")" : ""));
+                + (sized ? " (" + ActivityText.size(bytes.sum()) + ")" : ""));
       }
     }
     return parts.isEmpty() ? "no objects" : String.join(", ", parts);

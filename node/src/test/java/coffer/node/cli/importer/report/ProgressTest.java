@@ -14,11 +14,11 @@ final class ProgressTest {
     progress.done(100, 10 << 20);
     progress.moved(10 << 20);
     assertEquals(
-        "100 versions, 10.0 MiB; 10 versions/s, 1.0 MiB/s; counting the rest",
+        "100 versions, 10 MiB; 10 versions/s, 1 MiB/s; counting the rest",
         progress.line(10 * SECOND));
     progress.total(200, 1 << 30);
     assertEquals(
-        "100 of 200 versions, 10.0 MiB of 1.0 GiB; 10 versions/s, 1.0 MiB/s; 16 min left",
+        "100 of 200 versions, 10 MiB of 1 GiB; 10 versions/s, 1 MiB/s; 16 min left",
         progress.line(10 * SECOND));
   }
 
