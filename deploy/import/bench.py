@@ -8,7 +8,8 @@ import subprocess
 import sys
 import time
 
-from servers import COFFER, Site, require, site
+import stubs
+from servers import COFFER, Server, Site, require, site
 
 WORKERS = "32"
 
@@ -59,24 +60,20 @@ def compare(here: Site, loads: list[tuple[str, int, int]], rounds: int) -> None:
 
 
 def memory(here: Site, count: int) -> None:
-    """The source is a second Coffer, which is filled faster than MinIO. A heap that grew would not fit."""
-    source, target = here.coffer("source"), here.coffer("target")
-    variables = here.clients(source, target)
-    fill = variables | {"AWS_ACCESS_KEY_ID": source.key, "AWS_SECRET_ACCESS_KEY": source.secret}
-    bench = [COFFER.removesuffix("coffer") + "bench", "--endpoint", source.url, "--work", "head", "--size", "1KiB", "--keys", str(count)]
-    run(fill, *bench, "--connections", "64", "--operations", "1", "--warmup", "0", "--turns", "1")
-    command = [COFFER, "import", "--from", source.url]
-    for name in ("first run", "second run"):
-        sizes = []
-        with subprocess.Popen(command, env=variables | {"COFFER_JAVA_OPTS": "-Xmx64m"}) as process:
-            while process.poll() is None:
-                with open(f"/proc/{process.pid}/statm") as figures:
-                    sizes.append(int(figures.read().split()[1]) * os.sysconf("SC_PAGE_SIZE") >> 20)
-                time.sleep(0.5)
-        if process.returncode != 0:
-            sys.exit("coffer import failed")
-        quarters = [max(sizes[: 1 + len(sizes) * quarter // 4]) for quarter in range(1, 5)]
-        print(f"{name}: resident MiB by the end of each quarter: {quarters}", flush=True)
+    """A heap that grew with the objects would not fit."""
+    source = Server(here.folder, port=stubs.serve(stubs.source(count)))
+    variables = here.clients(source, Server(here.folder, port=stubs.serve(stubs.target)))
+    variables["COFFER_JAVA_OPTS"] = "-Xmx48m " + variables.get("COFFER_JAVA_OPTS", "")
+    sizes = []
+    with subprocess.Popen([COFFER, "import", "--from", source.url, "--bucket", "many"], env=variables) as process:
+        while process.poll() is None:
+            with open(f"/proc/{process.pid}/statm") as figures:
+                sizes.append(int(figures.read().split()[1]) * os.sysconf("SC_PAGE_SIZE") >> 20)
+            time.sleep(0.5)
+    if process.returncode != 0:
+        sys.exit("coffer import failed")
+    quarters = [max(sizes[: 1 + len(sizes) * quarter // 4]) for quarter in range(1, 5)]
+    print(f"most resident MiB by the end of each quarter of the run: {quarters}")
 
 
 def main() -> None:
@@ -86,11 +83,11 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--memory", type=int, metavar="OBJECTS", help="measures the importer's memory instead")
     options = parser.parse_args()
-    require("minio", "mc", "rclone")
     with site() as here:
         if options.memory:
             memory(here, options.memory)
         else:
+            require("minio", "mc", "rclone")
             loads = [("small", options.small, 4 << 10), ("large", options.large, 16 << 20)]
             compare(here, [load for load in loads if load[1] > 0], options.rounds)
 

@@ -22,6 +22,7 @@ public final class RequestSigner {
   private final Optional<String> sessionToken;
   private final String region;
   private final String service;
+  private final SigningKey keys = new SigningKey();
 
   /**
    * @param service its name in signatures, for example {@code kms}
@@ -80,7 +81,7 @@ public final class RequestSigner {
     var canonical = CanonicalRequest.of(method, path, query, Headers.of(all), names, ",", hash);
     var scope = String.join("/", day, region, service, "aws4_request");
     var toSign = CanonicalRequest.toSign(time, scope, canonical);
-    var signature = Crypto.hmacHex(SigningKey.derive(secret, day, region, service), toSign);
+    var signature = Crypto.hmacHex(keys.of(secret, day, region, service), toSign);
     all.put(
         "authorization",
         "%s Credential=%s/%s, SignedHeaders=%s, Signature=%s"

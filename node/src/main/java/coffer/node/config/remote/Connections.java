@@ -45,16 +45,8 @@ final class Connections {
                     .setSocketTimeout(Timeout.ofSeconds(60))
                     .setValidateAfterInactivity(TimeValue.ofSeconds(2))
                     .build());
-    return HttpClients.custom()
-        .setConnectionManager(pool.build())
-        .setUserAgent("coffer")
-        .disableAuthCaching()
-        .disableAutomaticRetries()
-        .disableConnectionState()
-        .disableContentCompression()
-        .disableCookieManagement()
-        .disableRedirectHandling()
-        .build();
+    // It follows no redirect, repeats no request and decompresses no body.
+    return HttpClients.createMinimal(pool.build());
   }
 
   private static TlsSocketStrategy tls(S3Access access) {

@@ -14,9 +14,10 @@ final class CountedBody extends InputStream {
   /**
    * @param length negative if it is not known
    */
-  CountedBody(InputStream body, long length) {
+  CountedBody(InputStream body, long length) throws IOException {
     this.body = body;
     this.left = length;
+    closeAtEnd();
   }
 
   @Override
@@ -32,9 +33,13 @@ final class CountedBody extends InputStream {
     }
     int count = body.read(buffer, offset, length);
     left -= Math.max(0, count);
+    closeAtEnd();
+    return count;
+  }
+
+  private void closeAtEnd() throws IOException {
     if (left == 0) {
       body.close();
     }
-    return count;
   }
 }

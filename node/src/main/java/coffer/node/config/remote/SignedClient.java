@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
@@ -27,6 +28,7 @@ import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /**
@@ -47,6 +49,10 @@ public final class SignedClient implements AutoCloseable {
   private final HttpHost host;
   private final String hostHeader;
   private final CloseableHttpClient http;
+  private final Map<String, Signer> signers = new ConcurrentHashMap<>();
+
+  /** A signer keeps its derived key; credentials may be renewed. */
+  private record Signer(AwsCredentials keys, RequestSigner signer) {}
 
   private SignedClient(S3Access access, URI endpoint) {
     this.access = access;
@@ -176,12 +182,20 @@ public final class SignedClient implements AutoCloseable {
 
   private RequestSigner signer(String service) {
     var keys = access.credentials().resolveCredentials();
-    var token =
-        keys instanceof AwsSessionCredentials session
-            ? Optional.of(session.sessionToken())
-            : Optional.<String>empty();
-    return new RequestSigner(
-        keys.accessKeyId(), keys.secretAccessKey(), token, access.region(), service);
+    var known = signers.get(service);
+    if (known == null || !known.keys.equals(keys)) {
+      var token =
+          keys instanceof AwsSessionCredentials session
+              ? Optional.of(session.sessionToken())
+              : Optional.<String>empty();
+      known =
+          new Signer(
+              keys,
+              new RequestSigner(
+                  keys.accessKeyId(), keys.secretAccessKey(), token, access.region(), service));
+      signers.put(service, known);
+    }
+    return known.signer;
   }
 
   private Map<String, String> withHost(Map<String, String> headers) {
@@ -209,6 +223,7 @@ public final class SignedClient implements AutoCloseable {
     if (body != null && body.getContentLength() > UNANNOUNCED_BYTES_MAX) {
       request.addHeader("expect", "100-continue");
     }
+    request.addHeader("user-agent", "coffer");
     request.setEntity(body);
     try {
       var response = http.executeOpen(host, request, null);

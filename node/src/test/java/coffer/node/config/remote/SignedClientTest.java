@@ -30,6 +30,11 @@ final class SignedClientTest {
           exchange
               .getResponseHeaders()
               .add("echo", "" + exchange.getRequestHeaders().getFirst("echo"));
+          if (exchange.getRequestMethod().equals("PUT")) {
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+            return;
+          }
           exchange.getResponseHeaders().add("location", "/200");
           exchange.sendResponseHeaders(
               Integer.parseInt(exchange.getRequestURI().getPath().substring(1)), 100);
@@ -58,11 +63,12 @@ final class SignedClientTest {
   }
 
   @Test
-  void downloadsThatAreReadToTheirLengthShareAConnection() throws IOException {
+  void answersOfKnownLengthKeepTheirConnection() throws IOException {
     for (int round = 0; round < 3; round++) {
       try (var download = client.download("/200", Map.of(), Map.of())) {
         assertEquals(100, download.body().readNBytes(new byte[100], 0, 100));
       }
+      client.send("PUT", "/200", Map.of());
     }
     assertEquals(1, clientPorts.size());
   }

@@ -18,9 +18,7 @@ public final class Workers implements AutoCloseable {
   private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
 
   public Workers(int count) {
-    threads =
-        Executors.newFixedThreadPool(
-            count, Thread.ofPlatform().daemon().name("import-", 1).factory());
+    threads = Executors.newFixedThreadPool(count, Thread.ofVirtual().name("import-", 1).factory());
   }
 
   /** Waits for room; throws the failure of earlier work. */
