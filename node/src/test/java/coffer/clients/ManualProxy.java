@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * nginx or HAProxy on loopback, configured by the text of {@code docs/reference/proxies.md}. Only ports
- * and paths are replaced.
+ * nginx or HAProxy on loopback, configured by the text of {@code docs/reference/proxies.md}. Only
+ * ports and paths are replaced.
  */
 record ManualProxy(Process process, URI http, URI https) implements AutoCloseable {
   private static final Path PAGE = Path.of("..", "docs", "reference", "proxies.md");

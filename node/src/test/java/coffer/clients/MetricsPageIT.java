@@ -45,6 +45,7 @@ final class MetricsPageIT {
       s3.createBucket(request -> request.bucket("counted"));
       s3.listObjectsV2(request -> request.bucket("counted"));
       new QuotaSteps(server.endpoint()).limitBytes("counted", 1);
+      new QuotaSteps(server.endpoint()).refuseAnAccount();
       kms.listKeys();
 
       // Blobs and objects have no series until the node has counted them.

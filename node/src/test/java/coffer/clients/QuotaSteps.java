@@ -2,6 +2,7 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.remote.S3Access;
@@ -15,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -84,6 +87,25 @@ record QuotaSteps(URI node) {
         }
         assertFalse(put(s3, here, "k", 101));
         assertTrue(put(s3, here, "k", 100));
+      }
+    }
+  }
+
+  /** A new account is refused for its rate limit, and then for being suspended. */
+  void refuseAnAccount() {
+    try (var client = client()) {
+      var made = client.query("iam", "CreateAccount", Map.of("AccountName", "refused"));
+      client.query(
+          "iam", "UpdateAccountLimit", Map.of("AccountId", "refused", "RequestsPerSecond", "1"));
+      try (var s3 = s3(made.child("AccessKey").orElseThrow());
+          var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        IntStream.range(0, 4)
+            .mapToObj(_ -> CompletableFuture.runAsync(s3::listBuckets, threads))
+            .toList()
+            .forEach(call -> call.exceptionally(_ -> null).join());
+        client.query("iam", "SuspendAccount", Map.of("AccountId", "refused"));
+        var refusal = assertThrows(S3Exception.class, s3::listBuckets);
+        assertEquals("AccountProblem", refusal.awsErrorDetails().errorCode());
       }
     }
   }

@@ -18,7 +18,11 @@ import picocli.CommandLine.Parameters;
 /** The command {@code coffer account}. */
 @Command(
     name = "account",
-    customSynopsis = {"coffer account (list | create NAME) [OPTIONS]", "       coffer account (show | suspend | resume | delete | new-key | quota | limit) ACCOUNT" + " [OPTIONS]"},
+    customSynopsis = {
+      "coffer account (list | create NAME) [OPTIONS]",
+      "       coffer account (show | suspend | resume | delete | new-key | quota | limit) ACCOUNT"
+          + " [OPTIONS]"
+    },
     description = {
       "Manages the accounts of a running store.",
       "  list      shows all accounts with their use, quotas and limits",

@@ -47,6 +47,7 @@ public final class FeatureCheck implements PeerHandler {
 
   /** Buckets with a quota, which leaders of earlier releases would not enforce. */
   static final String QUOTAS = "quotas";
+
   /** Versions with a given id, time and ETag, which earlier releases would store as new ones. */
   static final String IMPORTS = "imports";
 

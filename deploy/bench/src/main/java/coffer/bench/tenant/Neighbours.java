@@ -19,7 +19,8 @@ import javax.net.ssl.SSLSocketFactory;
  * @param requests the flooding account's limit
  * @param bytes its limit of bytes per second
  */
-public record Neighbours(int connections, int requests, long bytes, int turns, Duration warmUp, PrintStream out) {
+public record Neighbours(
+    int connections, int requests, long bytes, int turns, Duration warmUp, PrintStream out) {
   private static final Body LARGE = Body.ofLength(4 << 20);
   private static final Duration TURN = Duration.ofSeconds(3);
 
