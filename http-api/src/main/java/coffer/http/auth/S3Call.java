@@ -9,7 +9,11 @@ import coffer.http.wire.sse.CustomerKeyHeaders;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketConfiguration;
 import coffer.store.encryption.SseAlgorithm;
+import coffer.store.event.EventDocuments;
+import coffer.store.event.Origin;
+import coffer.store.object.Objects;
 import coffer.store.object.Requester;
+import coffer.store.object.Uploads;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -83,6 +87,22 @@ public record S3Call(
    */
   public Requester requester() {
     return new Requester(caller.principal(), CustomerKeyHeaders.OBJECT.read(request));
+  }
+
+  /** The request, as events name it. */
+  public Origin origin(String operation) {
+    return new Origin(
+        operation, caller.principal().principalId(), request.remoteAddress(), request.requestId());
+  }
+
+  /** The objects for a change by this call, whose events name it if the bucket has any. */
+  public Objects changing(Objects objects, Bucket bucket, String operation) {
+    return EventDocuments.any(bucket) ? objects.by(origin(operation)) : objects;
+  }
+
+  /** As {@link #changing(Objects, Bucket, String)}, for the completion of an upload. */
+  public Uploads changing(Uploads uploads, Bucket bucket) {
+    return EventDocuments.any(bucket) ? uploads.by(origin("CompleteMultipartUpload")) : uploads;
   }
 
   /** The service that the request is signed for, {@code s3} or {@code s3express}. */

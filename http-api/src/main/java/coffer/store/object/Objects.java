@@ -5,6 +5,7 @@ import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
+import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
 import java.time.Instant;
 import java.util.List;
@@ -89,6 +90,11 @@ public interface Objects {
      * Fails if a key is unusable.
      */
     CompletionStage<Plaintext> read(long from, long length, Requester requester);
+  }
+
+  /** The same objects, whose events name the request that caused them. */
+  default Objects by(Origin origin) {
+    return this;
   }
 
   /** Registers a listener to what lifecycle rules do; a store without rules ignores it. */

@@ -5,6 +5,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.encryption.ObjectEncryption;
+import coffer.store.event.Origin;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,11 @@ public interface Uploads {
 
   /** Creates an upload. The store assigns the upload ID; {@code draft.uploadId()} is ignored. */
   CompletionStage<Upload> create(Bucket bucket, Upload draft, Principal caller);
+
+  /** As {@link Objects#by}. */
+  default Uploads by(Origin origin) {
+    return this;
+  }
 
   /** Finds an upload by key and ID. */
   CompletionStage<Optional<Upload>> find(Bucket bucket, String key, String uploadId);

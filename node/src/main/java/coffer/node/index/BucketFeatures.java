@@ -4,6 +4,7 @@ import coffer.store.bucket.BlockedEncryption;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketAbac;
 import coffer.store.bucket.Quota;
+import coffer.store.event.EventDocuments;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -18,6 +19,9 @@ final class BucketFeatures {
    * @param present the bucket before the change
    */
   static Optional<String> added(Optional<Bucket> present, Bucket changed) {
+    if (begins(EventDocuments::any, present, changed)) {
+      return Optional.of(FeatureCheck.EVENTS);
+    }
     if (begins(BucketAbac::isEnabled, present, changed)
         || begins(BlockedEncryption::blocksCustomerKeys, present, changed)) {
       return Optional.of(FeatureCheck.BUCKET_GUARDS);

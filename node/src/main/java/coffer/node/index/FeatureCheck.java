@@ -51,6 +51,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Versions with a given id, time and ETag, which earlier releases would store as new ones. */
   static final String IMPORTS = "imports";
 
+  /** Notifications and replication, whose events leaders of earlier releases would not store. */
+  public static final String EVENTS = "events";
+
   /** Answered with the node's level, in one byte. */
   private static final String LEVEL = "level";
 
@@ -63,6 +66,7 @@ public final class FeatureCheck implements PeerHandler {
           ACCOUNTS, FeatureLevel.PARTITIONS,
           IMPORTED_KEYS, FeatureLevel.PARTITIONS,
           IMPORTS, FeatureLevel.PARTITIONS,
+          EVENTS, FeatureLevel.PARTITIONS,
           ROOT_CREDENTIALS, FeatureLevel.PARTITIONS,
           BUCKET_GUARDS, FeatureLevel.PARTITIONS);
   private static final int NOT_FOUND = 404;

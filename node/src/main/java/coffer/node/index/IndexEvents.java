@@ -1,8 +1,11 @@
 package coffer.node.index;
 
+import coffer.node.index.call.IndexCalls;
+import coffer.node.index.call.IndexReply;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.layout.ReplicatedView;
+import coffer.node.index.outbox.ReplicatedOutboxes;
 import coffer.node.index.row.LayoutCodec;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
@@ -18,12 +21,15 @@ public final class IndexEvents {
   private final Optional<ReplicatedMembers> members;
   private final BoundRows bound;
   private final ReplicatedView view;
+  private final IndexCalls calls;
 
   IndexEvents(
       Map<String, IndexRows> rows,
       Optional<ReplicatedMembers> members,
       BoundRows bound,
-      ReplicatedView view) {
+      ReplicatedView view,
+      IndexCalls calls) {
+    this.calls = calls;
     this.view = view;
     this.rows = rows;
     this.members = members;
@@ -45,6 +51,14 @@ public final class IndexEvents {
                 listener.run();
               }
             });
+  }
+
+  /** Opens the outboxes of the events about objects; the caller closes them. */
+  public ReplicatedOutboxes outboxes(ObjectIndex index) {
+    return new ReplicatedOutboxes(
+        Objects.requireNonNull(rows.get(BucketGroups.REGION)),
+        call -> calls.call(BucketGroups.REGION, call, IndexReply.Flag.class),
+        () -> index.leads(BucketGroups.REGION));
   }
 
   /** Registers a listener for blobs that newly applied rows refer to. */

@@ -255,7 +255,7 @@ public final class IndexNode implements AutoCloseable {
 
   /** The events of this node's rows. */
   public IndexEvents events() {
-    return new IndexEvents(rows, cluster.map(ClusterCalls::members), bound, view);
+    return new IndexEvents(rows, cluster.map(ClusterCalls::members), bound, view, calls);
   }
 
   /** Whether both logs accept writes; see {@link ReplicatedLog#writable}. */

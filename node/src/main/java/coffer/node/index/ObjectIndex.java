@@ -11,6 +11,7 @@ import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.checksum.Checksum;
+import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
 import coffer.store.object.ExpiryListeners;
 import coffer.store.object.ObjectInfo;
@@ -32,6 +33,10 @@ import java.util.concurrent.CompletionStage;
  * buckets in the region's.
  */
 public interface ObjectIndex {
+  /** As {@link Objects#by}. */
+  default ObjectIndex by(Origin origin) {
+    return this;
+  }
 
   CompletionStage<Optional<Bucket>> findBucket(String name);
 

@@ -19,6 +19,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import coffer.store.checksum.Checksum;
+import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
 import coffer.store.object.ExpiryListeners;
 import coffer.store.object.ObjectInfo;
@@ -40,15 +41,15 @@ import java.util.function.Function;
  * The index over the cluster's Raft groups: directory buckets and their objects are in their zone's
  * group, general purpose buckets in the region's. Each method is one call to one group's leader.
  */
-final class ReplicatedIndex implements ObjectIndex {
+record ReplicatedIndex(
+    IndexCalls calls,
+    Map<String, IndexGroup> own,
+    BucketGroups homes,
+    Function<String, CompletionStage<Void>> features,
+    Quotas quotas,
+    ExpiryListeners expiries)
+    implements ObjectIndex {
   private static final CompletionStage<Void> NOTHING = CompletableFuture.completedStage(null);
-
-  private final IndexCalls calls;
-  private final Map<String, IndexGroup> own;
-  private final BucketGroups groups;
-  private final Quotas quotas;
-  private final Function<String, CompletionStage<Void>> features;
-  private final ExpiryListeners expiries = new ExpiryListeners();
 
   /**
    * @param own the groups that this node has a replica of
@@ -57,18 +58,14 @@ final class ReplicatedIndex implements ObjectIndex {
   ReplicatedIndex(
       IndexCalls calls,
       Map<String, IndexGroup> own,
-      BucketGroups groups,
+      BucketGroups homes,
       Function<String, CompletionStage<Void>> features) {
-    this.features = features;
-    this.calls = calls;
-    this.own = Map.copyOf(own);
-    this.groups = groups;
-    this.quotas = groups.quotas(calls, own);
+    this(calls, Map.copyOf(own), homes, features, homes.quotas(calls, own), new ExpiryListeners());
   }
 
   @Override
-  public Quotas quotas() {
-    return quotas;
+  public ObjectIndex by(Origin origin) {
+    return new ReplicatedIndex(calls.by(origin), own, homes, features, quotas, expiries);
   }
 
   /**
@@ -77,7 +74,7 @@ final class ReplicatedIndex implements ObjectIndex {
   private <R extends IndexReply> CompletionStage<R> call(
       Bucket bucket, IndexCall call, Class<R> reply) {
     try {
-      return groups
+      return homes
           .of(bucket.name())
           .map(group -> calls.call(group, call, reply))
           .orElseGet(
@@ -99,7 +96,7 @@ final class ReplicatedIndex implements ObjectIndex {
   @Override
   public CompletionStage<Optional<Bucket>> findBucket(String name) {
     try {
-      return groups
+      return homes
           .of(name)
           .map(
               group ->
@@ -144,12 +141,12 @@ final class ReplicatedIndex implements ObjectIndex {
   @Override
   public CompletionStage<List<Bucket>> listBuckets(
       BucketKind kind, String account, String after, int limit) {
-    return BucketLists.of(calls, groups.of(kind), new IndexCall.ListBuckets(account, after, limit));
+    return BucketLists.of(calls, homes.of(kind), new IndexCall.ListBuckets(account, after, limit));
   }
 
   @Override
   public CompletionStage<Optional<Bucket>> anyBucket(String account) {
-    return BucketLists.any(calls, groups, account);
+    return BucketLists.any(calls, homes, account);
   }
 
   @Override
@@ -233,11 +230,6 @@ final class ReplicatedIndex implements ObjectIndex {
       WriteCondition condition,
       Judged judged) {
     return delete(bucket, key, versionId, condition, Optional.of(judged), false);
-  }
-
-  @Override
-  public ExpiryListeners expiries() {
-    return expiries;
   }
 
   private CompletionStage<Objects.Deletion> delete(
@@ -371,7 +363,7 @@ final class ReplicatedIndex implements ObjectIndex {
 
   @Override
   public List<String> groups() {
-    return List.of(BucketGroups.REGION, groups.ownZone());
+    return List.of(BucketGroups.REGION, homes.ownZone());
   }
 
   @Override

@@ -8,6 +8,7 @@ import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
+import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
 import coffer.store.object.Expiry;
 import coffer.store.object.ObjectInfo;
@@ -35,6 +36,11 @@ public final class StoredObjects implements Objects {
     this.index = index;
     this.streams = streams;
     this.room = new EarlyQuotaCheck(index);
+  }
+
+  @Override
+  public Objects by(Origin origin) {
+    return new StoredObjects(index.by(origin), streams);
   }
 
   @Override

@@ -7,6 +7,7 @@ import coffer.policy.Principal;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
+import coffer.store.event.Origin;
 import coffer.store.object.Body;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Requester;
@@ -31,6 +32,11 @@ public final class StoredUploads implements Uploads {
     this.index = index;
     this.streams = streams;
     this.room = new EarlyQuotaCheck(index);
+  }
+
+  @Override
+  public Uploads by(Origin origin) {
+    return new StoredUploads(index.by(origin), streams);
   }
 
   @Override

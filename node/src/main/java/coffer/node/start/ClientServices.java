@@ -159,6 +159,7 @@ final class ClientServices {
     var buckets =
         new ShardedBuckets(base.buckets(), index.index(), settings.zone(), this::severalZones);
     var objects = new StoredObjects(index.index(), streams);
+    NodeEvents.start(base, stopWith);
     var gateway =
         new Gateway(
             new Gateway.Dependencies(

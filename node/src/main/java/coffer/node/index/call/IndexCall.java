@@ -10,6 +10,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.level.Sighting;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
+import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
 import coffer.store.object.Objects;
 import coffer.store.object.Provenance;
@@ -30,7 +31,22 @@ public sealed interface IndexCall {
    * A call that changes rows; carried out once, however often it is sent with the same {@link
    * CallId}.
    */
-  sealed interface Write extends IndexCall {}
+  sealed interface Write extends IndexCall {
+    /** The bucket, if the call changes one of its objects in a way that may cause an event. */
+    default Optional<Bucket> bucketOfEvents() {
+      return switch (this) {
+        case Put call -> Optional.of(call.bucket());
+        case CompleteUpload call -> Optional.of(call.complete().bucket());
+        case Delete call -> Optional.of(call.bucket());
+        case DeleteVersion call -> Optional.of(call.bucket());
+        case ImportMarker call -> Optional.of(call.bucket());
+        case Tag call -> Optional.of(call.bucket());
+        case SetAcl call -> Optional.of(call.bucket());
+        case Lock call -> Optional.of(call.bucket());
+        default -> Optional.empty();
+      };
+    }
+  }
 
   /** A linearizable read. */
   sealed interface Read extends IndexCall {
@@ -179,6 +195,32 @@ public sealed interface IndexCall {
    * @param rows as {@code RowChanges} encodes them
    */
   record Restore(byte[] rows) implements Write {}
+
+  /** A write with the request that caused it, for its events. Earlier versions refuse it. */
+  record Attributed(Origin origin, Write write) implements Write {
+    public Attributed {
+      if (write.bucketOfEvents().isEmpty()) {
+        throw new IllegalArgumentException("the write causes no event");
+      }
+    }
+  }
+
+  /**
+   * Adds an event to an outbox. Earlier versions refuse it, as all calls about outboxes.
+   *
+   * @param event as {@code EventCodec} encodes it
+   */
+  record AddEvent(String outbox, byte[] event) implements Write {}
+
+  record RemoveEvents(String outbox, List<Long> sequences) implements Write {}
+
+  /** Removes a batch of the entries up to the sequence {@code last}. */
+  record PurgeOutbox(String outbox, long last) implements Write {}
+
+  /** Drops a batch of the entries that exceed the outbox's bound. */
+  record TrimOutbox(String outbox) implements Write {}
+
+  record SettleDrops(String outbox, long dropped) implements Write {}
 
   record FindBucket(String name) implements Read {}
 

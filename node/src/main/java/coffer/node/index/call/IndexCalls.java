@@ -1,5 +1,6 @@
 package coffer.node.index.call;
 
+import coffer.store.event.Origin;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
@@ -24,5 +25,16 @@ public interface IndexCalls {
   default <R extends IndexReply> CompletionStage<R> call(
       String group, IndexCall call, Class<R> reply) {
     return call(group, call, DEADLINE).thenApply(reply::cast);
+  }
+
+  /** The same calls, whose events name the request that caused them. */
+  default IndexCalls by(Origin origin) {
+    return (group, call, deadline) ->
+        call(
+            group,
+            call instanceof IndexCall.Write write && write.bucketOfEvents().isPresent()
+                ? new IndexCall.Attributed(origin, write)
+                : call,
+            deadline);
   }
 }

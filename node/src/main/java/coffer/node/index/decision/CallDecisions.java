@@ -98,6 +98,13 @@ public final class CallDecisions {
       case IndexCall.Remove(var nodeId) ->
           MemberDecisions.remove(view, nodeId).map(IndexReply.Flag::new);
       case IndexCall.Restore(var rows) -> done(RestoreDecision.restore(view, rows));
+      case IndexCall.Attributed _,
+          IndexCall.AddEvent _,
+          IndexCall.RemoveEvents _,
+          IndexCall.PurgeOutbox _,
+          IndexCall.TrimOutbox _,
+          IndexCall.SettleDrops _ ->
+          throw new IllegalArgumentException("EventDecisions decides this");
     };
   }
 

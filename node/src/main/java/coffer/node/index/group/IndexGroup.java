@@ -16,6 +16,7 @@ import coffer.node.index.group.IndexGroupActor.Arrived;
 import coffer.node.index.group.IndexGroupActor.Command;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.VoterTerm;
+import coffer.node.index.outbox.EventDecisions;
 import coffer.node.index.quota.GroupQuotas;
 import coffer.node.index.row.IndexView;
 import coffer.store.Failure;
@@ -56,6 +57,7 @@ public final class IndexGroup implements GroupReplica {
   private final InstantSource clock;
   private final Supplier<Optional<Instant>> trusted;
   private final boolean alone;
+  private final EventDecisions events = new EventDecisions();
   private final WriteQueue arrivals = new WriteQueue();
   private final ActorRef<Command> actor;
   private final BooleanSupplier room;
@@ -174,9 +176,16 @@ public final class IndexGroup implements GroupReplica {
   }
 
   private Decision<IndexReply> decide(IndexView view, IndexCall.Write call) {
-    return alone
-        ? ForgedRowDiscard.decide(view, call, clock.instant(), trusted)
-        : CallDecisions.decide(view, call, clock.instant(), trusted);
+    var now = clock.instant();
+    return events.decide(
+        view,
+        call,
+        now,
+        trusted,
+        write ->
+            alone
+                ? ForgedRowDiscard.decide(view, write, now, trusted)
+                : CallDecisions.decide(view, write, now, trusted));
   }
 
   /** When the log refuses, another replica may lead by now. */

@@ -49,6 +49,12 @@ public final class RowChanges {
     return rows().subMap(RowKeys.kind(kind), RowKeys.kind((byte) (kind + 1)));
   }
 
+  /** A row as it will be once these changes are applied to {@code before}. */
+  public Optional<byte[]> after(IndexView before, byte[] key) {
+    var changed = rows.get(key);
+    return changed == null ? before.get(key) : changed;
+  }
+
   /** Whether it puts or deletes the row. */
   public boolean has(byte[] key) {
     return rows.containsKey(key);

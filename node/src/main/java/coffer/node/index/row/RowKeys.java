@@ -32,6 +32,7 @@ import java.util.HexFormat;
  * 0e | bucket id | key, escaped | 00 00 | u64   older version or delete marker, the newest first
  * 0f | bucket id | key                which of these is the version null
  * 10                                  that the last entry is this node's, which has no peers
+ * 11 | ...                            outboxes, see {@link OutboxRow}
  * </pre>
  *
  * Escaped: each 00 becomes 00 ff, so that 00 00 ends the key and sorts before any longer one.
@@ -86,6 +87,9 @@ public final class RowKeys {
 
   /** Kind of the one row that proves the last log entry. */
   public static final byte PROOF = 16;
+
+  /** Kind of the rows of outboxes. */
+  public static final byte OUTBOX = 17;
 
   /** Whether rows of the kind belong to an object or a version of it. */
   static boolean ofObject(byte kind) {

@@ -31,7 +31,8 @@ public record RowName(String kind, String bucketId, String name) {
     "calls",
     "version",
     "null version",
-    "proof"
+    "proof",
+    "outbox"
   };
 
   /** Parses a row's key, which may be any bytes. */

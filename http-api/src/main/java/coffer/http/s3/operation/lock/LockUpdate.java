@@ -55,7 +55,9 @@ record LockUpdate(Access access, Objects objects) {
     LockRead.requireLockable(bucket);
     var key = ObjectKeys.of(call.request());
     var version = VersionIds.requested(bucket, call.request().query());
-    var stored = objects.lock(bucket, key, version, changing.of(bucket, key, version, lock));
+    var change = changing.of(bucket, key, version, lock);
+    var operation = change.legalHold().isPresent() ? "PutObjectLegalHold" : "PutObjectRetention";
+    var stored = call.changing(objects, bucket, operation).lock(bucket, key, version, change);
     return NotFound.requireObject(access, call, bucket, key, version, stored)
         .thenApply(
             info ->

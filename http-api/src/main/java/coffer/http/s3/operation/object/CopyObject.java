@@ -169,8 +169,10 @@ public final class CopyObject implements S3Operation {
               var body =
                   RequestBodies.ofStoredObject(
                       call, plaintext, info.size(), algorithm, rule == EtagRule.MD5);
-              return objects.put(
-                  new Objects.Put(bucket, key, kept, how, rule, condition, body, call.requester()));
+              return call.changing(objects, bucket, "CopyObject")
+                  .put(
+                      new Objects.Put(
+                          bucket, key, kept, how, rule, condition, body, call.requester()));
             });
   }
 

@@ -42,7 +42,13 @@ public final class DeleteObject implements S3Operation {
               var version = VersionIds.requested(bucket, request.query());
               var condition = WriteConditions.ofDelete(bucket, request.headers());
               boolean bypass = RequestLock.bypasses(access, call, bucket, key, version);
-              return delete(objects, bucket, key, version, condition, bypass)
+              return delete(
+                      call.changing(objects, bucket, "DeleteObject"),
+                      bucket,
+                      key,
+                      version,
+                      condition,
+                      bypass)
                   .thenApply(deletion -> answer(bucket, deletion));
             });
   }

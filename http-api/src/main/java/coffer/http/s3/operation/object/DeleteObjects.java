@@ -89,7 +89,7 @@ public final class DeleteObjects implements S3Operation {
     var key = ObjectKeys.check(entry.key());
     access.on(call, bucket).requireDeletion(key, entry.versionId(), entry.etag());
     return DeleteObject.delete(
-        objects,
+        call.changing(objects, bucket, "DeleteObjects"),
         bucket,
         key,
         VersionIds.inDeleteEntry(bucket, key, entry.versionId()),

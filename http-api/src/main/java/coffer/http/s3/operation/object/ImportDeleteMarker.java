@@ -33,7 +33,7 @@ public final class ImportDeleteMarker implements S3Operation {
               access.on(call, bucket).requireWrite(RequestProvenance.ACTION, key);
               var marker = RequestProvenance.parse(call.request().query(), "", clock);
               var id = marker.isNull() ? VersionIds.NULL : marker.position();
-              return objects
+              return call.changing(objects, bucket, "DeleteObject")
                   .importMarker(bucket, key, marker)
                   .thenApply(
                       done ->

@@ -125,7 +125,11 @@ public final class PutObject implements S3Operation {
         new Objects.Put(bucket, plan.key(), kept, how, rule, plan.condition(), body, requester);
     return plan.offset().isPresent()
         ? objects.append(put, plan.offset().getAsLong())
-        : objects.put(put);
+        : call.changing(
+                objects,
+                bucket,
+                call.request().method().equals("POST") ? "PostObject" : "PutObject")
+            .put(put);
   }
 
   private static S3Response response(ObjectInfo info, boolean appended) {

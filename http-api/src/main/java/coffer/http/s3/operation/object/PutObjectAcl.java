@@ -65,7 +65,8 @@ public final class PutObjectAcl implements S3Operation {
               var owner = BucketAcl.ownerOf(bucket, info.headers());
               var acl = asked.of(owner, CanonicalId.of(bucket.account()));
               access.on(call, bucket).requireNotBlocked(action, key, acl);
-              var stored = objects.setAcl(bucket, key, version, acl);
+              var stored =
+                  call.changing(objects, bucket, "PutObjectAcl").setAcl(bucket, key, version, acl);
               return NotFound.requireObject(access, call, bucket, key, version, stored);
             })
         .thenApply(info -> S3Response.empty(200));

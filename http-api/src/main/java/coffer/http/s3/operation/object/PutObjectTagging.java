@@ -53,7 +53,9 @@ public final class PutObjectTagging implements S3Operation {
       Access access, Objects objects, S3Call call, Bucket bucket, TagSet tags, int status) {
     var key = ObjectKeys.of(call.request());
     var version = VersionIds.requested(bucket, call.request().query());
-    var tagged = objects.tag(bucket, key, version, tags);
+    var operation =
+        call.request().method().equals("DELETE") ? "DeleteObjectTagging" : "PutObjectTagging";
+    var tagged = call.changing(objects, bucket, operation).tag(bucket, key, version, tags);
     return NotFound.requireObject(access, call, bucket, key, version, tagged)
         .thenApply(info -> S3Response.empty(status).withAll(VersionIds.ofRead(bucket, info)));
   }

@@ -91,15 +91,16 @@ public final class CompleteMultipartUpload implements S3Operation {
                           found.ifPresent(upload -> requireFit(call, bucket, upload, customerKey));
                           var upload = found.orElseGet(() -> unknownUpload(bucket, key, id));
                           requireAlgorithm(upload, parts);
-                          return uploads.complete(
-                              new Complete(
-                                  bucket,
-                                  upload,
-                                  parts,
-                                  ChecksumHeaders.ofWhole(headers, upload.checksumType()),
-                                  size,
-                                  condition,
-                                  bucket.kind() == BucketKind.DIRECTORY));
+                          return call.changing(uploads, bucket)
+                              .complete(
+                                  new Complete(
+                                      bucket,
+                                      upload,
+                                      parts,
+                                      ChecksumHeaders.ofWhole(headers, upload.checksumType()),
+                                      size,
+                                      condition,
+                                      bucket.kind() == BucketKind.DIRECTORY));
                         }))
         .thenApply(
             info ->

@@ -1,0 +1,53 @@
+package coffer.store.event;
+
+import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.RowCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** The targets of one kind, in the key ring. Reads are local and never block. */
+public final class Targets<T extends Target> {
+  /** A target with the version of its row, for a conditional change. */
+  public record Versioned<T>(T target, long version) {}
+
+  private final KeyRing ring;
+  private final RowCodec<T> codec;
+
+  public Targets(KeyRing ring, Class<T> kind) {
+    this.ring = ring;
+    this.codec = new RowCodec<>(kind);
+  }
+
+  public Optional<Versioned<T>> find(String id) {
+    return ring.read(Target.ROWS + id).map(this::decoded);
+  }
+
+  /**
+   * Lists targets in the order of their ids.
+   *
+   * @param prefix of the ids; it includes the kind and its slash
+   */
+  public List<Versioned<T>> list(String prefix) {
+    return ring.scan(Target.ROWS + prefix).stream().map(this::decoded).toList();
+  }
+
+  /**
+   * Stores a target; false if its row has another version by now.
+   *
+   * @param version 0 for a new target
+   */
+  public CompletionStage<Boolean> store(T target, long version) {
+    return ring.write(
+        List.of(new KeyRing.Write(Target.ROWS + target.id(), version, codec.encode(target))));
+  }
+
+  /** Deletes a target; false if its row has another version by now. Its events are dropped. */
+  public CompletionStage<Boolean> delete(String id, long version) {
+    return ring.write(List.of(new KeyRing.Write(Target.ROWS + id, version, null)));
+  }
+
+  private Versioned<T> decoded(KeyRing.Row row) {
+    return new Versioned<>(codec.decode(row.value()), row.version());
+  }
+}

@@ -1,0 +1,39 @@
+package coffer.node.index.outbox;
+
+import coffer.kms.ring.RowCodec;
+import coffer.node.index.row.IndexView;
+import coffer.node.index.row.KeyRingCodec;
+import coffer.node.index.row.RowKeys;
+import coffer.store.event.Bound;
+import coffer.store.event.Outboxes;
+import coffer.store.event.Target;
+import java.util.Optional;
+
+/** The bounds of outboxes, from the rows of their targets. */
+final class Bounds {
+  /** Listeners see an event as it is applied, so it need not stay. */
+  private static final Bound OF_LISTENERS = new Bound(0, 64 << 20, false);
+
+  private static final RowCodec<Bounded> CODEC = new RowCodec<>(Bounded.class);
+
+  /** What the rows of all kinds of targets share. */
+  record Bounded(Bound bound) {}
+
+  private final ParsedRows<Bound> parsed = new ParsedRows<>();
+
+  /** Empty if the outbox's target does not exist. */
+  Optional<Bound> of(IndexView view, String outbox) {
+    var target = Outboxes.targetOf(outbox);
+    if (target.equals(Outboxes.LISTENERS)) {
+      return Optional.of(OF_LISTENERS);
+    }
+    var key = RowKeys.keyRing(Target.ROWS + target);
+    return view.get(key)
+        .map(
+            row ->
+                parsed.of(
+                    target,
+                    row,
+                    () -> CODEC.decode(KeyRingCodec.decode(key, row).value()).bound()));
+  }
+}

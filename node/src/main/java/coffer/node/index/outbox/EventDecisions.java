@@ -1,0 +1,100 @@
+package coffer.node.index.outbox;
+
+import coffer.node.index.call.IndexCall;
+import coffer.node.index.call.IndexReply;
+import coffer.node.index.decision.Decision;
+import coffer.node.index.row.BucketCodec;
+import coffer.node.index.row.EventCodec;
+import coffer.node.index.row.IndexView;
+import coffer.node.index.row.RowChanges;
+import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.Bucket;
+import coffer.store.event.Origin;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The decision of a write together with its events, so that both commit in one log entry or neither
+ * does. Rules are those of the stored bucket, whatever the caller knew. Pure but for two caches.
+ */
+public final class EventDecisions {
+  private record Subscribed(Bucket bucket, List<Subscriber> subscribers) {}
+
+  private final ParsedRows<Subscribed> buckets = new ParsedRows<>();
+  private final Bounds bounds = new Bounds();
+
+  /**
+   * Decides the calls about outboxes, and adds their events to all others.
+   *
+   * @param trusted the time by which events expire
+   * @param others decides a write without its events
+   */
+  public Decision<IndexReply> decide(
+      IndexView view,
+      IndexCall.Write call,
+      Instant now,
+      Supplier<Optional<Instant>> trusted,
+      Function<IndexCall.Write, Decision<IndexReply>> others) {
+    return switch (call) {
+      case IndexCall.AddEvent(var outbox, var event) -> {
+        var changes = new RowChanges();
+        OutboxDecisions.add(
+            view, changes, outbox, bounds.of(view, outbox), EventCodec.decode(event), now);
+        yield changed(changes);
+      }
+      case IndexCall.RemoveEvents(var outbox, var sequences) ->
+          changed(OutboxDecisions.remove(view, outbox, sequences, now));
+      case IndexCall.PurgeOutbox(var outbox, var last) ->
+          changed(OutboxDecisions.purge(view, outbox, last, now));
+      case IndexCall.SettleDrops(var outbox, var dropped) ->
+          changed(OutboxDecisions.settle(view, outbox, dropped, now));
+      case IndexCall.TrimOutbox(var outbox) ->
+          changed(OutboxDecisions.trim(view, outbox, bounds.of(view, outbox), now, trusted.get()));
+      case IndexCall.Attributed(var origin, var write) ->
+          withEvents(view, write, others.apply(write), origin, now);
+      default -> withEvents(view, call, others.apply(call), Origin.STORE, now);
+    };
+  }
+
+  private static Decision<IndexReply> changed(RowChanges changes) {
+    return new Decision<>(changes, new IndexReply.Flag(!changes.isEmpty()));
+  }
+
+  private Decision<IndexReply> withEvents(
+      IndexView view,
+      IndexCall.Write write,
+      Decision<IndexReply> decision,
+      Origin origin,
+      Instant now) {
+    var changes = decision.changes();
+    var subscribed =
+        write
+            .bucketOfEvents()
+            .filter(bucket -> !changes.isEmpty())
+            .flatMap(bucket -> subscribed(view, bucket.name()))
+            .filter(found -> !found.subscribers().isEmpty());
+    var change =
+        subscribed.flatMap(found -> Change.of(view, found.bucket(), write, decision, origin, now));
+    if (change.isPresent()) {
+      for (var subscriber : subscribed.orElseThrow().subscribers()) {
+        subscriber.on(
+            change.get(),
+            (outbox, event) ->
+                OutboxDecisions.add(view, changes, outbox, bounds.of(view, outbox), event, now));
+      }
+    }
+    return decision;
+  }
+
+  private Optional<Subscribed> subscribed(IndexView view, String name) {
+    return view.get(RowKeys.bucket(name))
+        .map(row -> buckets.of(name, row, () -> subscribed(BucketCodec.decode(name, row))));
+  }
+
+  private static Subscribed subscribed(Bucket bucket) {
+    return new Subscribed(bucket, Subscriber.of(bucket));
+  }
+}

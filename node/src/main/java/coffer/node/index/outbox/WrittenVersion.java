@@ -1,0 +1,56 @@
+package coffer.node.index.outbox;
+
+import coffer.node.index.row.IndexView;
+import coffer.node.index.row.ObjectRow;
+import coffer.node.index.row.RowChanges;
+import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.VersionRow;
+import coffer.store.bucket.Bucket;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The row of a version among the changes of a decision: that of the object if it is the latest,
+ * else one of its own.
+ */
+record WrittenVersion(RowChanges changes, byte[] rowKey, ObjectRow row) {
+  /**
+   * @param versionId empty for the version {@code null}
+   */
+  static Optional<WrittenVersion> in(
+      RowChanges changes, Bucket bucket, String key, Optional<String> versionId) {
+    var latest = RowKeys.object(bucket.id(), key);
+    var object =
+        changes
+            .rows()
+            .getOrDefault(latest, Optional.empty())
+            .map(row -> ObjectRow.decode(key, row))
+            .filter(row -> row.info().versionId().equals(versionId));
+    if (object.isPresent()) {
+      return Optional.of(new WrittenVersion(changes, latest, object.get()));
+    }
+    var older = RowKeys.versions(bucket.id(), key);
+    return changes.rows().subMap(older, RowKeys.prefixEnd(older)).entrySet().stream()
+        .flatMap(
+            change ->
+                change
+                    .getValue()
+                    .flatMap(row -> VersionRow.decode(key, row).object())
+                    .filter(row -> row.info().versionId().equals(versionId))
+                    .map(row -> new WrittenVersion(changes, change.getKey(), row))
+                    .stream())
+        .findFirst();
+  }
+
+  /** Whether the write has changed the row at all. */
+  boolean differsFrom(IndexView before) {
+    var after = changes.after(before, rowKey).orElseThrow();
+    return before.get(rowKey).filter(stored -> Arrays.equals(stored, after)).isEmpty();
+  }
+
+  /** Makes the decision store another row for the version. */
+  void replace(ObjectRow changed) {
+    changes.put(
+        rowKey, rowKey[0] == RowKeys.OBJECT ? changed.encode() : VersionRow.of(changed).encode());
+  }
+}
