@@ -2,6 +2,7 @@ package coffer.http.server;
 
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Response;
+import coffer.store.event.Origin;
 import coffer.store.text.XmlWriter;
 import java.util.TreeMap;
 
@@ -52,6 +53,6 @@ public final class ErrorResponse {
 
   /** The value of {@code x-amz-id-2}, which does not identify a host. */
   public static String hostId(String requestId) {
-    return "coffer/" + requestId;
+    return Origin.hostId(requestId);
   }
 }
