@@ -15,6 +15,7 @@ import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
 import coffer.node.cluster.check.Answers;
 import coffer.node.cluster.check.DriveRequests;
+import coffer.node.cluster.health.BacklogHealth;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.health.PaceMetrics;
 import coffer.node.cluster.health.StandaloneHealth;
@@ -92,7 +93,8 @@ final class ClientServices {
       Optional<Mirrors> mirrors) {
     settings.clients().certificate().ifPresent(this::watch);
     var quarantine = base.others().map(ClusterServices::quarantine).orElseGet(this::ownQuarantine);
-    var health = health(folder, quarantine, mirrors);
+    var events = new NodeEvents(base, stopWith);
+    var health = new BacklogHealth(health(folder, quarantine, mirrors), events::backlogs);
     var keys =
         new KeyServices(
             settings,
@@ -107,6 +109,7 @@ final class ClientServices {
             lockedObjectKeys);
     keys.dependencies().metrics().timeWith(pacing.clients());
     PaceMetrics.register(keys.dependencies().metrics(), health, pacing);
+    health.register(keys.dependencies().metrics());
     base.layouts().register(keys.dependencies().metrics());
     var traffic = HttpServer.traffic(base.system());
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
@@ -159,7 +162,6 @@ final class ClientServices {
     var buckets =
         new ShardedBuckets(base.buckets(), index.index(), settings.zone(), this::severalZones);
     var objects = new StoredObjects(index.index(), streams);
-    NodeEvents.start(base, stopWith);
     var gateway =
         new Gateway(
             new Gateway.Dependencies(

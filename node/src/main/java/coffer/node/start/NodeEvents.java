@@ -1,28 +1,44 @@
 package coffer.node.start;
 
+import coffer.node.cluster.status.TargetBacklog;
+import coffer.node.index.outbox.ReplicatedOutboxes;
 import coffer.node.object.lifecycle.Housekeeping;
 import coffer.store.event.Outboxes;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 
-/** The start of a node's outboxes. */
+/** A node's outboxes, kept within their bounds, and their backlogs for the status. */
 final class NodeEvents {
-  private static final Duration TRIM_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  private NodeEvents() {}
+  private final ReplicatedOutboxes outboxes;
+  private volatile List<TargetBacklog> backlogs = List.of();
 
   /**
-   * Opens the outboxes and keeps them within their bounds, on a thread of its own: a run of the
-   * lifecycle rules can take hours.
+   * Starts a thread of its own, since a run of the lifecycle rules can take hours.
    *
    * @param stopWith registers started services, to be stopped in reverse order
    */
-  static Outboxes start(NodeComponents base, BiConsumer<String, AutoCloseable> stopWith) {
-    var outboxes = base.index().events().outboxes(base.index().index());
+  NodeEvents(NodeComponents base, BiConsumer<String, AutoCloseable> stopWith) {
+    outboxes = base.index().events().outboxes(base.index().index());
     stopWith.accept("outboxes", outboxes);
+    var time = base.time();
     var tasks = new Housekeeping();
-    tasks.every(TRIM_INTERVAL, "bounds of outboxes", () -> outboxes.trim(base.time().agreed()));
+    tasks.every(INTERVAL, "bounds of outboxes", () -> outboxes.trim(time.agreed()));
+    tasks.every(
+        INTERVAL,
+        "backlogs of events",
+        () -> backlogs = TargetBacklog.of(outboxes.bounded(), time.dates().instant()));
     stopWith.accept("bounds of outboxes", tasks);
+  }
+
+  Outboxes outboxes() {
     return outboxes;
+  }
+
+  /** As of a second ago. */
+  List<TargetBacklog> backlogs() {
+    return backlogs;
   }
 }

@@ -72,7 +72,7 @@ class DecommissioningTest {
     var nodes = List.of(node("leaving", alive, 0), node("staying", true, missing));
     var blobs = new BlobCounts(0L, 0L, lost, 0L, 0L);
     return Remainder.of(
-        new ClusterStatus("", false, 0, nodes, List.of(), conditions, blobs, null, null),
+        new ClusterStatus("", false, 0, nodes, List.of(), conditions, blobs, null, null, List.of()),
         "leaving");
   }
 
@@ -86,7 +86,8 @@ class DecommissioningTest {
             .mapToLong(count -> Objects.requireNonNull(count))
             .sum();
     return Remainder.of(
-        new ClusterStatus("", false, incomplete, nodes, List.of(), List.of(), blobs, null, layout),
+        new ClusterStatus(
+            "", false, incomplete, nodes, List.of(), List.of(), blobs, null, layout, List.of()),
         "leaving");
   }
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param blobs absent from earlier versions
  * @param featureLevel absent from earlier versions
  * @param layout absent from earlier versions
+ * @param backlogs of the targets that have had events lately; absent from earlier versions
  */
 public record ClusterStatus(
     String cluster,
@@ -33,7 +34,8 @@ public record ClusterStatus(
     List<Condition> conditions,
     BlobCounts blobs,
     @Nullable LevelStatus featureLevel,
-    @Nullable LayoutStatus layout) {
+    @Nullable LayoutStatus layout,
+    List<TargetBacklog> backlogs) {
 
   /**
    * The status of a node.
@@ -74,6 +76,7 @@ public record ClusterStatus(
     groups = List.copyOf(groups);
     conditions = conditions == null ? List.of() : List.copyOf(conditions);
     blobs = blobs == null ? BlobCounts.UNKNOWN : blobs;
+    backlogs = backlogs == null ? List.of() : List.copyOf(backlogs);
   }
 
   /**
@@ -107,7 +110,8 @@ public record ClusterStatus(
         conditions,
         blobs.counts(),
         reports.level().orElse(null),
-        null);
+        null,
+        List.of());
   }
 
   /** This status with the layouts, and the conditions that follow from them. */
@@ -115,16 +119,22 @@ public record ClusterStatus(
     var names =
         nodes.stream()
             .collect(Collectors.toMap(Node::id, node -> StatusText.place(node.zone(), node.id())));
-    var all =
-        worstFirst(
-            Stream.concat(conditions.stream(), known.conditions(id -> names.getOrDefault(id, id))));
-    return new ClusterStatus(
-        cluster, areHarmless(all), underReplicated, nodes, groups, all, blobs, featureLevel, known);
+    return with(known.conditions(id -> names.getOrDefault(id, id)), known, backlogs);
   }
 
   /** This status with the conditions of a standalone node's mirrors. */
   public ClusterStatus with(MirrorStatus mirrors) {
-    var all = worstFirst(Stream.concat(conditions.stream(), MirrorConditions.of(mirrors)));
+    return with(MirrorConditions.of(mirrors), layout, backlogs);
+  }
+
+  /** This status with the backlogs of events, and the conditions that follow from them. */
+  public ClusterStatus with(List<TargetBacklog> known) {
+    return with(TargetBacklog.conditions(known), layout, known);
+  }
+
+  private ClusterStatus with(
+      Stream<Condition> more, @Nullable LayoutStatus layouts, List<TargetBacklog> targets) {
+    var all = worstFirst(Stream.concat(conditions.stream(), more));
     return new ClusterStatus(
         cluster,
         areHarmless(all),
@@ -134,7 +144,8 @@ public record ClusterStatus(
         all,
         blobs,
         featureLevel,
-        layout);
+        layouts,
+        targets);
   }
 
   private static List<Condition> worstFirst(Stream<Condition> conditions) {

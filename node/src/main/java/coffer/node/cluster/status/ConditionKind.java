@@ -28,6 +28,9 @@ public enum ConditionKind {
   CERTIFICATE_EXPIRED(
       Severity.ERROR,
       "Renew it. The node reloads the files automatically; do not stop it before then."),
+  BACKLOG_FULL(
+      Severity.ERROR,
+      "Bring the target back, or raise its limit. \"coffer target list\" shows its last error."),
   NODES_DOWN(
       Severity.WARNING,
       "Start them, or restore their network connection. Remove a permanently lost node with"
@@ -92,6 +95,10 @@ public enum ConditionKind {
   CERTIFICATE_EXPIRING(
       Severity.WARNING,
       "Find out why it was not renewed. The node reloads the files automatically."),
+  EVENTS_DROPPED(
+      Severity.WARNING,
+      "Bring the target back, raise its limit, or remove the rules that name a deleted one. A site"
+          + " catches up by itself; a webhook has missed these events."),
   BLOBS_UNKNOWN(
       Severity.UNKNOWN, "Fix the other conditions, if there are any, and wait for the count."),
   NODES_OUT(
@@ -118,6 +125,8 @@ public enum ConditionKind {
   BLOBS_QUARANTINED(
       Severity.INFO,
       "No action is needed: they are deleted after lifecycle.quarantine has passed."),
+  EVENTS_DELAYED(Severity.INFO, "\"coffer target list\" shows the target's last error."),
+  MESSAGES_DROPPED(Severity.INFO, "Their owners should read the queues, or remove the rules."),
   NODES_OUTDATED(Severity.INFO, "Upgrade them one at a time.");
 
   private final Severity severity;

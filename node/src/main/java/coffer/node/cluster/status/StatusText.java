@@ -45,6 +45,7 @@ final class StatusText {
     if (status.layout() != null) {
       text.append(status.layout().text());
     }
+    status.backlogs().forEach(backlog -> text.append(backlog.text()));
     text.append(level(status.featureLevel(), places)).append(totals(status));
     for (var condition : status.conditions()) {
       text.append("%-7s %s: ".formatted(condition.severity(), condition.name()));

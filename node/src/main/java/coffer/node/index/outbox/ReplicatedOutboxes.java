@@ -9,6 +9,7 @@ import coffer.node.index.row.OutboxRow;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.event.Backlog;
+import coffer.store.event.BoundedBacklog;
 import coffer.store.event.Entry;
 import coffer.store.event.Event;
 import coffer.store.event.Outboxes;
@@ -100,12 +101,14 @@ public final class ReplicatedOutboxes implements Outboxes, AutoCloseable {
 
   @Override
   public CompletionStage<List<Backlog>> backlogs() {
-    return read(
-        view ->
-            OutboxReads.rows(view).stream()
-                .map(OutboxRow::backlog)
-                .filter(backlog -> !OutboxDecisions.isOfListeners(backlog.outbox()))
-                .toList());
+    return read(ReplicatedOutboxes::backlogs);
+  }
+
+  private static List<Backlog> backlogs(IndexView view) {
+    return OutboxReads.rows(view).stream()
+        .map(OutboxRow::backlog)
+        .filter(backlog -> !OutboxDecisions.isOfListeners(backlog.outbox()))
+        .toList();
   }
 
   @Override
@@ -130,6 +133,15 @@ public final class ReplicatedOutboxes implements Outboxes, AutoCloseable {
     for (var outbox : rows.read(view -> due(view, trusted))) {
       repeat(new IndexCall.TrimOutbox(outbox)).toCompletableFuture().join();
     }
+  }
+
+  /** The backlogs with their bounds, without those of listeners. Blocks. */
+  public List<BoundedBacklog> bounded() {
+    return rows.read(
+        view ->
+            backlogs(view).stream()
+                .map(of -> new BoundedBacklog(of, bounds.of(view, of.outbox())))
+                .toList());
   }
 
   private List<String> due(IndexView view, Optional<Instant> trusted) {
