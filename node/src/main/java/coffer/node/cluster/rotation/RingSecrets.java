@@ -10,6 +10,8 @@ import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.RowCodec;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.cluster.credentials.RootCredentialsRow;
+import coffer.store.event.Target;
+import coffer.store.event.TargetSecrets;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -17,17 +19,22 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The secrets that rows of the key ring have under the root key, and their move to a new one. */
 final class RingSecrets {
   private static final String STORE_KEY = "store-key";
   private static final RowCodec<KeyRecord> KEYS = new RowCodec<>(KeyRecord.class);
   private static final RowCodec<AccessKey> ACCESS_KEYS = new RowCodec<>(AccessKey.class);
+  private static final RowCodec<AnyTarget> TARGETS = new RowCodec<>(AnyTarget.class);
 
   private final RootKey rootKey;
 
   /** A secret as {@link RootKey#wrap} returned it. */
   private record Secret(String purpose, byte[] sealed) {}
+
+  /** What this class reads of any kind of target. */
+  record AnyTarget(byte @Nullable [] sealed) {}
 
   RingSecrets(RootKey rootKey) {
     this.rootKey = rootKey;
@@ -66,8 +73,15 @@ final class RingSecrets {
         var root = RootCredentialsRow.Sealed.of(row);
         yield List.of(new Secret(RootCredentialsRow.purpose(root.accessKeyId()), root.sealed()));
       }
+      case "target" -> ofTarget(row);
       default -> List.of();
     };
+  }
+
+  private static List<Secret> ofTarget(Row row) {
+    var sealed = TARGETS.decode(row.value()).sealed();
+    var id = row.id().substring(Target.ROWS.length());
+    return sealed == null ? List.of() : List.of(new Secret(TargetSecrets.purpose(id), sealed));
   }
 
   private static List<Secret> materials(KeyRecord key) {
