@@ -207,6 +207,30 @@ tests:
               description: >-
                 Damage may go unnoticed. "coffer status" names the nodes, and "coffer pace" shows and changes their limits.
 
+  - name: A webhook stays down until its events are dropped; a queue is not read.
+    interval: 1m
+    input_series:
+      - { series: 'coffer_events_oldest_seconds{job="coffer", instance="a", target="webhook/scan"}', values: '0+60x60' }
+      - { series: 'coffer_events_oldest_seconds{job="coffer", instance="a", target="queues"}', values: '0+60x60' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="EVENTS_DROPPED", severity="warning"}', values: '0x39 7x20' }
+    alert_rule_test:
+      - { eval_time: 18m, alertname: CofferEventsDelayed }
+      - { eval_time: 30m, alertname: CofferEventsDropped }
+      - eval_time: 30m
+        alertname: CofferEventsDelayed
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: coffer, target: webhook/scan }
+            exp_annotations:
+              summary: Events of coffer have waited for webhook/scan for over 15 minutes
+              description: The target is down or too slow. "coffer target list" shows its last error and its limits.
+      - eval_time: 45m
+        alertname: CofferEventsDropped
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: coffer, condition: EVENTS_DROPPED }
+            exp_annotations:
+              summary: coffer has dropped events (7)
+              description: They exceeded a target's limit, or their target was deleted. "coffer status" names the targets.
+
   - name: A bucket fills its quota and keeps refusing writes; an account refuses a single one.
     interval: 1m
     input_series:

@@ -49,7 +49,7 @@ groups:
       - alert: CofferHealthWarning
         expr: >-
           max by (job, condition) (coffer_health_condition{severity="warning",
-          condition!~"NODES_DOWN|NO_LEADER|DRIVES_OUT_OF_SERVICE|REPLICAS_BEHIND|SEAL_LOST|SWEEP_PAUSED|CERTIFICATE_.*"}) > 0
+          condition!~"NODES_DOWN|NO_LEADER|DRIVES_OUT_OF_SERVICE|REPLICAS_BEHIND|SEAL_LOST|SWEEP_PAUSED|EVENTS_DROPPED|CERTIFICATE_.*"}) > 0
         for: 1h
         labels: { severity: ticket }
         annotations:
@@ -236,6 +236,22 @@ groups:
           summary: The {{ $labels.scope }} quotas of {{ $labels.job }} keep refusing writes
           description: >-
             The clients' errors name the quota. Raise it or delete data; see docs/reference/quotas.md.
+
+      - alert: CofferEventsDelayed
+        expr: max by (job, target) (coffer_events_oldest_seconds{target!="queues"}) > 900
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: Events of {{ $labels.job }} have waited for {{ $labels.target }} for over 15 minutes
+          description: The target is down or too slow. "coffer target list" shows its last error and its limits.
+
+      # Not increase(): a target's series may begin with its first drop.
+      - alert: CofferEventsDropped
+        expr: max by (job, condition) (coffer_health_condition{condition=~"EVENTS_DROPPED|MESSAGES_DROPPED"}) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: '{{ $labels.job }} has dropped events ({{ $value }})'
+          description: They exceeded a target's limit, or their target was deleted. "coffer status" names the targets.
 
       - alert: CofferAuditLost
         expr: increase(coffer_audit_lost_total[6h]) > 0

@@ -12,6 +12,9 @@ import java.time.Instant;
  *     expire and new ones that do not fit are dropped, and both are counted
  */
 public record Bound(long seconds, long bytes, boolean refusesWrites) {
+  /** The detail that names the target in the SlowDown of a write that its bound has refused. */
+  public static final String FULL_TARGET = "Target";
+
   /** Four days, as in SQS, and room for about four million events. */
   public static final Bound USUAL = new Bound(Duration.ofDays(4).toSeconds(), 1L << 30, false);
 

@@ -49,9 +49,10 @@
 
 /** @typedef {{name: string, leader: string, applied: number, voters: string[], listeners: string[]}} Group */
 /** @typedef {{name: string, severity: string, count: number, summary: string, next: string}} Condition */
+/** @typedef {{target: string, events: number, bytes: number, oldestSeconds: number, dropped: number, refusesWrites: boolean}} Backlog */
 
 /**
- * The answer of `/-/status`. Behind a load balancer it may come from an earlier release, without the last two.
+ * The answer of `/-/status`. Behind a load balancer it may come from an earlier release, without the last three.
  *
  * @typedef {object} Status
  * @property {string} cluster
@@ -61,6 +62,7 @@
  * @property {Group[]} groups
  * @property {Condition[]} [conditions] the worst first
  * @property {{degraded: number | null, unavailable: number | null, lost: number | null}} [blobs] null while unknown
+ * @property {Backlog[]} [backlogs]
  */
 
 /** @returns {Promise<Status>} */

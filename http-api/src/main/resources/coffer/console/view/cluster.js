@@ -5,6 +5,7 @@ import {clusterStatus, quantile, requests} from '../api/status.js';
 import {bytes, number} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
 import {View} from '../ui/view.js';
+import {backlogPanel} from './cluster/backlogs.js';
 import {driveList} from './cluster/drives.js';
 import {activityText, conditionsOf, groupTitle, lastCheck, nameOf, stateOf} from './cluster/health.js';
 import './cluster/plot.js';
@@ -82,7 +83,7 @@ class ClusterView extends View {
     const {status} = this;
     return html`<div class="title"><h1>Cluster</h1></div>
       ${this.problem()}
-      ${status ? html`${this.health(status)} ${this.map(status)} ${this.groups(status)}` : nothing}
+      ${status ? html`${this.health(status)} ${this.map(status)} ${this.groups(status)} ${backlogPanel(status)}` : nothing}
       ${this.plots()}`;
   }
 

@@ -2,6 +2,7 @@ package coffer.node.object;
 
 import coffer.kms.stage.StageFailure;
 import coffer.store.StoreException;
+import coffer.store.event.Bound;
 
 /** The classification of failures of the index. */
 final class Failures {
@@ -13,6 +14,6 @@ final class Failures {
    */
   static boolean isRefusal(Throwable failure) {
     return StageFailure.cause(failure) instanceof StoreException refused
-        && refused.failure().isRefusal();
+        && (refused.failure().isRefusal() || refused.details().containsKey(Bound.FULL_TARGET));
   }
 }

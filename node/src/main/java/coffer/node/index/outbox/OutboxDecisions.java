@@ -14,6 +14,7 @@ import coffer.store.event.Outboxes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -45,7 +46,8 @@ final class OutboxDecisions {
       throw new StoreException(
           Failure.BUSY,
           "The backlog of events for %s has reached its limit of %s. Writes resume when it takes them."
-              .formatted(Outboxes.targetOf(outbox), fits ? "age" : "bytes"));
+              .formatted(Outboxes.targetOf(outbox), fits ? "age" : "bytes"),
+          Map.of(Bound.FULL_TARGET, Outboxes.targetOf(outbox)));
     }
     if (fits) {
       edit.add(new Entry(nextSequence(view, changes, now), event), row);
