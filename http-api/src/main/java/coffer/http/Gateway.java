@@ -18,6 +18,7 @@ import coffer.http.s3.accesspoint.FileSystemBuckets;
 import coffer.http.s3.acl.RequestedAcl;
 import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.http.s3.operation.bucket.NewBucketDefaults;
+import coffer.http.s3.operation.event.Notifications;
 import coffer.http.s3.operation.object.ExistingObjects;
 import coffer.http.s3.routing.FileSystemRoutes;
 import coffer.http.s3.routing.Route;
@@ -85,6 +86,7 @@ public final class Gateway {
       S3Keys keys,
       SecureRandom random,
       Settings settings,
+      Notifications notifications,
       AccessPoints points,
       Optional<FileSystems> fileSystems) {}
 
@@ -201,6 +203,7 @@ public final class Gateway {
             settings.newBucketOwnership()),
         shared.clock(),
         parts.random(),
+        parts.notifications(),
         parts.points());
   }
 

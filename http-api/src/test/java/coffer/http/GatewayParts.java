@@ -61,6 +61,7 @@ record GatewayParts(
             keys,
             random,
             settings,
+            EmptyServices.notifications(buckets, clock),
             EmptyServices.points(),
             Optional.empty()));
   }

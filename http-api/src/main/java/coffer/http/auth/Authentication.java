@@ -14,6 +14,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.BodyBufferBudget.Sender;
 import coffer.http.wire.S3Request;
+import coffer.policy.Principal;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import coffer.store.identity.Identities;
@@ -182,6 +183,37 @@ public final class Authentication {
     }
     return withoutVersion4(
         new S3Call(request, new Caller.Anonymous(), PayloadHash.ofAnonymous(request)));
+  }
+
+  /**
+   * The call with its caller's present policies, for an answer that lasts. Empty if the credentials
+   * have expired or are revoked, or if the caller's account or the owner's is suspended.
+   *
+   * @param owner the account of what the call reads
+   */
+  public Optional<S3Call> current(S3Call call, String owner) {
+    Optional<Caller> caller =
+        switch (call.caller()) {
+          case Caller.Anonymous anonymous -> Optional.of(anonymous);
+          case Caller.Session session -> Optional.empty();
+          case Caller.Iam iam ->
+              current(iam)
+                  .map(
+                      now ->
+                          new Caller.Iam(now, iam.accessKeyId(), iam.service(), iam.reference()));
+        };
+    return caller
+        .filter(now -> admission.serves(now.principal().account()) && admission.serves(owner))
+        .map(now -> new S3Call(call.request(), now, call.payload()));
+  }
+
+  private Optional<Principal> current(Caller.Iam caller) {
+    return TemporaryCredentials.isReference(caller.reference())
+        ? temporary
+            .ofReference(caller.reference())
+            .filter(ticket -> !temporary.expired(ticket))
+            .flatMap(identities::principal)
+        : identities.accessKey(caller.accessKeyId()).map(Identities.AccessKey::principal);
   }
 
   /** Whether a request can only be a browser upload: a POST to a bucket without a subresource. */

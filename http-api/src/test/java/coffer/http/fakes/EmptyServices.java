@@ -2,12 +2,16 @@ package coffer.http.fakes;
 
 import coffer.http.s3.access.UserPolicies;
 import coffer.http.s3.accesspoint.AccessPoints;
+import coffer.http.s3.operation.event.Listeners;
+import coffer.http.s3.operation.event.Notifications;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.RootKeySealer;
 import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.service.KmsService;
+import coffer.store.bucket.Buckets;
+import coffer.store.event.Outboxes;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -39,6 +43,12 @@ public final class EmptyServices {
         new SecureRandom(),
         clock,
         "us-east-1");
+  }
+
+  /** No targets, and no events for listeners. */
+  public static Notifications notifications(Buckets buckets, Clock clock) {
+    return new Notifications(
+        List.of(), new Listeners(buckets, Unreachable.of(Outboxes.class), clock));
   }
 
   /** No access points. */

@@ -3,6 +3,8 @@ package coffer.node.start;
 import coffer.http.Gateway;
 import coffer.http.KeyServiceGateway;
 import coffer.http.s3.accesspoint.AccessPoints;
+import coffer.http.s3.operation.event.Listeners;
+import coffer.http.s3.operation.event.Notifications;
 import coffer.http.server.HttpServer;
 import coffer.kms.actor.KmsActor;
 import coffer.kms.actor.KmsActorClient;
@@ -41,6 +43,7 @@ import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -162,6 +165,8 @@ final class ClientServices {
     var buckets =
         new ShardedBuckets(base.buckets(), index.index(), settings.zone(), this::severalZones);
     var objects = new StoredObjects(index.index(), streams);
+    var listeners = new Listeners(buckets, events.outboxes(), clock);
+    var notifications = new Notifications(List.of(), listeners);
     var gateway =
         new Gateway(
             new Gateway.Dependencies(
@@ -179,6 +184,7 @@ final class ClientServices {
                     settings.domains(),
                     settings.clients().kmsRequiresSigV4().orElse(folder.hasStrictDefaults()),
                     !folder.hasStrictDefaults()),
+                notifications,
                 new AccessPoints(index.keyRing(), index::requireAccessPoints),
                 fileSystems()));
     var housekeeping = housekeeping(keys.accounts()::ids, quarantine, metrics);
@@ -187,9 +193,17 @@ final class ClientServices {
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);
     deliveries.inventory(keys.accounts()::ids);
     // Other nodes of the cluster may have S3, and this one their objects.
-    return keys.listen(
-        settings.s3() ? gateway::handle : new KeyServiceGateway(services)::handle,
-        Optional.of(deliveries.logs(metrics, clock)));
+    int port =
+        keys.listen(
+            settings.s3() ? gateway::handle : new KeyServiceGateway(services)::handle,
+            Optional.of(deliveries.logs(metrics, clock)));
+    housekeeping.every(
+        Listeners.REVIEW_INTERVAL,
+        "review of listeners",
+        () -> listeners.review().toCompletableFuture().join());
+    // They stop before the server, which waits for its answers to end.
+    stopWith.accept("listeners", listeners);
+    return port;
   }
 
   /** On a thread of its own, since a run of the lifecycle rules can take hours. */

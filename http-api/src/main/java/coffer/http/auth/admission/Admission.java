@@ -108,6 +108,11 @@ public final class Admission {
     return current().of(caller);
   }
 
+  /** Whether an account is not suspended. */
+  public boolean serves(String account) {
+    return current().accounts().isActive(account);
+  }
+
   /** Fails with AllAccessDisabled if the owner of a bucket is suspended. */
   public void requireActiveOwner(String owner) {
     if (!current().accounts().isActive(owner)) {

@@ -59,7 +59,7 @@ public final class S3Table {
       PutInventoryConfiguration PutLifecycleConfiguration PutMetricsConfiguration
       PutReplicationConfiguration UpdateBucketMetadataAnnotationTableConfiguration
       UpdateBucketMetadataInventoryTableConfiguration UpdateBucketMetadataJournalTableConfiguration
-      GetBucketQuota PutBucketQuota
+      GetBucketQuota PutBucketQuota ListenBucketNotification
       """;
 
   /** The actions of access points, and of access grants, jobs and Storage Lens. */

@@ -30,6 +30,8 @@ import coffer.http.s3.operation.bucketconfig.RequestPaymentKind;
 import coffer.http.s3.operation.bucketconfig.TaggingKind;
 import coffer.http.s3.operation.bucketconfig.VersioningKind;
 import coffer.http.s3.operation.bucketconfig.WebsiteKind;
+import coffer.http.s3.operation.event.ListenBucketNotification;
+import coffer.http.s3.operation.event.NotificationKind;
 import coffer.http.s3.operation.lock.ObjectLockKind;
 import coffer.http.s3.routing.Route.Kinds;
 import coffer.http.wire.S3Response;
@@ -53,6 +55,7 @@ final class ConfigurationOperations {
     table.configurations();
     table.inventory();
     table.quota();
+    table.events();
     table.absentConfigurations();
   }
 
@@ -199,6 +202,28 @@ final class ConfigurationOperations {
         "DeleteBucketQuota", "DELETE ?quota", "PutBucketQuota", delete(quota::without));
   }
 
+  private void events() {
+    var general = new RouteSection(routes, BUCKET, Kinds.GENERAL_PURPOSE, MANAGEMENT);
+    var notifications = environment.notifications();
+    var kind = new NotificationKind(notifications.targets(), environment.clock());
+    general.addWithAction(
+        "GetBucketNotificationConfiguration",
+        "GET ?notification",
+        "GetBucketNotification",
+        get(kind::get));
+    general.addWithAction(
+        "PutBucketNotificationConfiguration",
+        "PUT ?notification",
+        "PutBucketNotification",
+        put(kind));
+    general.add(
+        "ListenBucketNotification",
+        "GET ?events",
+        ListenBucketNotification.ACTION,
+        new ListenBucketNotification(
+            environment.access(), environment.authentication(), notifications.listeners()));
+  }
+
   private void inventory() {
     var buckets = environment.buckets();
     var access = environment.access();
@@ -261,16 +286,6 @@ final class ConfigurationOperations {
         "PUT ?accelerate",
         "PutAccelerateConfiguration",
         unchangeable("accelerate", "AccelerateConfiguration", "Suspended"));
-    absent.addWithAction(
-        "GetBucketNotificationConfiguration",
-        "GET ?notification",
-        "GetBucketNotification",
-        empty("NotificationConfiguration"));
-    absent.addWithAction(
-        "PutBucketNotificationConfiguration",
-        "PUT ?notification",
-        "PutBucketNotification",
-        unchangeable("notification", "NotificationConfiguration"));
     absent.addWithAction(
         "GetBucketReplication",
         "GET ?replication",

@@ -48,9 +48,6 @@ final class Features {
           Map.entry(
               "Analytics", "Inventory reports (PutBucketInventoryConfiguration) list all objects."),
           Map.entry("Annotations", "Use tags or metadata of objects."),
-          Map.entry(
-              "Event Notifications",
-              "Read the access logs that PutBucketLogging delivers, or list the bucket."),
           Map.entry("Intelligent-Tiering", "All objects are in one tier."),
           Map.entry("Metadata Tables", "Use inventory reports (PutBucketInventoryConfiguration)."),
           Map.entry("Metrics", "Every node has metrics of its requests at /-/metrics."),

@@ -7,6 +7,7 @@ import coffer.http.s3.access.Access;
 import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.http.s3.operation.bucket.NewBucketDefaults;
+import coffer.http.s3.operation.event.Notifications;
 import coffer.store.bucket.Buckets;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
@@ -33,4 +34,5 @@ public record S3Environment(
     NewBucketDefaults newBuckets,
     Clock clock,
     SecureRandom random,
+    Notifications notifications,
     AccessPoints points) {}

@@ -24,6 +24,7 @@ public final class S3Parameters {
   private static final Map<String, String> LIKE =
       Map.of(
           "ImportObject", "PutObject",
+          "ListenBucketNotification", "ListObjects",
           "ImportMultipartUpload", "CreateMultipartUpload",
           "ListImportedVersions", "ListObjectVersions");
 

@@ -42,6 +42,9 @@ final class Subresources {
   /** The parameters of signature version 2 in URLs; rejected elsewhere. */
   private static final Set<String> SIGNATURE = Set.of("AWSAccessKeyId", "Expires", "Signature");
 
+  /** The one subresource that a query repeats, once for each value. */
+  private static final String REPEATED = "events";
+
   private final Subresource bucket;
   private final Subresource object;
   private final Map<String, Subresource> ofBuckets;
@@ -146,7 +149,7 @@ final class Subresources {
       var named = known.get(parameter.name());
       if (named == null) {
         Features.of(parameter.name()).ifPresent(Subresources::refuse);
-      } else if (found != none) {
+      } else if (found != none && !(found == named && parameter.name().equals(REPEATED))) {
         throw new S3Exception(
             S3Error.InvalidArgument, "The query names more than one subresource.");
       } else {

@@ -57,6 +57,7 @@ final class Tables {
             new NewBucketDefaults(region, Set::of, false, ObjectOwnership.BUCKET_OWNER_ENFORCED),
             clock,
             random,
+            EmptyServices.notifications(buckets, clock),
             points));
   }
 }

@@ -3,6 +3,7 @@ package coffer.node.index.outbox;
 import coffer.store.bucket.Bucket;
 import coffer.store.event.Event;
 import coffer.store.event.EventDocuments;
+import coffer.store.event.NotificationConfiguration;
 import coffer.store.event.Outboxes;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ interface Subscriber {
     bucket
         .document(EventDocuments.LISTENERS)
         .ifPresent(end -> all.add(listeners(Instant.parse(end))));
+    if (bucket.document(EventDocuments.NOTIFICATION).isPresent()) {
+      all.add(new NotificationSubscriber(NotificationConfiguration.of(bucket)));
+    }
     return List.copyOf(all);
   }
 
