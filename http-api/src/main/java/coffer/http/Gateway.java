@@ -37,6 +37,8 @@ import coffer.metrics.Metrics;
 import coffer.store.accesspoint.FileSystems;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Buckets;
+import coffer.store.event.Site;
+import coffer.store.event.Targets;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
 import java.security.SecureRandom;
@@ -83,6 +85,7 @@ public final class Gateway {
       Buckets buckets,
       Objects objects,
       Uploads uploads,
+      Targets<Site> sites,
       S3Keys keys,
       SecureRandom random,
       Settings settings,
@@ -190,6 +193,7 @@ public final class Gateway {
         buckets,
         objects,
         uploads,
+        parts.sites(),
         access,
         new EncryptionDecider(parts.keys()),
         authentication,

@@ -58,6 +58,7 @@ record GatewayParts(
             buckets,
             objects,
             uploads,
+            EmptyServices.sites(),
             keys,
             random,
             settings,

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -95,6 +96,15 @@ public interface Objects {
   /** The same objects, whose events name the request that caused them. */
   default Objects by(Origin origin) {
     return this;
+  }
+
+  /**
+   * Replaces the tags and the lock of a version for another site. Fails with NoSuchVersion, with
+   * AccessDenied if that would weaken its retention, and with NotImplemented in a store without
+   * replication.
+   */
+  default CompletionStage<Void> updateReplica(Bucket bucket, ReplicaUpdate update) {
+    return CompletableFuture.failedStage(new StoreException(Failure.NOT_SUPPORTED));
   }
 
   /** Registers a listener to what lifecycle rules do; a store without rules ignores it. */
@@ -249,7 +259,17 @@ public interface Objects {
       String versionId,
       boolean latest,
       Instant lastModified,
-      Optional<ObjectInfo> object) {}
+      Optional<ObjectInfo> object,
+      Optional<String> markerReplication) {
+    public ListedVersion(
+        String key,
+        String versionId,
+        boolean latest,
+        Instant lastModified,
+        Optional<ObjectInfo> object) {
+      this(key, versionId, latest, lastModified, object, Optional.empty());
+    }
+  }
 
   /**
    * @param next the last key or common prefix of this page; empty on the last page

@@ -14,13 +14,40 @@ import java.util.Optional;
  * @param isNull whether the API calls the version {@code null}, and not by its position
  * @param etag without quotes; empty for a delete marker
  * @param sourceVersion its id in the other store
+ * @param replica whether replication has sent it; absent, as from earlier versions, means false
  */
 public record Provenance(
-    String position, boolean isNull, Instant lastModified, String etag, String sourceVersion) {
+    String position,
+    boolean isNull,
+    Instant lastModified,
+    String etag,
+    String sourceVersion,
+    Optional<Boolean> replica) {
   /** The header of a version that was imported: its id in the other store. */
   public static final String SOURCE_VERSION = "x-coffer-source-version-id";
 
   private static final String HEADER = "x-coffer-import";
+
+  /** That of a version that is no replica. */
+  public Provenance(
+      String position, boolean isNull, Instant lastModified, String etag, String sourceVersion) {
+    this(position, isNull, lastModified, etag, sourceVersion, Optional.empty());
+  }
+
+  /** The same for a version that replication has sent. */
+  public Provenance asReplica() {
+    return new Provenance(position, isNull, lastModified, etag, sourceVersion, Optional.of(true));
+  }
+
+  /** Whether replication has sent the version, and no import. */
+  public boolean replicated() {
+    return replica.orElse(false);
+  }
+
+  /** The version's id in the API. */
+  public String versionId() {
+    return isNull ? "null" : position;
+  }
 
   /** That of a write or an upload with these headers; empty unless it imports. */
   public static Optional<Provenance> of(Map<String, String> headers) {
@@ -35,7 +62,8 @@ public record Provenance(
             Boolean.parseBoolean(fields[1]),
             Instant.parse(fields[2]),
             fields[3],
-            fields[4]));
+            fields[4],
+            Optional.of(true).filter(replica -> fields.length > 5)));
   }
 
   /** The headers of a write that imports. No field may contain a space. */
@@ -43,7 +71,8 @@ public record Provenance(
     var all = new LinkedHashMap<>(headers);
     all.put(
         HEADER,
-        String.join(" ", position, "" + isNull, lastModified.toString(), etag, sourceVersion));
+        String.join(" ", position, "" + isNull, lastModified.toString(), etag, sourceVersion)
+            + (replicated() ? " replica" : ""));
     return all;
   }
 

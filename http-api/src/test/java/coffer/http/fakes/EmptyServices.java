@@ -12,6 +12,8 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.service.KmsService;
 import coffer.store.bucket.Buckets;
 import coffer.store.event.Outboxes;
+import coffer.store.event.Site;
+import coffer.store.event.Targets;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -54,5 +56,9 @@ public final class EmptyServices {
   /** No access points. */
   public static AccessPoints points() {
     return new AccessPoints(new MemoryKeyRing(), () -> CompletableFuture.completedFuture(null));
+  }
+
+  public static Targets<Site> sites() {
+    return new Targets<>(new MemoryKeyRing(), Site.class);
   }
 }

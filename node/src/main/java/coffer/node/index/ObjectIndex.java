@@ -17,9 +17,11 @@ import coffer.store.object.ExpiryListeners;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Provenance;
+import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.TagSet;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
+import coffer.store.replication.Outcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -215,6 +217,15 @@ public interface ObjectIndex {
   interface BlobVisitor {
     void visit(String group, String blobId);
   }
+
+  /**
+   * Stores how the sending of a version or marker has ended. Changes nothing if that is a replica,
+   * or has changed or gone since.
+   */
+  CompletionStage<Void> noteReplication(Bucket bucket, Outcome outcome);
+
+  /** As {@link Objects#updateReplica}. */
+  CompletionStage<Void> updateReplica(Bucket bucket, ReplicaUpdate update);
 
   /** As {@link Objects#importMarker}. */
   CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker);

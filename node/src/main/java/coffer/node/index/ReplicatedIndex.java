@@ -25,9 +25,11 @@ import coffer.store.object.ExpiryListeners;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Provenance;
+import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.TagSet;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
+import coffer.store.replication.Outcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -172,6 +174,16 @@ record ReplicatedIndex(
   }
 
   @Override
+  public CompletionStage<Void> noteReplication(Bucket bucket, Outcome outcome) {
+    return change(bucket, new IndexCall.NoteReplication(bucket, outcome));
+  }
+
+  @Override
+  public CompletionStage<Void> updateReplica(Bucket bucket, ReplicaUpdate update) {
+    return change(bucket, new IndexCall.UpdateReplica(bucket, update));
+  }
+
+  @Override
   public CompletionStage<ObjectInfo> append(
       Bucket bucket, ObjectRecord draft, long offset, WriteCondition condition) {
     return call(
@@ -189,19 +201,15 @@ record ReplicatedIndex(
   @Override
   public CompletionStage<Optional<ObjectInfo>> info(
       Bucket bucket, String key, Optional<String> versionId) {
-    return info(bucket, key, versionId, false);
+    var yes = Optional.of(true);
+    return info(bucket, new IndexCall.Find(bucket, key, yes, versionId, yes));
   }
 
   @Override
   public CompletionStage<Optional<ObjectInfo>> infoWithParts(
       Bucket bucket, String key, Optional<String> versionId) {
-    return info(bucket, key, versionId, true);
-  }
-
-  private CompletionStage<Optional<ObjectInfo>> info(
-      Bucket bucket, String key, Optional<String> versionId, boolean parts) {
     return info(
-        bucket, new IndexCall.Find(bucket, key, Optional.of(true), versionId, Optional.of(!parts)));
+        bucket, new IndexCall.Find(bucket, key, Optional.of(true), versionId, Optional.of(false)));
   }
 
   /** Makes a call that answers with the metadata of an object. */

@@ -15,6 +15,7 @@ import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Plaintext;
 import coffer.store.object.Provenance;
+import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.Requester;
 import coffer.store.object.TagSet;
 import coffer.store.object.WriteCondition;
@@ -63,6 +64,11 @@ public final class StoredObjects implements Objects {
   @Override
   public CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker) {
     return index.importMarker(bucket, key, marker);
+  }
+
+  @Override
+  public CompletionStage<Void> updateReplica(Bucket bucket, ReplicaUpdate update) {
+    return index.updateReplica(bucket, update);
   }
 
   @Override

@@ -39,6 +39,8 @@ import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.store.accesspoint.FileSystems;
+import coffer.store.event.Site;
+import coffer.store.event.Targets;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.time.Clock;
@@ -174,6 +176,7 @@ final class ClientServices {
                 buckets,
                 objects,
                 new StoredUploads(index.index(), streams),
+                new Targets<>(index.keyRing(), Site.class),
                 kms.forS3(),
                 keys.random(),
                 new Gateway.Settings(

@@ -6,6 +6,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.identity.CanonicalId;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
+import coffer.store.replication.ReplicationState;
 
 /**
  * The optional fields of inventory reports, in the order of their columns. See the AWS page "Amazon
@@ -35,7 +36,8 @@ enum InventoryField {
       case StorageClass -> StorageClasses.of(bucket, object.headers());
       case IsMultipartUploaded ->
           Boolean.toString(!object.parts().isEmpty() || object.etag().indexOf('-') > 0);
-      case ReplicationStatus, IntelligentTieringAccessTier -> "";
+      case ReplicationStatus -> ReplicationState.of(object).status().map(Enum::name).orElse("");
+      case IntelligentTieringAccessTier -> "";
       case EncryptionStatus ->
           switch (object.encryption().algorithm()) {
             case AES256 -> "SSE-S3";

@@ -8,6 +8,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.Provenance;
 import coffer.store.object.TagSet;
+import coffer.store.replication.ReplicationState;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -78,6 +79,7 @@ public final class ObjectHeaders {
     kept.remove(WEBSITE_REDIRECT);
     kept.remove(Acl.HEADER);
     kept.remove(Provenance.SOURCE_VERSION);
+    kept.remove(ReplicationState.HEADER);
     kept.keySet().removeIf(name -> name.startsWith(ObjectLock.PREFIX));
     keepRedirect(kept, headers);
     StorageClasses.requested(bucket, headers)

@@ -12,6 +12,8 @@ import coffer.store.bucket.Bucket;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.TagSet;
+import coffer.store.replication.ReplicationState;
+import coffer.store.replication.ReplicationStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,7 @@ public final class ResponseHeaders {
               if (!name.equals(StorageClasses.HEADER)
                   && !name.equals(TagSet.HEADER)
                   && !name.equals(Acl.HEADER)
+                  && !name.equals(ReplicationState.HEADER)
                   && !name.startsWith(ObjectLock.PREFIX)) {
                 headers.put(WIRE_NAMES.getOrDefault(name, name), encoded(name, value));
               }
@@ -49,6 +52,11 @@ public final class ResponseHeaders {
         .ifPresent(name -> headers.put(StorageClasses.HEADER, name));
     if (info.headers().containsKey(TagSet.HEADER)) {
       headers.put("x-amz-tagging-count", Integer.toString(TagSet.of(info).tags().size()));
+    }
+    if (info.headers().containsKey(ReplicationState.HEADER)) {
+      ReplicationState.of(info)
+          .status()
+          .ifPresent(status -> headers.put(ReplicationStatus.HEADER, status.name()));
     }
     headers.putAll(VersionIds.ofRead(bucket, info));
     headers.putAll(EncryptionDecider.describe(info.encryption(), request));

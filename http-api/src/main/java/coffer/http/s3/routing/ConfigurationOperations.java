@@ -1,7 +1,6 @@
 package coffer.http.s3.routing;
 
 import static coffer.http.error.S3Error.NoSuchConfiguration;
-import static coffer.http.error.S3Error.ReplicationConfigurationNotFoundError;
 import static coffer.http.s3.routing.Route.Recording.MANAGEMENT;
 import static coffer.http.s3.routing.Route.Recording.NONE;
 import static coffer.http.s3.routing.Route.Target.BUCKET;
@@ -26,6 +25,7 @@ import coffer.http.s3.operation.bucketconfig.PolicyKind;
 import coffer.http.s3.operation.bucketconfig.PublicAccessBlockKind;
 import coffer.http.s3.operation.bucketconfig.PutConfiguration;
 import coffer.http.s3.operation.bucketconfig.QuotaKind;
+import coffer.http.s3.operation.bucketconfig.ReplicationKind;
 import coffer.http.s3.operation.bucketconfig.RequestPaymentKind;
 import coffer.http.s3.operation.bucketconfig.TaggingKind;
 import coffer.http.s3.operation.bucketconfig.VersioningKind;
@@ -53,6 +53,7 @@ final class ConfigurationOperations {
   static void add(List<Route> routes, S3Environment of) {
     var table = new ConfigurationOperations(routes, of);
     table.configurations();
+    table.replication();
     table.inventory();
     table.quota();
     table.events();
@@ -189,6 +190,20 @@ final class ConfigurationOperations {
         new GetBucketLocation(environment.access()));
   }
 
+  private void replication() {
+    var general = new RouteSection(routes, BUCKET, Kinds.GENERAL_PURPOSE, MANAGEMENT);
+    var kind = new ReplicationKind(environment.sites());
+    general.addWithAction(
+        "GetBucketReplication", "GET ?replication", "GetReplicationConfiguration", get(kind::get));
+    general.addWithAction(
+        "PutBucketReplication", "PUT ?replication", "PutReplicationConfiguration", put(kind));
+    general.addWithAction(
+        "DeleteBucketReplication",
+        "DELETE ?replication",
+        "PutReplicationConfiguration",
+        delete(kind::without));
+  }
+
   private void quota() {
     var all = new RouteSection(routes, BUCKET, Kinds.ALL, MANAGEMENT);
     var quota = new QuotaKind();
@@ -286,16 +301,6 @@ final class ConfigurationOperations {
         "PUT ?accelerate",
         "PutAccelerateConfiguration",
         unchangeable("accelerate", "AccelerateConfiguration", "Suspended"));
-    absent.addWithAction(
-        "GetBucketReplication",
-        "GET ?replication",
-        "GetReplicationConfiguration",
-        missing(ReplicationConfigurationNotFoundError));
-    absent.addWithAction(
-        "DeleteBucketReplication",
-        "DELETE ?replication",
-        "PutReplicationConfiguration",
-        deletion());
   }
 
   /**
@@ -331,10 +336,6 @@ final class ConfigurationOperations {
       String subresource, String root, String... same) {
     var feature = Unsupported.described(Features.of(subresource).orElseThrow());
     return action ->
-        ChangeAbsentConfiguration.put(environment.access(), action, feature, root, List.of(same));
-  }
-
-  private Function<String, S3Operation> deletion() {
-    return action -> ChangeAbsentConfiguration.delete(environment.access(), action);
+        new ChangeAbsentConfiguration(environment.access(), action, feature, root, List.of(same));
   }
 }

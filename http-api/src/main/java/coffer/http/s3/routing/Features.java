@@ -31,6 +31,7 @@ final class Features {
           Map.entry("ownershipControls", "Object Ownership"),
           Map.entry("policyStatus", "Policy Status"),
           Map.entry("publicAccessBlock", "Public Access Block"),
+          Map.entry("replica", "Replication"),
           Map.entry("replication", "Replication"),
           Map.entry("requestPayment", "Requester Pays"),
           Map.entry("restore", "RestoreObject"),
@@ -52,10 +53,6 @@ final class Features {
           Map.entry("Metadata Tables", "Use inventory reports (PutBucketInventoryConfiguration)."),
           Map.entry("Metrics", "Every node has metrics of its requests at /-/metrics."),
           Map.entry("Object Lambda", "Read the object with GetObject and change it there."),
-          Map.entry(
-              "Replication",
-              "A cluster stores three copies of each object; copy others with rclone, or use coffer"
-                  + " backup."),
           Map.entry("RestoreObject", "Objects are never archived: read them with GetObject."),
           Map.entry(
               "SelectObjectContent",

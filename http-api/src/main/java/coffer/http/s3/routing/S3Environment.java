@@ -9,6 +9,8 @@ import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.http.s3.operation.bucket.NewBucketDefaults;
 import coffer.http.s3.operation.event.Notifications;
 import coffer.store.bucket.Buckets;
+import coffer.store.event.Site;
+import coffer.store.event.Targets;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
 import java.security.SecureRandom;
@@ -25,6 +27,7 @@ public record S3Environment(
     Buckets buckets,
     Objects objects,
     Uploads uploads,
+    Targets<Site> sites,
     Access access,
     EncryptionDecider encryption,
     Authentication authentication,

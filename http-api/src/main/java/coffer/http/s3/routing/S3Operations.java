@@ -37,6 +37,7 @@ import coffer.http.s3.operation.object.PutObjectAcl;
 import coffer.http.s3.operation.object.PutObjectTagging;
 import coffer.http.s3.operation.object.RenameObject;
 import coffer.http.s3.operation.object.UpdateObjectEncryption;
+import coffer.http.s3.operation.object.UpdateReplica;
 import coffer.http.s3.operation.upload.AbortMultipartUpload;
 import coffer.http.s3.operation.upload.CompleteMultipartUpload;
 import coffer.http.s3.operation.upload.CreateMultipartUpload;
@@ -219,6 +220,11 @@ public final class S3Operations {
         "DELETE ?import",
         "DeleteObject, ImportObject",
         new ImportDeleteMarker(access, of.objects(), of.clock()));
+    recorded.add(
+        "UpdateReplica",
+        "PUT ?replica",
+        "ReplicateObject, ReplicateTags",
+        new UpdateReplica(access, of.objects(), of.clock()));
   }
 
   private void locks() {
@@ -286,7 +292,6 @@ public final class S3Operations {
   }
 
   private void refused() {
-    addUnsupported(BUCKET, "PutBucketReplication", "PUT ?replication");
     addUnsupported(BUCKET, "CreateBucketMetadataConfiguration", "POST ?metadataConfiguration");
     addUnsupported(BUCKET, "GetBucketMetadataConfiguration", "GET ?metadataConfiguration");
     addUnsupported(BUCKET, "DeleteBucketMetadataConfiguration", "DELETE ?metadataConfiguration");

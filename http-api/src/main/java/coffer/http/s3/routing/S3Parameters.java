@@ -23,10 +23,16 @@ public final class S3Parameters {
   /** Operations of Coffer that take the parameters of one of S3. */
   private static final Map<String, String> LIKE =
       Map.of(
-          "ImportObject", "PutObject",
-          "ListenBucketNotification", "ListObjects",
-          "ImportMultipartUpload", "CreateMultipartUpload",
-          "ListImportedVersions", "ListObjectVersions");
+          "ImportObject",
+          "PutObject",
+          "ListenBucketNotification",
+          "ListObjects",
+          "UpdateReplica",
+          "PutObject",
+          "ImportMultipartUpload",
+          "CreateMultipartUpload",
+          "ListImportedVersions",
+          "ListObjectVersions");
 
   private static final Map<String, S3Parameters> BY_OPERATION = byOperation();
   private static final S3Parameters WITHOUT_ROW = Objects.requireNonNull(BY_OPERATION.get(OF_ALL));

@@ -47,6 +47,7 @@ final class Tables {
             buckets,
             objects,
             uploads,
+            EmptyServices.sites(),
             new Access(
                 buckets, new Permissions(), Samples.NO_OBJECTS, keys, region, clock, points, true),
             new EncryptionDecider(keys),

@@ -14,8 +14,10 @@ import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
 import coffer.store.object.Objects;
 import coffer.store.object.Provenance;
+import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
+import coffer.store.replication.Outcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,8 @@ public sealed interface IndexCall {
         case Tag call -> Optional.of(call.bucket());
         case SetAcl call -> Optional.of(call.bucket());
         case Lock call -> Optional.of(call.bucket());
+        case NoteReplication call -> Optional.of(call.bucket());
+        case UpdateReplica call -> Optional.of(call.bucket());
         default -> Optional.empty();
       };
     }
@@ -131,6 +135,12 @@ public sealed interface IndexCall {
 
   /** Adds a delete marker of another store. Earlier versions refuse it. */
   record ImportMarker(Bucket bucket, String key, Provenance marker) implements Write {}
+
+  /** Stores how the sending of a version has ended. Earlier versions refuse it. */
+  record NoteReplication(Bucket bucket, Outcome outcome) implements Write {}
+
+  /** Replaces the tags and the lock of a version for another site. Earlier versions refuse it. */
+  record UpdateReplica(Bucket bucket, ReplicaUpdate update) implements Write {}
 
   record Rename(Objects.Rename rename) implements Write {}
 

@@ -45,6 +45,7 @@ final class BucketDecisions {
       return Decision.unchanged(Optional.empty());
     }
     LockDecisions.requireConsistent(present, changed);
+    ReplicationDecisions.requireVersioning(present, changed);
     var next = changed.withVersion(changed.version() + 1);
     return new Decision<>(store(next), Optional.of(next));
   }

@@ -73,6 +73,10 @@ public final class CallDecisions {
               .map(IndexReply.Found::new);
       case IndexCall.ImportMarker(var bucket, var key, var marker) ->
           done(ImportDecisions.marker(view, bucket, key, marker, now));
+      case IndexCall.NoteReplication(var bucket, var outcome) ->
+          done(ReplicationDecisions.note(view, bucket, outcome));
+      case IndexCall.UpdateReplica(var bucket, var update) ->
+          done(ReplicationDecisions.update(view, bucket, update, trusted));
       case IndexCall.Rename(var rename) -> done(RenameDecision.rename(view, rename, now));
       case IndexCall.CreateUpload(var bucket, var upload) ->
           done(UploadDecisions.create(view, bucket, upload));

@@ -10,13 +10,15 @@ import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Provenance;
+import coffer.store.replication.ReplicationState;
 import java.time.Instant;
 import java.util.Optional;
 
 /**
  * The decisions about versions that come with their id and time. Such a version takes its place by
- * its position, also below the latest, whatever the state of versioning. It gets no default
- * retention, and replaces nothing but a version {@code null} that was imported too. Pure functions.
+ * its position, also below the latest, whatever the state of versioning. Only a replica gets the
+ * default retention. It replaces nothing but a version {@code null} that was imported too. Pure
+ * functions.
  */
 final class ImportDecisions {
   private ImportDecisions() {}
@@ -39,6 +41,11 @@ final class ImportDecisions {
       return row;
     }
     var versioned = row.withVersion(version(from));
+    if (from.replicated()) {
+      versioned =
+          LockDecisions.withDefault(
+              bucket, versioned.with(ReplicationState.REPLICA), from.lastModified());
+    }
     insert(view, changes, bucket, key, VersionRow.of(versioned), from, now);
     return versioned;
   }
@@ -52,7 +59,8 @@ final class ImportDecisions {
         changes,
         bucket,
         key,
-        VersionRow.marker(version(from), from.lastModified()),
+        VersionRow.marker(version(from), from.lastModified())
+            .with(from.replicated() ? ReplicationState.REPLICA : ReplicationState.NONE),
         from,
         now);
     return BucketDecisions.done(changes);
@@ -118,15 +126,24 @@ final class ImportDecisions {
     }
   }
 
+  /** Whether a version with the same id also has the time and the ETag. */
+  static boolean isSame(VersionRow stored, Provenance from) {
+    return stored.made().equals(from.lastModified())
+        && stored.object().map(row -> row.info().etag()).orElse("").equals(from.etag());
+  }
+
   /** Fails with PreconditionFailed for a repetition, whose blob is then discarded. */
   private static void requireReplaceable(VersionRow old, Provenance from) {
-    var info = old.object().map(ObjectRow::info);
-    if (info.filter(own -> !own.headers().containsKey(Provenance.SOURCE_VERSION)).isPresent()) {
+    boolean own =
+        old.object()
+            .filter(row -> !row.info().headers().containsKey(Provenance.SOURCE_VERSION))
+            .isPresent();
+    // A replica may be on its way back to the bucket that it came from.
+    if (own && !(from.replicated() && isSame(old, from))) {
       throw new StoreException(
           Failure.CONFLICT, "The bucket has an object of its own under this key and version id.");
     }
-    if (old.made().equals(from.lastModified())
-        && info.map(own -> own.etag()).orElse("").equals(from.etag())) {
+    if (isSame(old, from)) {
       throw new StoreException(Failure.CONDITION_FAILED, "This version has been imported before.");
     }
     if (!from.isNull()) {

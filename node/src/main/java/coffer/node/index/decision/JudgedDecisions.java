@@ -21,8 +21,8 @@ final class JudgedDecisions {
   private JudgedDecisions() {}
 
   /**
-   * Fails with PreconditionFailed when a judged object has changed; passes when it no longer
-   * exists.
+   * Fails with PreconditionFailed when a judged object has changed or waits for replication; passes
+   * when it no longer exists.
    *
    * @return the same rows, which remember what was looked up, since the deletion needs that again
    */
@@ -67,6 +67,7 @@ final class JudgedDecisions {
     if (same.filter(now -> !now.equals(judged)).isPresent()) {
       throw new StoreException(Failure.CONDITION_FAILED);
     }
+    there.ifPresent(row -> ReplicationDecisions.requireSent(view, bucket, key, row));
   }
 
   /**

@@ -100,7 +100,7 @@ final class LockDecisions {
         view, bucket, key, versionId, row -> with(row, changed(of(row), change, trusted)));
   }
 
-  private static ObjectLock changed(
+  static ObjectLock changed(
       ObjectLock present, LockChange change, Supplier<Optional<Instant>> trusted) {
     if (change.legalHold().isPresent()) {
       return present.withLegalHold(change.legalHold().get());

@@ -140,7 +140,9 @@ final class VersionListings implements AutoCloseable {
             row.version().id(),
             latest,
             row.made(),
-            row.object().map(ObjectRow::info)));
+            row.object().map(ObjectRow::info),
+            Optional.of(row.replication().text())
+                .filter(text -> row.object().isEmpty() && !text.isEmpty())));
     versionBefore = Optional.of(row.version().position());
   }
 

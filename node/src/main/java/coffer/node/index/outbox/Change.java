@@ -4,11 +4,14 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.decision.Decision;
 import coffer.node.index.row.IndexView;
+import coffer.node.index.row.ObjectVersion;
+import coffer.node.index.row.RowChanges;
 import coffer.store.bucket.Bucket;
 import coffer.store.event.Event;
 import coffer.store.event.EventType;
 import coffer.store.event.Origin;
 import coffer.store.object.ObjectInfo;
+import coffer.store.replication.ReplicationStatus;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Optional;
@@ -19,6 +22,7 @@ import java.util.Optional;
  * @param bucket as stored, and not as the caller knew it
  * @param versionId empty for the version {@code null}
  * @param written the version's new row; empty for deletions and delete markers
+ * @param changes of the decision
  */
 record Change(
     Bucket bucket,
@@ -27,7 +31,8 @@ record Change(
     Optional<String> versionId,
     Optional<WrittenVersion> written,
     Origin origin,
-    Instant time) {
+    Instant time,
+    RowChanges changes) {
   /** Empty if the write is none that causes an event. */
   static Optional<Change> of(
       IndexView view,
@@ -68,8 +73,26 @@ record Change(
               EventType.DELETE_MARKER,
               key,
               marker.isNull() ? Optional.empty() : Optional.of(marker.position()));
+      case IndexCall.NoteReplication(var _, var outcome)
+          when outcome.status() == ReplicationStatus.FAILED ->
+          of.written(EventType.REPLICATION_FAILED, outcome.key(), given(outcome.versionId()))
+              .or(
+                  () ->
+                      of.removed(
+                          EventType.REPLICATION_FAILED, outcome.key(), given(outcome.versionId())));
+      case IndexCall.UpdateReplica(var _, var update) ->
+          of.written(EventType.PUT_TAGS, update.key(), given(update.version().versionId()))
+              .map(change -> change.as(change.written().orElseThrow().changeFrom(view)));
       default -> Optional.empty();
     };
+  }
+
+  private static Optional<String> given(String versionId) {
+    return Optional.of(versionId).filter(id -> !id.equals(ObjectVersion.NULL));
+  }
+
+  private Change as(EventType other) {
+    return new Change(bucket, other, key, versionId, written, origin, time, changes);
   }
 
   private static EventType creation(Origin origin) {
@@ -103,12 +126,28 @@ record Change(
 
   private record Factory(Bucket bucket, Decision<IndexReply> decision, Origin origin, Instant now) {
     Optional<Change> written(EventType type, String key) {
-      return WrittenVersion.in(decision.changes(), bucket, key, versionId())
-          .map(row -> new Change(bucket, type, key, versionId(), Optional.of(row), origin, now));
+      return written(type, key, versionId());
+    }
+
+    Optional<Change> written(EventType type, String key, Optional<String> versionId) {
+      return WrittenVersion.in(decision.changes(), bucket, key, versionId)
+          .map(
+              row ->
+                  new Change(
+                      bucket,
+                      type,
+                      key,
+                      versionId,
+                      Optional.of(row),
+                      origin,
+                      now,
+                      decision.changes()));
     }
 
     Optional<Change> removed(EventType type, String key, Optional<String> versionId) {
-      return Optional.of(new Change(bucket, type, key, versionId, Optional.empty(), origin, now));
+      return Optional.of(
+          new Change(
+              bucket, type, key, versionId, Optional.empty(), origin, now, decision.changes()));
     }
 
     Optional<String> versionId() {

@@ -5,6 +5,7 @@ import coffer.store.event.Event;
 import coffer.store.event.EventDocuments;
 import coffer.store.event.NotificationConfiguration;
 import coffer.store.event.Outboxes;
+import coffer.store.replication.ReplicationConfiguration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ interface Subscriber {
     if (bucket.document(EventDocuments.NOTIFICATION).isPresent()) {
       all.add(new NotificationSubscriber(NotificationConfiguration.of(bucket)));
     }
+    ReplicationConfiguration.of(bucket).map(ReplicationSubscriber::new).ifPresent(all::add);
     return List.copyOf(all);
   }
 

@@ -6,6 +6,9 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
 import coffer.store.bucket.Bucket;
+import coffer.store.event.EventType;
+import coffer.store.lock.ObjectLock;
+import coffer.store.object.TagSet;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -46,6 +49,25 @@ record WrittenVersion(RowChanges changes, byte[] rowKey, ObjectRow row) {
   boolean differsFrom(IndexView before) {
     var after = changes.after(before, rowKey).orElseThrow();
     return before.get(rowKey).filter(stored -> Arrays.equals(stored, after)).isEmpty();
+  }
+
+  /** The event for a write that may have changed tags and lock at once; the lock comes first. */
+  EventType changeFrom(IndexView before) {
+    var key = row.info().key();
+    var stored = before.get(rowKey).orElseThrow();
+    var old =
+        rowKey[0] == RowKeys.OBJECT
+            ? ObjectRow.decode(key, stored)
+            : VersionRow.decode(key, stored).object().orElseThrow();
+    var oldLock = ObjectLock.of(old.info().headers());
+    var lock = ObjectLock.of(row.info().headers());
+    if (!oldLock.retention().equals(lock.retention())) {
+      return EventType.PUT_RETENTION;
+    }
+    if (!oldLock.equals(lock)) {
+      return EventType.PUT_LEGAL_HOLD;
+    }
+    return TagSet.of(row.info()).tags().isEmpty() ? EventType.DELETE_TAGS : EventType.PUT_TAGS;
   }
 
   /** Makes the decision store another row for the version. */

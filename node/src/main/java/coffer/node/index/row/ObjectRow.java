@@ -5,6 +5,7 @@ import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
+import coffer.store.replication.ReplicationState;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,6 +83,11 @@ public record ObjectRow(
       headers.put(name, value);
     }
     return withHeaders(headers);
+  }
+
+  /** A copy with another state of replication. */
+  public ObjectRow with(ReplicationState state) {
+    return withHeader(ReplicationState.HEADER, state.text());
   }
 
   /** A copy with different headers. */

@@ -8,6 +8,8 @@ import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Objects.ListedVersion;
+import coffer.store.replication.ReplicationConfiguration;
+import coffer.store.replication.ReplicationState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,7 @@ final class VersionScan implements RuleScan {
   private final RulesOfPrefix group;
   private final DueRules due;
   private final List<VersionExpiry> expiries;
+  private final Optional<ReplicationConfiguration> replication;
   private String lastWhole;
   private String after;
   private Optional<String> afterVersion = Optional.empty();
@@ -33,6 +36,7 @@ final class VersionScan implements RuleScan {
     this.bucket = bucket;
     this.group = group;
     this.due = due;
+    this.replication = ReplicationConfiguration.of(bucket);
     this.expiries =
         group.rules().stream()
             .filter(VersionExpiry::asked)
@@ -78,7 +82,7 @@ final class VersionScan implements RuleScan {
         rules.add(expiry.rule());
       }
     }
-    if (rules.isEmpty() || version.object().filter(this::isLocked).isPresent()) {
+    if (rules.isEmpty() || version.object().filter(this::isLocked).isPresent() || awaits(version)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -95,9 +99,14 @@ final class VersionScan implements RuleScan {
   private void endKey(List<Due> newest) {
     var alone = new ArrayList<ListedVersion>();
     expiries.forEach(expiry -> alone.addAll(expiry.end()));
-    alone.stream().findFirst().map(this::marker).ifPresent(newest::add);
+    alone.stream()
+        .findFirst()
+        .filter(marker -> !awaits(marker))
+        .map(this::marker)
+        .ifPresent(newest::add);
     var rules = group.rules();
     latest
+        .filter(version -> !awaits(version))
         .flatMap(ListedVersion::object)
         .filter(object -> due.expires(rules, object))
         .ifPresent(
@@ -111,6 +120,14 @@ final class VersionScan implements RuleScan {
   private String nameOfLatest() {
     var version = latest.orElseThrow();
     return Judged.latest(version.versionId(), version.lastModified());
+  }
+
+  /** Whether it has yet to be replicated, which the index would check again. */
+  private boolean awaits(ListedVersion version) {
+    return replication
+        .filter(
+            rules -> rules.awaits(version.key(), version.object(), ReplicationState.of(version)))
+        .isPresent();
   }
 
   /** The index would refuse to delete it. */

@@ -23,12 +23,17 @@ import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.lock.LockChange;
+import coffer.store.lock.ObjectLock;
 import coffer.store.lock.Retention;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Provenance;
+import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
+import coffer.store.replication.Destination;
+import coffer.store.replication.Outcome;
+import coffer.store.replication.ReplicationStatus;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
@@ -91,6 +96,17 @@ final class IndexCodecTest {
         new IndexCall.Tag(bucket, "k", Optional.empty(), "a=b"),
         new IndexCall.ImportMarker(
             bucket, "k", new Provenance("1".repeat(32), true, Instant.EPOCH, "", "null")),
+        new IndexCall.NoteReplication(
+            bucket,
+            Outcome.ofMarker("k", "v", new Destination("s", "b"), ReplicationStatus.FAILED)),
+        new IndexCall.UpdateReplica(
+            bucket,
+            new ReplicaUpdate(
+                "k",
+                new Provenance("1".repeat(32), false, Instant.EPOCH, "e", "v").asReplica(),
+                "a=b",
+                ObjectLock.NONE.withLegalHold(true),
+                true)),
         new IndexCall.Reencrypt(
             bucket,
             "k",

@@ -14,6 +14,7 @@ import coffer.store.object.Objects;
 import coffer.store.object.Objects.VersionListing;
 import coffer.store.object.Objects.VersionQuery;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +26,9 @@ import java.util.concurrent.CompletionStage;
  * ListImportedVersions, which also shows each version's origin, tags and lock.
  */
 public final class ListObjectVersions implements S3Operation {
+  /** By this another site learns that versions keep their ids here, and can become replicas. */
+  private static final Map<String, String> TAKES_REPLICAS = Map.of("x-coffer-replicas", "accepted");
+
   private final Access access;
   private final Objects objects;
 
@@ -47,7 +51,8 @@ public final class ListObjectVersions implements S3Operation {
               return page(asked)
                   .thenApply(
                       page ->
-                          S3Response.xml(200, VersionsXml.of(bucket, query, page, asked.limit())));
+                          S3Response.xml(200, VersionsXml.of(bucket, query, page, asked.limit()))
+                              .withAll(RequestProvenance.isIn(call) ? TAKES_REPLICAS : Map.of()));
             });
   }
 

@@ -31,14 +31,20 @@ public final class ImportDeleteMarker implements S3Operation {
             bucket -> {
               var key = ObjectKeys.of(call.request());
               access.on(call, bucket).requireWrite(RequestProvenance.ACTION, key);
-              var marker = RequestProvenance.parse(call.request().query(), "", clock);
-              var id = marker.isNull() ? VersionIds.NULL : marker.position();
+              var marker =
+                  RequestProvenance.marked(
+                      access,
+                      call,
+                      bucket,
+                      key,
+                      "s3:ReplicateDelete",
+                      RequestProvenance.parse(call.request().query(), "", clock));
               return call.changing(objects, bucket, "DeleteObject")
                   .importMarker(bucket, key, marker)
                   .thenApply(
                       done ->
                           S3Response.empty(204)
-                              .with(VersionIds.HEADER, id)
+                              .with(VersionIds.HEADER, marker.versionId())
                               .with(VersionIds.DELETE_MARKER, "true"));
             });
   }

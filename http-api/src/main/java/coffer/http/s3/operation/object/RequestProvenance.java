@@ -1,12 +1,15 @@
 package coffer.http.s3.operation.object;
 
 import coffer.http.auth.S3Call;
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.header.NumberParameters;
 import coffer.http.s3.header.VersionIds;
 import coffer.http.wire.Query;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Provenance;
+import coffer.store.replication.ReplicationStatus;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -19,6 +22,8 @@ import java.util.regex.Pattern;
 /** The id, time and ETag that a request with {@code ?import} gives its version. */
 public final class RequestProvenance {
   public static final String ACTION = "s3:ImportObject";
+
+  static final String REPLICATE_OBJECT = "s3:ReplicateObject";
 
   private static final String SUBRESOURCE = "import";
   private static final String POSITION = "position";
@@ -53,9 +58,32 @@ public final class RequestProvenance {
       return kept;
     }
     access.on(call, bucket).requireWrite(ACTION, key);
+    return marked(access, call, bucket, key, REPLICATE_OBJECT, ofObject(call, clock)).in(kept);
+  }
+
+  static Provenance ofObject(S3Call call, Clock clock) {
     var query = call.request().query();
     var etag = text(query, "etag", ETAG, "1 to 128 visible ASCII characters without quotes");
-    return parse(query, etag, clock).in(kept);
+    return parse(query, etag, clock);
+  }
+
+  /** Makes the version a replica if the request says so, which takes a further permission. */
+  static Provenance marked(
+      Access access, S3Call call, Bucket bucket, String key, String action, Provenance version) {
+    var status = call.request().headers().first(ReplicationStatus.HEADER);
+    if (status.isEmpty()) {
+      return version;
+    }
+    if (!status.get().equals(ReplicationStatus.REPLICA.name())) {
+      throw NumberParameters.invalid(
+          ReplicationStatus.HEADER, status.get(), "An imported version can only be a REPLICA.");
+    }
+    access.on(call, bucket).requireWrite(action, key);
+    if (bucket.versioning().isEmpty()) {
+      throw new S3Exception(
+          S3Error.InvalidRequest, "Destination bucket must have versioning enabled.");
+    }
+    return version.asReplica();
   }
 
   /** Fails with AccessDenied if an upload imports, and the caller may not. */

@@ -1,0 +1,68 @@
+package coffer.http.s3.operation.object;
+
+import coffer.http.auth.S3Call;
+import coffer.http.s3.access.Access;
+import coffer.http.s3.access.Access.Need;
+import coffer.http.s3.header.ObjectKeys;
+import coffer.http.s3.header.VersionIds;
+import coffer.http.s3.operation.S3Operation;
+import coffer.http.wire.S3Response;
+import coffer.store.bucket.Bucket;
+import coffer.store.lock.ObjectLock;
+import coffer.store.object.Objects;
+import coffer.store.object.ReplicaUpdate;
+import coffer.store.object.TagSet;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * UpdateReplica, an operation of Coffer: gives a version the tags and the lock that it has by now
+ * at another site. It takes the parameters of ImportObject, and no body.
+ */
+public final class UpdateReplica implements S3Operation {
+  private final Access access;
+  private final Objects objects;
+  private final Clock clock;
+
+  public UpdateReplica(Access access, Objects objects, Clock clock) {
+    this.access = access;
+    this.objects = objects;
+    this.clock = clock;
+  }
+
+  @Override
+  public CompletionStage<S3Response> handle(S3Call call) {
+    return access
+        .authorize(call, RequestProvenance.REPLICATE_OBJECT, Need.WRITE)
+        .thenCompose(
+            bucket -> {
+              var update = update(call, bucket);
+              return call.changing(objects, bucket, ReplicaUpdate.OPERATION)
+                  .updateReplica(bucket, update)
+                  .thenApply(
+                      done ->
+                          S3Response.empty(200)
+                              .with(VersionIds.HEADER, update.version().versionId()));
+            });
+  }
+
+  private ReplicaUpdate update(S3Call call, Bucket bucket) {
+    var key = ObjectKeys.of(call.request());
+    var version = RequestProvenance.ofObject(call, clock);
+    access.on(call, bucket).requireWrite("s3:ReplicateTags", key);
+    var tags = call.request().headers().first(TagSet.HEADER).map(TagSet::ofRequest);
+    var lock = RequestLock.add(access, call, bucket, key, clock, version.in(Map.of()));
+    boolean bypass =
+        access.permits(
+            call,
+            bucket,
+            key,
+            Optional.of(version.versionId()),
+            "s3:BypassGovernanceRetention",
+            Need.WRITE);
+    return new ReplicaUpdate(
+        key, version, tags.map(TagSet::header).orElse(""), ObjectLock.of(lock), bypass);
+  }
+}

@@ -1,0 +1,86 @@
+package coffer.store.replication;
+
+import coffer.store.bucket.Bucket;
+import coffer.store.encryption.SseAlgorithm;
+import coffer.store.event.EventDocuments;
+import coffer.store.object.ObjectInfo;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Which versions of a bucket go to which other sites. See the AWS page "Replication configuration
+ * file elements".
+ *
+ * @param rules the highest priority first
+ */
+public record ReplicationConfiguration(List<ReplicationRule> rules) {
+  public ReplicationConfiguration {
+    rules =
+        rules.stream()
+            .sorted(Comparator.comparingInt(ReplicationRule::priority).reversed())
+            .toList();
+  }
+
+  /** Parses the stored configuration of a bucket, which takes time: callers keep the result. */
+  public static Optional<ReplicationConfiguration> of(Bucket bucket) {
+    return bucket.document(EventDocuments.REPLICATION).map(ReplicationConfiguration::parse);
+  }
+
+  /** Reads a document that {@link ReplicationRequest#checked} has returned. */
+  public static ReplicationConfiguration parse(String xml) {
+    return ReplicationXml.read(xml.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public Optional<ReplicationRule> rule(String id) {
+    return rules.stream().filter(rule -> rule.id().equals(id)).findFirst();
+  }
+
+  /**
+   * The rules that send a version, at most one for each destination. Where a version has been sent,
+   * its changes follow even if its tags no longer match. Whether it is a replica is not considered.
+   */
+  public List<ReplicationRule> rulesFor(ObjectInfo version) {
+    var state = ReplicationState.of(version);
+    var covering = rules.stream().filter(rule -> rule.covers(version.key())).toList();
+    return winners(
+        Stream.concat(
+            covering.stream().filter(rule -> rule.matchesTags(version)),
+            covering.stream().filter(rule -> state.at(rule.destination()).isPresent())),
+        rule -> rule.takesEncryption(version));
+  }
+
+  /** The rules that send a delete marker of a key, at most one for each destination. */
+  public List<ReplicationRule> rulesForMarker(String key) {
+    return winners(
+        rules.stream().filter(rule -> rule.covers(key) && rule.tags().isEmpty()),
+        ReplicationRule::deleteMarkers);
+  }
+
+  /**
+   * Whether a rule has yet to get a version across, so that lifecycle must leave it alone. One that
+   * has failed waits for a resync, unless it is under SSE-C and can never be sent.
+   *
+   * @param version empty for a delete marker
+   */
+  public boolean awaits(String key, Optional<ObjectInfo> version, ReplicationState state) {
+    if (!state.isUnfinished()
+        || version.filter(of -> of.encryption().algorithm() == SseAlgorithm.CUSTOMER).isPresent()) {
+      return false;
+    }
+    return version.map(this::rulesFor).orElseGet(() -> rulesForMarker(key)).stream()
+        .flatMap(rule -> state.at(rule.destination()).stream())
+        .anyMatch(status -> status != ReplicationStatus.COMPLETED);
+  }
+
+  /** The first rule that matches decides for its destination, also if it does not send. */
+  private static List<ReplicationRule> winners(
+      Stream<ReplicationRule> matching, Predicate<ReplicationRule> sends) {
+    var decided = new HashSet<Destination>();
+    return matching.filter(rule -> decided.add(rule.destination()) && sends.test(rule)).toList();
+  }
+}

@@ -1,0 +1,103 @@
+package coffer.store.replication;
+
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Objects.ListedVersion;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What replication has noted in the row of a version or delete marker.
+ *
+ * @param text empty, {@code REPLICA}, {@code LIFECYCLE}, or {@code SITE/BUCKET=STATUS} for each
+ *     destination, between spaces
+ */
+public record ReplicationState(String text) {
+  /** Its name among the stored headers of a version. No request sets it, no response has it. */
+  public static final String HEADER = "x-coffer-replication";
+
+  /** No rule has applied to the version. */
+  public static final ReplicationState NONE = new ReplicationState("");
+
+  /** It has come from another site, and no rule sends it on. */
+  public static final ReplicationState REPLICA = new ReplicationState("REPLICA");
+
+  /** A delete marker that a lifecycle rule has added. It stays at its site. */
+  public static final ReplicationState LIFECYCLE = new ReplicationState("LIFECYCLE");
+
+  public static ReplicationState of(ObjectInfo version) {
+    return of(version.headers());
+  }
+
+  public static ReplicationState of(ListedVersion listed) {
+    return listed
+        .object()
+        .map(ReplicationState::of)
+        .or(() -> listed.markerReplication().map(ReplicationState::new))
+        .orElse(NONE);
+  }
+
+  /** The state among the stored headers of a version or upload. */
+  public static ReplicationState of(Map<String, String> headers) {
+    var text = headers.get(HEADER);
+    return text == null ? NONE : new ReplicationState(text);
+  }
+
+  public boolean isReplica() {
+    return equals(REPLICA);
+  }
+
+  /** Whether rules pass over the version, whatever their filters. */
+  public boolean isExempt() {
+    return isReplica() || equals(LIFECYCLE);
+  }
+
+  /** The status for one destination; empty if no rule has sent the version there. */
+  public Optional<ReplicationStatus> at(Destination destination) {
+    return Optional.ofNullable(statuses().get(destination.name()));
+  }
+
+  /** What GET and HEAD report: failed if any destination has, completed once all have. */
+  public Optional<ReplicationStatus> status() {
+    if (isReplica()) {
+      return Optional.of(ReplicationStatus.REPLICA);
+    }
+    var all = statuses().values();
+    if (all.contains(ReplicationStatus.FAILED)) {
+      return Optional.of(ReplicationStatus.FAILED);
+    }
+    return all.contains(ReplicationStatus.PENDING)
+        ? Optional.of(ReplicationStatus.PENDING)
+        : all.stream().findAny();
+  }
+
+  /** Whether it is pending or has failed for a destination. */
+  public boolean isUnfinished() {
+    return statuses().values().stream().anyMatch(status -> status != ReplicationStatus.COMPLETED);
+  }
+
+  /** The state with another status for a destination; the same one if it {@link #isExempt}. */
+  public ReplicationState with(Destination destination, ReplicationStatus status) {
+    if (isExempt()) {
+      return this;
+    }
+    var all = statuses();
+    all.put(destination.name(), status);
+    return new ReplicationState(
+        all.entrySet().stream()
+            .map(each -> each.getKey() + "=" + each.getValue())
+            .collect(Collectors.joining(" ")));
+  }
+
+  private Map<String, ReplicationStatus> statuses() {
+    var all = new TreeMap<String, ReplicationStatus>();
+    for (var each : text.split(" ", -1)) {
+      int equals = each.indexOf('=');
+      if (equals > 0) {
+        all.put(each.substring(0, equals), ReplicationStatus.valueOf(each.substring(equals + 1)));
+      }
+    }
+    return all;
+  }
+}

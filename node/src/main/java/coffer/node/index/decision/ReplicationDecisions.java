@@ -1,0 +1,117 @@
+package coffer.node.index.decision;
+
+import coffer.node.index.row.IndexView;
+import coffer.node.index.row.ObjectRow;
+import coffer.node.index.row.RowChanges;
+import coffer.node.index.row.VersionRow;
+import coffer.store.Failure;
+import coffer.store.StoreException;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.Versioning;
+import coffer.store.event.EventDocuments;
+import coffer.store.lock.LockChange;
+import coffer.store.lock.ObjectLock;
+import coffer.store.lock.ObjectLockConfiguration;
+import coffer.store.object.ReplicaUpdate;
+import coffer.store.object.TagSet;
+import coffer.store.replication.Outcome;
+import coffer.store.replication.ReplicationConfiguration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The decisions of replication at both of its ends. Pure functions. */
+final class ReplicationDecisions {
+  private ReplicationDecisions() {}
+
+  /** Stores how the sending of a version has ended, unless that has changed or gone since. */
+  static Decision<Void> note(IndexView view, Bucket bucket, Outcome outcome) {
+    BucketDecisions.require(view, bucket);
+    var changes = new RowChanges();
+    var found =
+        VersionDecisions.version(view, bucket, outcome.key(), outcome.versionId())
+            .filter(row -> outcome.describes(row.object().map(ObjectRow::info)));
+    if (found.isEmpty()) {
+      return BucketDecisions.done(changes);
+    }
+    var state = found.get().replication().with(outcome.destination(), outcome.status());
+    if (state.equals(found.get().replication())) {
+      return BucketDecisions.done(changes);
+    }
+    if (found.get().object().isEmpty()) {
+      VersionDecisions.put(changes, bucket, outcome.key(), found.get().with(state));
+      return BucketDecisions.done(changes);
+    }
+    var id = Optional.of(outcome.versionId());
+    return BucketDecisions.done(
+        VersionDecisions.change(view, bucket, outcome.key(), id, row -> row.with(state)).changes());
+  }
+
+  /**
+   * Gives a version the tags and the lock that it has at another site. Fails with NoSuchVersion
+   * unless it is here, and with AccessDenied if that would weaken a retention in force.
+   */
+  static Decision<Void> update(
+      IndexView view, Bucket bucket, ReplicaUpdate update, Supplier<Optional<Instant>> trusted) {
+    BucketDecisions.require(view, bucket);
+    var id = update.version().versionId();
+    var present =
+        VersionDecisions.version(view, bucket, update.key(), id)
+            .filter(row -> ImportDecisions.isSame(row, update.version()))
+            .flatMap(VersionRow::object)
+            .orElseThrow(() -> new StoreException(Failure.NO_SUCH_VERSION));
+    var tagged = present.withHeader(TagSet.HEADER, update.tags());
+    var headers = tagged.info().headers();
+    var changed =
+        tagged.withHeaders(lock(bucket, ObjectLock.of(headers), update, trusted).in(headers));
+    return BucketDecisions.done(
+        changed.info().headers().equals(present.info().headers())
+            ? new RowChanges()
+            : VersionDecisions.change(view, bucket, update.key(), Optional.of(id), row -> changed)
+                .changes());
+  }
+
+  /**
+   * What the sender's version never had, a legal hold or this bucket's default retention, stays.
+   */
+  private static ObjectLock lock(
+      Bucket bucket,
+      ObjectLock present,
+      ReplicaUpdate update,
+      Supplier<Optional<Instant>> trusted) {
+    var held = update.lock().legalHold().map(present::withLegalHold).orElse(present);
+    var retention = update.lock().retention();
+    return retention.isEmpty() && ObjectLockConfiguration.defaultOf(bucket).isPresent()
+        ? held
+        : LockDecisions.changed(
+            held, LockChange.ofRetention(retention, update.bypassGovernance()), trusted);
+  }
+
+  /** Fails with PreconditionFailed if a rule has yet to get the version across. */
+  static void requireSent(IndexView view, Bucket bucket, String key, VersionRow row) {
+    if (row.replication().isUnfinished()
+        && BucketDecisions.find(view, bucket.name())
+            .flatMap(ReplicationConfiguration::of)
+            .filter(
+                rules -> rules.awaits(key, row.object().map(ObjectRow::info), row.replication()))
+            .isPresent()) {
+      throw new StoreException(Failure.CONDITION_FAILED, "The version waits for replication.");
+    }
+  }
+
+  /** Fails if a changed configuration would have replication without versioning. */
+  static void requireVersioning(Bucket present, Bucket changed) {
+    if (changed.document(EventDocuments.REPLICATION).isEmpty()
+        || changed.versioning().equals(Optional.of(Versioning.ENABLED))) {
+      return;
+    }
+    throw present.document(EventDocuments.REPLICATION).isPresent()
+        ? new StoreException(
+            Failure.INVALID_BUCKET_STATE,
+            "A replication configuration is present on this bucket, so the versioning state cannot"
+                + " be changed. Delete the replication configuration first.")
+        : new StoreException(
+            Failure.INVALID_REQUEST,
+            "Versioning must be 'Enabled' on the bucket to apply a replication configuration");
+  }
+}

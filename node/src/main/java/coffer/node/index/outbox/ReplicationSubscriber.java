@@ -1,0 +1,80 @@
+package coffer.node.index.outbox;
+
+import coffer.node.index.row.ObjectVersion;
+import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.VersionRow;
+import coffer.store.event.Event;
+import coffer.store.object.ReplicaUpdate;
+import coffer.store.replication.ReplicationConfiguration;
+import coffer.store.replication.ReplicationRule;
+import coffer.store.replication.ReplicationState;
+import coffer.store.replication.ReplicationStatus;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Queues a change for each replication rule that applies, and marks its version as pending in the
+ * same decision. The mark stays if the outbox is full, so that a scan finds what was dropped.
+ */
+record ReplicationSubscriber(ReplicationConfiguration configuration) implements Subscriber {
+  @Override
+  public void on(Change change, BiConsumer<String, Event> outboxes) {
+    switch (change.type()) {
+      case PUT, POST, COPY, COMPLETE_UPLOAD, PUT_TAGS, DELETE_TAGS, PUT_RETENTION, PUT_LEGAL_HOLD ->
+          onVersion(change, change.written().orElseThrow(), outboxes);
+      case DELETE_MARKER ->
+          changeMarker(
+              change,
+              state -> queue(change, state, configuration.rulesForMarker(change.key()), outboxes));
+      case EXPIRATION_MARKER -> changeMarker(change, state -> ReplicationState.LIFECYCLE);
+      case DELETE, EXPIRATION, PUT_ACL, REPLICATION_FAILED, TEST -> {}
+    }
+  }
+
+  private void onVersion(
+      Change change, WrittenVersion version, BiConsumer<String, Event> outboxes) {
+    if (change.origin().operation().equals(ReplicaUpdate.OPERATION)) {
+      return;
+    }
+    var info = version.row().info();
+    var before = ReplicationState.of(info);
+    var after = queue(change, before, configuration.rulesFor(info), outboxes);
+    if (!after.equals(before)) {
+      version.replace(version.row().with(after));
+    }
+  }
+
+  private static ReplicationState queue(
+      Change change,
+      ReplicationState before,
+      List<ReplicationRule> rules,
+      BiConsumer<String, Event> outboxes) {
+    if (before.isExempt()) {
+      return before;
+    }
+    var state = before;
+    for (var rule : rules) {
+      outboxes.accept(rule.outbox(change.bucket().name()), change.event(rule.id()));
+      state = state.with(rule.destination(), ReplicationStatus.PENDING);
+    }
+    return state;
+  }
+
+  /** Changes the state of the delete marker that the decision adds. */
+  private static void changeMarker(Change change, UnaryOperator<ReplicationState> next) {
+    var id = change.versionId().orElse(ObjectVersion.NULL);
+    var prefix = RowKeys.versions(change.bucket().id(), change.key());
+    for (var row : change.changes().rows().subMap(prefix, RowKeys.prefixEnd(prefix)).entrySet()) {
+      var marker =
+          row.getValue()
+              .map(bytes -> VersionRow.decode(change.key(), bytes))
+              .filter(found -> found.object().isEmpty() && found.version().id().equals(id));
+      if (marker.isPresent()) {
+        var changed = marker.get().with(next.apply(marker.get().replication()));
+        change.changes().put(row.getKey(), changed.encode());
+        return;
+      }
+    }
+  }
+}
