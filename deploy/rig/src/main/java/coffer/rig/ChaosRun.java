@@ -9,6 +9,7 @@ import coffer.rig.check.Finding;
 import coffer.rig.check.HistoryChecks;
 import coffer.rig.check.LostValues;
 import coffer.rig.check.NonceReuseScan;
+import coffer.rig.event.EventRun;
 import coffer.rig.fault.FaultSchedule;
 import coffer.rig.health.HealthWatch;
 import coffer.rig.health.Witnesses;
@@ -39,6 +40,9 @@ final class ChaosRun {
   /** Nodes check the replicas of new blobs only after this delay. */
   private static final Duration SETTLE_TIME = Duration.ofSeconds(7);
 
+  /** The writers of events add one operation to this many of the other clients. */
+  private static final int EVENTS_ONE_IN = 3;
+
   private final RunOptions options;
   private final ClusterUnderTest cluster;
   private final FaultSchedule faults;
@@ -68,11 +72,15 @@ final class ChaosRun {
     Files.createDirectories(options.folder());
     var history = new History(options.folder().resolve("history.jsonl"));
     Optional<HealthWatch> watch = Optional.empty();
+    Optional<EventRun> events = Optional.empty();
     try (history;
         var stalls = StallDetector.watching()) {
       var run = Long.toString(System.currentTimeMillis() / 1000, 36);
       var load =
           new Workload(cluster, history, options.seed(), run, options.clients(), options.rate());
+      if (options.events() && cluster instanceof LocalCluster local) {
+        events = Optional.of(new EventRun(local, options.folder(), options.seed(), history::now));
+      }
       watch = watch(load, history);
       var unreadable = new ConcurrentLinkedQueue<Operation>();
       faults.afterRecovery(
@@ -83,8 +91,12 @@ final class ChaosRun {
           });
       say("load and faults for " + options.length());
       long begin = history.now();
+      events.ifPresent(beside -> beside.begin(Math.max(1, options.rate() / EVENTS_ONE_IN)));
       var failed = underFaults(load);
       long end = history.now();
+      if (events.isPresent()) {
+        events.get().end();
+      }
       var stalled = stalls.longest();
       // Also now, since healing may take minutes, and the run may be aborted meanwhile.
       writeFaultLog();
@@ -132,6 +144,10 @@ final class ChaosRun {
               "after healing the SDK's retries hide every error",
               errors.values().stream().mapToInt(Integer::intValue).sum() + " errors",
               errors.isEmpty() ? List.of() : List.of(errors.toString())));
+      if (events.isPresent()) {
+        say("waiting for events and the second site");
+        findings.addAll(events.get().judge(healing));
+      }
       findings.add(replicas());
       findings.add(Finding.of("every call ends", options.clients() + " clients", failed));
       return new Verdict(
@@ -155,6 +171,9 @@ final class ChaosRun {
     } finally {
       watch.ifPresent(HealthWatch::close);
       writeFaultLog();
+      if (events.isPresent()) {
+        events.get().close();
+      }
     }
   }
 

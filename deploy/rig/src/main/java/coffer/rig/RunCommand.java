@@ -71,6 +71,11 @@ final class RunCommand implements Callable<Integer> {
           "all, none, or a comma-separated list of kinds; rig probe lists them (default: none)")
   private String faults = "none";
 
+  @Option(
+      names = "--events",
+      description = "also check a queue, a webhook and a second site, which have outages too")
+  private boolean events;
+
   @Option(names = "--zones", paramLabel = "Z", description = "number of zones (default: 3)")
   private int zones = 3;
 
@@ -145,6 +150,7 @@ final class RunCommand implements Callable<Integer> {
         check("--drives", drives, Topology.DRIVES_MAX),
         check("--clients", clients, 1000),
         check("--rate", rate, 100_000),
+        events,
         folder
             .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"), "coffer-rig-" + seed))
             .toAbsolutePath(),

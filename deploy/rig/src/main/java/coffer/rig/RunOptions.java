@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param nodes per zone
  * @param drives per node
  * @param rate limit of operations per second, for all clients together
+ * @param events whether there are also buckets with rules, their receivers and a second site
  * @param folder for the history, the verdict and the data of a local cluster
  * @param upgradeFrom a built checkout of an earlier version to start the nodes from
  * @param endpoints of an external cluster; empty to start a local one
@@ -31,6 +32,7 @@ record RunOptions(
     int drives,
     int clients,
     int rate,
+    boolean events,
     Path folder,
     Optional<Path> upgradeFrom,
     List<URI> endpoints,
@@ -46,11 +48,17 @@ record RunOptions(
     endpoints = List.copyOf(endpoints);
     zoneNames = List.copyOf(zoneNames);
     dataFolders = List.copyOf(dataFolders);
+    if (events && (!endpoints.isEmpty() || upgradeFrom.isPresent())) {
+      throw new IllegalArgumentException("--events needs a local cluster of this version");
+    }
+    if (events && !FaultKind.of(faults).stream().allMatch(FaultKind::keepsAllWrites)) {
+      throw new IllegalArgumentException("--events cannot be checked after a lost quorum");
+    }
   }
 
   @Override
   public String toString() {
-    return "seed " + seed + ", " + length() + ", faults " + faults;
+    return "seed " + seed + ", " + length() + ", faults " + faults + (events ? ", events" : "");
   }
 
   /** Describes how long the load lasts. */
@@ -72,10 +80,10 @@ record RunOptions(
       int clients,
       int rate,
       Path folder) {
-    return ofStarted(seed, duration, 0, faults, topology, clients, rate, folder);
+    return ofStarted(seed, duration, 0, faults, topology, clients, rate, false, folder);
   }
 
-  /** The same for a run that may have rounds. */
+  /** The same for a run that may have rounds and events. */
   static RunOptions ofStarted(
       long seed,
       Duration duration,
@@ -84,6 +92,7 @@ record RunOptions(
       Topology topology,
       int clients,
       int rate,
+      boolean events,
       Path folder) {
     return new RunOptions(
         seed,
@@ -95,6 +104,7 @@ record RunOptions(
         topology.drives(),
         clients,
         rate,
+        events,
         folder.toAbsolutePath(),
         Optional.empty(),
         List.of(),

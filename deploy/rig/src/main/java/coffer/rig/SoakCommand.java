@@ -56,6 +56,9 @@ final class SoakCommand implements Callable<Integer> {
   @Option(names = "--with-drives", description = "only clusters whose nodes have several drives")
   private boolean withDrives;
 
+  @Option(names = "--events", description = "runs with --events, and without lost quorums")
+  private boolean events;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     var time = OptionRange.minutes(minutes);
@@ -63,11 +66,14 @@ final class SoakCommand implements Callable<Integer> {
     var kinds =
         faults
             .map(words -> FaultKind.of(List.of(words.split(","))))
-            .orElseGet(() -> List.of(FaultKind.values()));
+            .orElseGet(() -> List.of(FaultKind.values()))
+            .stream()
+            .filter(kind -> !events || kind.keepsAllWrites())
+            .toList();
     var possible = new HashMap<>(Probe.possible(LocalTestBed.checkout(), SoakPlan.TOPOLOGIES));
     possible.replaceAll((topology, all) -> all.stream().filter(kinds::contains).toList());
     possible.keySet().removeIf(topology -> withDrives && topology.drives() == 1);
-    var plan = new SoakPlan(seed, possible);
+    var plan = new SoakPlan(seed, possible, events);
     var out =
         folder
             .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"), "coffer-soak-" + seed))
@@ -97,6 +103,7 @@ final class SoakCommand implements Callable<Integer> {
             trial.topology(),
             Trial.CLIENTS,
             trial.rate(),
+            trial.events(),
             folder);
     var verdict = LocalTestBed.run(options, RunCommand.HEALING);
     var failures =

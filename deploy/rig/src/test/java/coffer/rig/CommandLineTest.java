@@ -74,9 +74,11 @@ final class CommandLineTest {
 
   @Test
   void commandOfTrialRepeatsIt() {
-    var trial = new Trial(9, new Topology(3, 1), List.of(FaultKind.KILL, FaultKind.PART_OLDER));
+    var trial =
+        new Trial(9, new Topology(3, 1), List.of(FaultKind.KILL, FaultKind.PART_OLDER), true);
     var repeated = parse(trial.command().replace("deploy/bin/rig run ", "") + " --out /o");
     assertEquals(9, repeated.seed());
+    assertEquals(trial.events(), repeated.events());
     assertEquals(List.of("kill", "part-older"), repeated.faults());
     assertEquals(trial.topology(), new Topology(repeated.zones(), repeated.nodes()));
     assertEquals(

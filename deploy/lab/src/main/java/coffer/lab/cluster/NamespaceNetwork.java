@@ -226,6 +226,11 @@ final class NamespaceNetwork implements NodeNetwork {
   }
 
   @Override
+  public String clientHost() {
+    return address(RIG);
+  }
+
+  @Override
   public List<String> jvmOptions(NodeId node) {
     return List.of();
   }

@@ -26,6 +26,9 @@ public sealed interface NodeNetwork extends AutoCloseable
   /** Returns the address or name by which the other nodes reach the node. */
   String clusterHost(NodeId node);
 
+  /** Returns the address at which nodes reach servers of this process. */
+  String clientHost();
+
   /** Returns the JVM options that a node needs to reach the others. */
   List<String> jvmOptions(NodeId node);
 

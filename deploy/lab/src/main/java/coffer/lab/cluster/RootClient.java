@@ -4,6 +4,7 @@ import coffer.lab.cluster.ClusterUnderTest.Credentials;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A small client with the root user's credentials, for S3 and KMS. It signs with Signature V4. */
+/** A small client with the root user's credentials. It signs with Signature V4. */
 public final class RootClient {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -72,6 +73,41 @@ public final class RootClient {
             "x-amz-target",
             "TrentService." + operation),
         body);
+  }
+
+  /** Calls SQS, as {@link #kms} calls KMS. */
+  public Answer sqs(String operation, String body) throws IOException {
+    var headers =
+        Map.of(
+            "content-type", "application/x-amz-json-1.0", "x-amz-target", "AmazonSQS." + operation);
+    return send("sqs", "POST", "/", headers, body);
+  }
+
+  /** Calls IAM or the operator's API. */
+  public Answer iam(String action, Map<String, String> parameters) throws IOException {
+    var form = new StringBuilder("Version=2010-05-08&Action=" + action);
+    parameters.forEach(
+        (name, value) ->
+            form.append("&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8)));
+    var headers = Map.of("content-type", "application/x-www-form-urlencoded");
+    return send("iam", "POST", "/", headers, form.toString());
+  }
+
+  /**
+   * Defines a target that may be reached without TLS.
+   *
+   * @param kind {@code webhook} or {@code site}
+   * @throws IOException also if it is refused
+   */
+  public void createTarget(String kind, String name, URI url, Map<String, String> more)
+      throws IOException {
+    var parameters = new TreeMap<>(more);
+    parameters.putAll(
+        Map.of("Kind", kind, "Name", name, "Url", url.toString(), "AllowHttp", "true"));
+    var answer = iam("CreateTarget", parameters);
+    if (answer.failed()) {
+      throw new IOException("cannot create the " + kind + " " + name + ": " + answer.body());
+    }
   }
 
   /** Calls S3, without a query. */

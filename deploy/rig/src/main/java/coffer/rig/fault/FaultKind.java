@@ -145,6 +145,11 @@ public enum FaultKind {
     };
   }
 
+  /** Whether every acknowledged write must survive it. */
+  public boolean keepsAllWrites() {
+    return reach != Reach.QUORUM;
+  }
+
   /** Whether it needs nodes with several drives. */
   public boolean needsDrives() {
     return compareTo(DRIVE_GONE) >= 0 && this != NODE_OUT;

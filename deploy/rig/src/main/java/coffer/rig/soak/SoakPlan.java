@@ -40,15 +40,18 @@ public final class SoakPlan {
   private final List<Topology> topologies;
   private final Map<Turn, Integer> turnsHere = new HashMap<>();
   private final Map<FaultKind, Integer> turns = new EnumMap<>(FaultKind.class);
+  private final boolean events;
   private long seed;
 
   /**
    * @param seed of the first trial; each later one has the next number
    * @param possible for each of the {@link #TOPOLOGIES}, the kinds to draw from
+   * @param events whether the trials check events and a second site
    * @throws IllegalArgumentException if there are none
    */
-  public SoakPlan(long seed, Map<Topology, List<FaultKind>> possible) {
+  public SoakPlan(long seed, Map<Topology, List<FaultKind>> possible, boolean events) {
     this.seed = seed;
+    this.events = events;
     this.possible = Map.copyOf(possible);
     this.topologies = TOPOLOGIES.stream().filter(topology -> !kindsOf(topology).isEmpty()).toList();
     if (topologies.isEmpty()) {
@@ -80,6 +83,6 @@ public final class SoakPlan {
       }
     }
     Collections.sort(kinds);
-    return new Trial(seed++, topology, kinds);
+    return new Trial(seed++, topology, kinds, events);
   }
 }

@@ -5,7 +5,7 @@ import coffer.rig.fault.FaultKind;
 import java.util.List;
 
 /** One run of a soak: a round of a few kinds of faults. */
-public record Trial(long seed, Topology topology, List<FaultKind> kinds) {
+public record Trial(long seed, Topology topology, List<FaultKind> kinds, boolean events) {
   public static final int ROUNDS = 1;
   public static final int CLIENTS = 8;
 
@@ -31,7 +31,7 @@ public record Trial(long seed, Topology topology, List<FaultKind> kinds) {
 
   /** Returns the command that repeats it. */
   public String command() {
-    return "deploy/bin/rig run --seed %d --zones %d --nodes %d%s --faults %s --rounds %d --clients %d --rate %d"
+    return "deploy/bin/rig run --seed %d --zones %d --nodes %d%s --faults %s --rounds %d --clients %d --rate %d%s"
         .formatted(
             seed,
             topology.zones(),
@@ -40,6 +40,7 @@ public record Trial(long seed, Topology topology, List<FaultKind> kinds) {
             String.join(",", words()),
             ROUNDS,
             CLIENTS,
-            rate());
+            rate(),
+            events ? " --events" : "");
   }
 }

@@ -15,7 +15,7 @@ import software.amazon.awssdk.http.SdkHttpClient;
  * The SDK's HTTP client, with a counter of attempts that may have reached a server. For one thread
  * at a time. The SDK's own requests for sessions are not counted.
  */
-final class AttemptCounter implements SdkHttpClient {
+public final class AttemptCounter implements SdkHttpClient {
   private final SdkHttpClient http;
   private final Endpoints endpoints;
   private volatile int sent;
@@ -26,7 +26,7 @@ final class AttemptCounter implements SdkHttpClient {
   }
 
   /** Resets the counter. */
-  void reset() {
+  public void reset() {
     sent = 0;
   }
 
@@ -34,7 +34,7 @@ final class AttemptCounter implements SdkHttpClient {
    * Returns the number of attempts sent since {@link #reset}, without the last one. It is unknown
    * whether they took effect.
    */
-  int lost() {
+  public int lost() {
     return Math.max(0, sent - 1);
   }
 

@@ -12,7 +12,7 @@ import software.amazon.awssdk.services.kms.KmsClient;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** An S3 client with the SDK's default retries and timeouts. */
-final class Connection implements AutoCloseable {
+public final class Connection implements AutoCloseable {
   static final Region REGION = Region.US_EAST_1;
 
   private final Endpoints endpoints;
@@ -46,7 +46,7 @@ final class Connection implements AutoCloseable {
    * Connects to all endpoints, beginning with the one of a number; every second connection verifies
    * checksums.
    */
-  static Connection to(ClusterUnderTest cluster, int first) {
+  public static Connection to(ClusterUnderTest cluster, int first) {
     return new Connection(
         new Endpoints(cluster.endpoints(), first), credentials(cluster), first % 2 == 0);
   }
@@ -79,11 +79,11 @@ final class Connection implements AutoCloseable {
         AwsBasicCredentials.create(user.accessKey(), user.secretKey()));
   }
 
-  S3Client s3() {
+  public S3Client s3() {
     return s3;
   }
 
-  AttemptCounter attempts() {
+  public AttemptCounter attempts() {
     return attempts;
   }
 

@@ -32,12 +32,12 @@ final class SoakTest {
   private static List<Trial> trials(long seed, int count) {
     var possible =
         SoakPlan.TOPOLOGIES.stream().collect(Collectors.toMap(topology -> topology, any -> ALL));
-    return Stream.generate(new SoakPlan(seed, possible)::next).limit(count).toList();
+    return Stream.generate(new SoakPlan(seed, possible, false)::next).limit(count).toList();
   }
 
   /** Creates a soak of kills on one node from seed 1, whose trials take a minute each. */
   private Soak soak(Soak.Runner runner) {
-    var plan = new SoakPlan(1, Map.of(new Topology(1, 1), List.of(FaultKind.KILL)));
+    var plan = new SoakPlan(1, Map.of(new Topology(1, 1), List.of(FaultKind.KILL)), false);
     Soak.Runner timed =
         (trial, own) -> {
           clock.addAndGet(Duration.ofMinutes(1).toNanos());
@@ -72,7 +72,7 @@ final class SoakTest {
   @Test
   void planFollowsFromItsSeed() {
     assertEquals(trials(7, 20), trials(7, 20));
-    assertThrows(IllegalArgumentException.class, () -> new SoakPlan(7, Map.of()));
+    assertThrows(IllegalArgumentException.class, () -> new SoakPlan(7, Map.of(), false));
   }
 
   @Test

@@ -1,0 +1,66 @@
+package coffer.rig.event;
+
+import coffer.lab.cluster.ClusterUnderTest;
+import coffer.lab.cluster.LocalCluster;
+import coffer.lab.cluster.NodeId;
+import coffer.lab.cluster.NodeNetwork.Undo;
+import coffer.lab.cluster.SiteLink;
+import coffer.lab.cluster.Topology;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** A standalone node, which the cluster reaches over a link that can be cut. */
+final class SecondSite implements AutoCloseable {
+  private static final NodeId NODE = new NodeId(1, 1);
+
+  private final LocalCluster store;
+  private final SiteLink link;
+
+  private SecondSite(LocalCluster store, SiteLink link) {
+    this.store = store;
+    this.link = link;
+  }
+
+  static SecondSite start(LocalCluster first, Path folder)
+      throws IOException, InterruptedException {
+    var store =
+        LocalCluster.start(
+            new LocalCluster.Settings(
+                new Topology(1, 1), folder, first.product(), Optional.empty(), 0, Map.of(), false));
+    try {
+      return new SecondSite(store, new SiteLink(first.network(), store.endpoints().getFirst()));
+    } catch (IOException failed) {
+      store.close();
+      throw failed;
+    }
+  }
+
+  /** Returns the site as the rig reaches it, without the link. */
+  ClusterUnderTest store() {
+    return store;
+  }
+
+  /** Returns its endpoint for the first site. */
+  URI url() {
+    return link.url();
+  }
+
+  Undo cutOff() {
+    return link.cut();
+  }
+
+  /** Kills the node; its restart is not waited for. */
+  Undo kill() throws InterruptedException {
+    store.kill(NODE);
+    return () -> store.launch(NODE);
+  }
+
+  @Override
+  public void close() {
+    link.close();
+    store.close();
+  }
+}
