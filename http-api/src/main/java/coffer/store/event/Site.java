@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param sealed the secret access key
  * @param bytesPerSecond the limit for all rules together; 0 for none
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record Site(
     String name,
     URI endpoint,

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param concurrency the most requests that are open at a time
  * @param timeoutSeconds for a request, from connecting to the end of the answer
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared.
 public record Webhook(
     String name,
     URI url,
