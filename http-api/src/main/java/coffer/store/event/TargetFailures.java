@@ -1,0 +1,71 @@
+package coffer.store.event;
+
+import coffer.kms.ring.Bookmarks;
+import coffer.kms.ring.KeyRing;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The last failure of each target, in the key ring, so that any node can show it. Thread-safe. */
+public final class TargetFailures {
+  private static final Logger LOG = LoggerFactory.getLogger(TargetFailures.class);
+
+  /** Each change of a row makes all nodes flush. */
+  private static final Duration PAUSE = Duration.ofSeconds(30);
+
+  private static final int REASON_CHARS_MAX = 300;
+
+  /**
+   * @param millis since 1970
+   */
+  public record LastFailure(String reason, long millis) {}
+
+  private final KeyRing ring;
+  private final Bookmarks<LastFailure> stored;
+  private final InstantSource clock;
+  private final Map<String, LastFailure> unsaved = new ConcurrentHashMap<>();
+
+  public TargetFailures(KeyRing ring, InstantSource clock) {
+    this.ring = ring;
+    this.stored = new Bookmarks<>(Optional.of(ring), "failure", LastFailure.class);
+    this.clock = clock;
+  }
+
+  /**
+   * Notes a failed delivery. Never blocks.
+   *
+   * @param reason a phrase without secrets and keys of objects
+   */
+  public void failed(String outbox, String reason) {
+    var cut = reason.substring(0, Math.min(reason.length(), REASON_CHARS_MAX));
+    var printable = cut.replaceAll("[^ -~]", "?");
+    unsaved.put(Outboxes.targetOf(outbox), new LastFailure(printable, clock.millis()));
+  }
+
+  public Optional<LastFailure> last(String targetId) {
+    return Optional.ofNullable(unsaved.get(targetId)).or(() -> stored.find(targetId));
+  }
+
+  /** Stores and logs the failures that are due, and forgets those of deleted targets. Blocks. */
+  public void save() {
+    unsaved.keySet().removeIf(this::isDeleted);
+    stored.names().stream().filter(this::isDeleted).forEach(stored::remove);
+    unsaved.forEach(
+        (target, failure) -> {
+          long before = stored.find(target).map(LastFailure::millis).orElse(0L);
+          if (Math.abs(clock.millis() - before) >= PAUSE.toMillis()) {
+            LOG.warn("a delivery to {} failed: {}", target, failure.reason());
+            stored.save(target, failure);
+            unsaved.remove(target, failure);
+          }
+        });
+  }
+
+  private boolean isDeleted(String targetId) {
+    return ring.read(Target.ROWS + targetId).isEmpty();
+  }
+}
