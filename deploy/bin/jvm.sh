@@ -141,7 +141,7 @@ start_jvm() {
   umask 077
   # Not by -cp: lists of processes stay legible.
   CLASSPATH=$(class_path)
-  [[ ! "${1:-}" =~ ^(account|backup|import|login|quota|restore)$ ]] || add_s3_client
+  [[ ! "${1:-}" =~ ^(account|backup|import|login|quota|restore|target)$ ]] || add_s3_client
   export CLASSPATH
   # shellcheck disable=SC2086 # options are words
   exec "$java_home/bin/java" "${jvm_options[@]}" "${prepared[@]}" ${COFFER_JAVA_OPTS:-} coffer.node.Main "$@"

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The parameters and answers of IAM and STS in audit records: names begin with a lower case letter,
@@ -18,10 +19,16 @@ final class AuditParameters {
 
   /** Members that hold secrets, or whose holder could act with them. */
   private static final Set<String> SECRET =
-      Set.of("SecretAccessKey", "SessionToken", "WebIdentityToken", "TokenCode", "Password");
+      Set.of(
+          "SecretAccessKey", "SessionToken", "WebIdentityToken", "TokenCode", "Password", "Secret");
 
   private static final Set<String> ISSUING =
       Set.of("GetSessionToken", "GetFederationToken", "ReplaceAccountRootKey");
+
+  /** The URL of a target, of which all but the origin may be a secret. */
+  private static final String ENDPOINT = "Endpoint";
+
+  private static final Pattern ORIGIN = Pattern.compile("(https?://[^/?#@]*)([/?#].*)?");
 
   private static final int CHARS_MAX = 2048;
 
@@ -36,7 +43,7 @@ final class AuditParameters {
               if (!LEFT_OUT.contains(name)
                   && !SECRET.contains(name)
                   && !name.startsWith("X-Amz-")) {
-                shown.put(member(name), shortened(value));
+                shown.put(member(name), shortened(name.equals(ENDPOINT) ? origin(value) : value));
               }
             });
     return shown;
@@ -56,7 +63,8 @@ final class AuditParameters {
         .forEach(
             (name, value) -> {
               if (!SECRET.contains(name)) {
-                shown.put(member(name), value(value));
+                shown.put(
+                    member(name), value(name.equals(ENDPOINT) ? origin(value.toString()) : value));
               }
             });
     return shown;
@@ -70,6 +78,11 @@ final class AuditParameters {
       case Boolean flag -> flag;
       default -> shortened(value.toString());
     };
+  }
+
+  private static String origin(String url) {
+    var parts = ORIGIN.matcher(url);
+    return parts.matches() ? parts.group(1) : "...";
   }
 
   private static String shortened(String text) {

@@ -4,9 +4,11 @@ import coffer.kms.ring.Bookmarks;
 import coffer.kms.ring.KeyRing;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +49,8 @@ public final class TargetFailures {
   }
 
   public Optional<LastFailure> last(String targetId) {
-    return Optional.ofNullable(unsaved.get(targetId)).or(() -> stored.find(targetId));
+    return Stream.concat(Stream.ofNullable(unsaved.get(targetId)), stored.find(targetId).stream())
+        .max(Comparator.comparingLong(LastFailure::millis));
   }
 
   /** Stores and logs the failures that are due, and forgets those of deleted targets. Blocks. */

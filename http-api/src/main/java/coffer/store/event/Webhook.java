@@ -47,10 +47,6 @@ public record Webhook(
     SIGNATURE
   }
 
-  public Webhook {
-    accounts = List.copyOf(accounts);
-  }
-
   /** The id of the webhook that an ARN names, in Coffer's form or in MinIO's. */
   public static Optional<String> idOf(String arn) {
     var parts = ARNS.matcher(arn);

@@ -63,7 +63,11 @@ final class IamAccess {
   void require(IamOperation operation, IamCall call) {
     var target = operation.resource().of(call);
     // Not under iam:, so that no policy for an account's own identities covers other accounts.
-    var service = operation.area() == IamOperation.Area.TENANTS ? "organizations:" : "iam:";
+    var service =
+        switch (operation.area()) {
+          case TENANTS, TARGETS -> "organizations:";
+          default -> "iam:";
+        };
     require(service, operation.name(), target, call);
     for (var further : operation.further().of(call, target)) {
       require("iam:", further.operation(), further.target(), call);

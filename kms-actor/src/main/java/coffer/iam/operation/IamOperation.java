@@ -31,6 +31,7 @@ public record IamOperation(
     PROVIDERS("OpenID Connect providers"),
     ACCOUNT("Account"),
     TENANTS("[Managing accounts](accounts.md)"),
+    TARGETS("[Managing webhooks and sites](targets.md)"),
     SIMULATION("Policy simulation"),
     ABSENT("Features that no user or role has");
 

@@ -40,6 +40,7 @@ public final class IamService {
   private final Map<String, IamOperation> operations;
   private final Clock clock;
   private volatile KeyImportHost keyImport = KeyImportHost.NONE;
+  private volatile EventTargetHost targets = EventTargetHost.NONE;
 
   /**
    * @param rootKey seals secret access keys
@@ -79,6 +80,7 @@ public final class IamService {
     TenantOperations.add(table, of);
     TenantLimitOperations.add(table, of);
     table.add(deletion.operation());
+    EventTargetOperations.add(table, of);
     AbsentOperations.add(table, of);
     SimulationOperations.add(table, of);
     return table;
@@ -109,6 +111,10 @@ public final class IamService {
     if (operation.name().equals(KeyImport.NAME)) {
       authorize(operation, call);
       return keyImport.support().get().thenCompose(supported -> attempt(operation, call, 1));
+    }
+    if (operation.area() == IamOperation.Area.TARGETS) {
+      authorize(operation, call);
+      return targets.perform(operation.name(), call);
     }
     return operation.area() == IamOperation.Area.TENANTS && !operation.readOnly()
         ? changeAccount(operation, call)
@@ -169,6 +175,11 @@ public final class IamService {
   /** Opens ImportAccessKey, which no account can call before. */
   public void importKeysWith(KeyImportHost host) {
     keyImport = host;
+  }
+
+  /** Opens the operations on webhooks and sites. */
+  public void manageTargetsWith(EventTargetHost host) {
+    targets = host;
   }
 
   /** Whether an {@linkplain AccessKey#expiration expiration} has been reached. */

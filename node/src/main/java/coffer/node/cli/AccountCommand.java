@@ -3,6 +3,7 @@ package coffer.node.cli;
 import coffer.node.cli.account.AccountText;
 import coffer.node.cli.account.ShownAccount;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.config.remote.SignedClient;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import coffer.node.backup.format.Manifest;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OptionNumber;
+import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.runtime.Count;

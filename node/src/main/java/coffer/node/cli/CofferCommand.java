@@ -2,6 +2,7 @@ package coffer.node.cli;
 
 import coffer.kms.stage.Reason;
 import coffer.node.cli.login.LoginCommand;
+import coffer.node.cli.target.TargetCommand;
 import coffer.node.config.DataOption;
 import coffer.node.config.NearestName;
 import coffer.node.config.StartException;
@@ -37,6 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  COFFER_REGION        the region (default: us-east-1)",
       "  COFFER_DRIVES        folders of further drives, like --drive, separated by colons",
       "  COFFER_JOIN_TOKEN    same as --token, but not visible in the process list",
+      "  COFFER_TARGET_SECRET the secret of a webhook or site, for coffer target",
       "  COFFER_LOG_LEVEL     ERROR, WARN, INFO or DEBUG (default: INFO)",
       "  COFFER_LOG_FORMAT    text, or json: one object per line (default: text)",
       "  COFFER_MEMORY        the node's memory budget (default: depends on the machine)",
@@ -66,6 +68,7 @@ public final class CofferCommand {
           "pace",
           "account",
           "quota",
+          "target",
           "audit",
           "doctor",
           "root-credentials",
@@ -137,6 +140,7 @@ public final class CofferCommand {
       case "pace" -> Optional.of(new PaceCommand());
       case "account" -> Optional.of(new AccountCommand());
       case "quota" -> Optional.of(new QuotaCommand());
+      case "target" -> Optional.of(new TargetCommand());
       case "audit" -> Optional.of(new AuditCommand());
       case "doctor" -> Optional.of(new DoctorCommand());
       case "root-credentials" -> Optional.of(new RootCredentialsCommand());

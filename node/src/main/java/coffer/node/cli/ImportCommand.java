@@ -3,6 +3,7 @@ package coffer.node.cli;
 import coffer.node.cli.importer.Import;
 import coffer.node.cli.importer.ImportOptions;
 import coffer.node.cli.importer.object.Job;
+import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.config.remote.SignedClient;
 import java.io.PrintStream;

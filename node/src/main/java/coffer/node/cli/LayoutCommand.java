@@ -6,6 +6,7 @@ import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.ServingNode;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.peer.planner.Coding;
 import coffer.node.runtime.Count;

@@ -1,6 +1,7 @@
 package coffer.node.cli;
 
 import coffer.node.cluster.check.Question;
+import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import java.time.Duration;
 import java.util.List;

@@ -4,6 +4,7 @@ import coffer.node.cluster.check.NodePace;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.ServingNode;
 import coffer.node.cluster.status.ActivityText;
+import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.runtime.clock.DurationText;
 import coffer.node.runtime.pace.PaceLimits;

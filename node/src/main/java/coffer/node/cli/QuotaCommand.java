@@ -2,6 +2,7 @@ package coffer.node.cli;
 
 import coffer.node.cli.account.ShownQuota;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.config.remote.SignedClient;
 import coffer.store.text.XmlWriter;

@@ -3,6 +3,7 @@ package coffer.node.cli;
 import coffer.node.cluster.recover.Operator;
 import coffer.node.cluster.recover.Recovery;
 import coffer.node.config.DataFolder;
+import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.config.mirror.StoppedMirrors;
 import java.time.Duration;

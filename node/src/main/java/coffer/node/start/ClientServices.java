@@ -36,6 +36,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.runtime.pace.Pacing;
+import coffer.node.start.event.NodeTargets;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.store.accesspoint.FileSystems;
@@ -167,8 +168,10 @@ final class ClientServices {
     var buckets =
         new ShardedBuckets(base.buckets(), index.index(), settings.zone(), this::severalZones);
     var objects = new StoredObjects(index.index(), streams);
+    var webhooks =
+        NodeTargets.start(index, events.outboxes(), events.failures(), rootKey, services, stopWith);
     var listeners = new Listeners(buckets, events.outboxes(), clock);
-    var notifications = new Notifications(List.of(), listeners);
+    var notifications = new Notifications(List.of(webhooks), listeners);
     var gateway =
         new Gateway(
             new Gateway.Dependencies(

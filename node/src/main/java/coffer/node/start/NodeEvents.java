@@ -4,6 +4,7 @@ import coffer.node.cluster.status.TargetBacklog;
 import coffer.node.index.outbox.ReplicatedOutboxes;
 import coffer.node.object.lifecycle.Housekeeping;
 import coffer.store.event.Outboxes;
+import coffer.store.event.TargetFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -13,6 +14,7 @@ final class NodeEvents {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final ReplicatedOutboxes outboxes;
+  private final TargetFailures failures;
   private volatile List<TargetBacklog> backlogs = List.of();
 
   /**
@@ -25,6 +27,15 @@ final class NodeEvents {
     stopWith.accept("outboxes", outboxes);
     var time = base.time();
     var tasks = new Housekeeping();
+    failures = new TargetFailures(base.index().keyRing(), time.dates());
+    tasks.every(
+        INTERVAL,
+        "failures of targets",
+        () -> {
+          if (outboxes.leads()) {
+            failures.save();
+          }
+        });
     tasks.every(INTERVAL, "bounds of outboxes", () -> outboxes.trim(time.agreed()));
     tasks.every(
         INTERVAL,
@@ -35,6 +46,10 @@ final class NodeEvents {
 
   Outboxes outboxes() {
     return outboxes;
+  }
+
+  TargetFailures failures() {
+    return failures;
   }
 
   /** As of a second ago. */

@@ -28,7 +28,10 @@ public record WebhookAccess(Targets<Webhook> webhooks, Outboxes outboxes) implem
   /** MinIO sends no test events, so its consumers expect a record in each message. */
   @Override
   public CompletionStage<Void> test(String targetId, Event event) {
-    return webhooks.find(targetId).filter(of -> of.target().format() == Webhook.Format.AWS).isPresent()
+    return webhooks
+            .find(targetId)
+            .filter(of -> of.target().format() == Webhook.Format.AWS)
+            .isPresent()
         ? outboxes.add(targetId, event)
         : CompletableFuture.completedFuture(null);
   }

@@ -73,7 +73,8 @@ final class Window {
 
   void add(Entry entry, long now) {
     var event = entry.event();
-    long key = hasher.hashStream().putString(event.bucket().name()).putString(event.key()).getAsLong();
+    long key =
+        hasher.hashStream().putString(event.bucket().name()).putString(event.key()).getAsLong();
     var line = lines.computeIfAbsent(key, Line::new);
     if (line.sequences.isEmpty()) {
       line.first = entry;

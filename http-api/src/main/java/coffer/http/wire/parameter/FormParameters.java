@@ -7,6 +7,7 @@ import java.util.Set;
 public final class FormParameters {
   private static final Map<String, Set<String>> IAM = ParameterTable.read("iam");
   private static final Map<String, Set<String>> ACCOUNTS = ParameterTable.read("accounts");
+  private static final Map<String, Set<String>> TARGETS = ParameterTable.read("targets");
   private static final Map<String, Set<String>> STS = ParameterTable.read("sts");
 
   private FormParameters() {}
@@ -18,7 +19,8 @@ public final class FormParameters {
    */
   public static boolean has(String operation, String name) {
     int dot = name.indexOf('.');
-    var table = ACCOUNTS.containsKey(operation) ? ACCOUNTS : IAM;
+    var own = TARGETS.containsKey(operation) ? TARGETS : ACCOUNTS;
+    var table = own.containsKey(operation) ? own : IAM;
     return table
         .getOrDefault(operation, STS.getOrDefault(operation, Set.of()))
         .contains(dot < 0 ? name : name.substring(0, dot));

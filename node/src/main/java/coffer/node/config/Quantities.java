@@ -1,18 +1,17 @@
-package coffer.node.cli;
+package coffer.node.config;
 
-import coffer.node.config.StartException;
 import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Sizes and ages on the command line. */
-final class Quantities {
+public final class Quantities {
   private static final long DAY_S = 86_400;
 
   private Quantities() {}
 
   /** {@code 50MiB}, {@code 50M}; for bytes, a number alone. */
-  static long bytes(String option, String text) {
+  public static long bytes(String option, String text) {
     return number(
         option,
         text,
@@ -33,12 +32,12 @@ final class Quantities {
   }
 
   /** {@code 30d}, {@code 12h}, {@code 8w}. */
-  static Duration age(String option, String text) {
+  public static Duration age(String option, String text) {
     return duration(option, text, "an age in h, d or w, for example 30d");
   }
 
   /** {@code 30s}, {@code 2min}. */
-  static Duration duration(String option, String text) {
+  public static Duration duration(String option, String text) {
     return duration(option, text, "a duration in s or min, for example 30s");
   }
 

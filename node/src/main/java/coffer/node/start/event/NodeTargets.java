@@ -1,0 +1,58 @@
+package coffer.node.start.event;
+
+import coffer.http.KeyServiceGateway;
+import coffer.http.observe.target.TargetOperations;
+import coffer.http.observe.webhook.WebhookAccess;
+import coffer.http.observe.webhook.Webhooks;
+import coffer.kms.rootkey.RootKey;
+import coffer.node.index.FeatureCheck;
+import coffer.node.index.IndexNode;
+import coffer.node.object.lifecycle.Housekeeping;
+import coffer.store.event.Outboxes;
+import coffer.store.event.TargetAccess;
+import coffer.store.event.TargetFailures;
+import coffer.store.event.TargetSecrets;
+import coffer.store.event.Targets;
+import coffer.store.event.Webhook;
+import java.time.Duration;
+import java.util.function.BiConsumer;
+
+/** The start of the operator's API for targets, and of the delivery to webhooks. */
+public final class NodeTargets {
+  private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(1);
+
+  private NodeTargets() {}
+
+  /**
+   * @param stopWith registers started services, to be stopped in reverse order
+   * @return what notification configurations ask about webhooks
+   */
+  public static TargetAccess start(
+      IndexNode index,
+      Outboxes outboxes,
+      TargetFailures failures,
+      RootKey rootKey,
+      KeyServiceGateway.Dependencies services,
+      BiConsumer<String, AutoCloseable> stopWith) {
+    var ring = index.keyRing();
+    var secrets = new TargetSecrets(rootKey);
+    var stored = new Targets<>(ring, Webhook.class);
+    var webhooks = new Webhooks(stored, outboxes, secrets, failures, services.clock());
+    stopWith.accept("webhooks", webhooks);
+    webhooks.register(services.metrics());
+    var tasks = new Housekeeping();
+    tasks.every(REVIEW_INTERVAL, "review of webhooks", webhooks::review);
+    stopWith.accept("review of webhooks", tasks);
+    var iam = services.iam();
+    iam.manageTargetsWith(
+        new TargetOperations(
+            ring,
+            iam.directory().accounts(),
+            secrets,
+            outboxes,
+            failures,
+            webhooks,
+            () -> index.require(FeatureCheck.EVENTS)));
+    return new WebhookAccess(stored, outboxes);
+  }
+}
