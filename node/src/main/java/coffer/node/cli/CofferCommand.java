@@ -2,7 +2,7 @@ package coffer.node.cli;
 
 import coffer.kms.stage.Reason;
 import coffer.node.cli.login.LoginCommand;
-import coffer.node.cli.target.TargetCommand;
+import coffer.node.cli.targets.TargetCommand;
 import coffer.node.config.DataOption;
 import coffer.node.config.NearestName;
 import coffer.node.config.StartException;

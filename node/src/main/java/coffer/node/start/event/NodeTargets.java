@@ -1,7 +1,7 @@
 package coffer.node.start.event;
 
 import coffer.http.KeyServiceGateway;
-import coffer.http.observe.target.TargetOperations;
+import coffer.http.observe.targets.TargetOperations;
 import coffer.http.observe.webhook.WebhookAccess;
 import coffer.http.observe.webhook.Webhooks;
 import coffer.kms.rootkey.RootKey;

@@ -1,0 +1,181 @@
+package coffer.http.observe.targets;
+
+import coffer.http.error.S3Errors;
+import coffer.http.observe.webhook.PostException;
+import coffer.http.observe.webhook.Webhooks;
+import coffer.iam.IamException;
+import coffer.iam.IamException.Code;
+import coffer.iam.directory.AccountDirectory;
+import coffer.iam.operation.EventTargetHost;
+import coffer.iam.operation.Fields;
+import coffer.iam.operation.IamCall;
+import coffer.iam.operation.IamParameters;
+import coffer.kms.ring.KeyRing;
+import coffer.kms.stage.Reason;
+import coffer.store.StoreException;
+import coffer.store.event.OperatorTarget;
+import coffer.store.event.Outboxes;
+import coffer.store.event.Site;
+import coffer.store.event.TargetFailures;
+import coffer.store.event.TargetSecrets;
+import coffer.store.event.Targets;
+import coffer.store.event.Webhook;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The operations on webhooks and sites.
+ *
+ * @param support completes if all nodes know targets
+ */
+public record TargetOperations(
+    KeyRing ring,
+    AccountDirectory accounts,
+    TargetSecrets secrets,
+    Outboxes outboxes,
+    TargetFailures failures,
+    Webhooks webhooks,
+    Supplier<CompletionStage<Void>> support)
+    implements EventTargetHost {
+  /** Of each kind. A webhook has two threads. */
+  static final int TARGETS_MAX = 100;
+
+  /** The targets of one kind, and how a call defines one. */
+  private record Kind<T extends OperatorTarget>(
+      String prefix, Targets<T> stored, BiFunction<Definition, Optional<T>, T> define) {
+    String id(IamParameters parameters) {
+      return prefix + parameters.name("Name", 64);
+    }
+
+    Targets.Versioned<T> named(IamParameters parameters) {
+      var id = id(parameters);
+      return stored
+          .find(id)
+          .orElseThrow(
+              () -> new IamException(Code.NoSuchEntity, "The target " + id + " cannot be found."));
+    }
+
+    Stream<OperatorTarget> all() {
+      return stored.list(prefix).stream().map(Targets.Versioned::target);
+    }
+  }
+
+  private Kind<Webhook> ofWebhooks() {
+    return new Kind<>(Webhook.KIND, new Targets<>(ring, Webhook.class), Definition::webhook);
+  }
+
+  private Kind<Site> ofSites() {
+    return new Kind<>(Site.KIND, new Targets<>(ring, Site.class), Definition::site);
+  }
+
+  @Override
+  public CompletionStage<Fields> perform(String operation, IamCall call) {
+    return outboxes
+        .backlogs()
+        .thenCompose(backlogs -> perform(operation, call, new Description(backlogs, failures)))
+        .exceptionallyCompose(TargetOperations::inIamsTerms);
+  }
+
+  private CompletionStage<Fields> perform(String operation, IamCall call, Description shown) {
+    if (operation.equals("ListTargets")) {
+      var all = Stream.concat(ofSites().all(), ofWebhooks().all()).map(shown::of).toList();
+      return CompletableFuture.completedFuture(new Fields().with("Targets", all));
+    }
+    var given = call.parameters();
+    Kind<?> kind = given.required("Kind", 16).equals("site") ? ofSites() : ofWebhooks();
+    return switch (operation) {
+      case "CreateTarget" -> create(kind, given).thenApply(shown::answer);
+      case "UpdateTarget" -> update(kind, given).thenApply(shown::answer);
+      case "GetTarget" ->
+          CompletableFuture.completedFuture(shown.answer(kind.named(given).target()));
+      case "TestTarget" -> test(kind.named(given).target(), call);
+      case "PurgeTarget" -> purge(kind.named(given).target(), shown);
+      case "DeleteTarget" -> delete(kind, given, shown);
+      default -> throw new IllegalArgumentException(operation);
+    };
+  }
+
+  private <T extends OperatorTarget> CompletionStage<T> create(Kind<T> kind, IamParameters given) {
+    var target = kind.define.apply(new Definition(given, accounts, secrets), Optional.empty());
+    if (kind.stored.find(target.id()).isPresent()) {
+      throw new IamException(
+          Code.EntityAlreadyExists, "The target " + target.id() + " already exists.");
+    }
+    if (kind.all().count() >= TARGETS_MAX) {
+      throw new IamException(
+          Code.LimitExceeded, "Cannot exceed quota for targets of a kind: " + TARGETS_MAX);
+    }
+    return support
+        .get()
+        .thenCompose(supported -> kind.stored.store(target, 0))
+        .thenApply(written -> unlessOvertaken(written, target));
+  }
+
+  private <T extends OperatorTarget> CompletionStage<T> update(Kind<T> kind, IamParameters given) {
+    var was = kind.named(given);
+    var target =
+        kind.define.apply(new Definition(given, accounts, secrets), Optional.of(was.target()));
+    return kind.stored
+        .store(target, was.version())
+        .thenApply(written -> unlessOvertaken(written, target));
+  }
+
+  private CompletionStage<Fields> test(OperatorTarget target, IamCall call) {
+    return webhooks
+        .test(webhook(target, "tested"), call.origin().requestId())
+        .handle(
+            (done, failure) ->
+                new Fields()
+                    .with("Delivered", failure == null)
+                    .with("Reason", failure == null ? null : PostException.of(failure).reason()));
+  }
+
+  private CompletionStage<Fields> purge(OperatorTarget target, Description shown) {
+    return outboxes
+        .purge(webhook(target, "purged").id())
+        .thenApply(done -> new Fields().with("Events", shown.waiting(target.id())));
+  }
+
+  /** The versions behind a site's events would stay pending for ever. */
+  private static Webhook webhook(OperatorTarget target, String done) {
+    if (target instanceof Webhook webhook) {
+      return webhook;
+    }
+    throw new IamException(
+        Code.InvalidInput,
+        "Only webhooks can be " + done + ". For a site, see coffer replication --help.");
+  }
+
+  private CompletionStage<Fields> delete(Kind<?> kind, IamParameters given, Description shown) {
+    var was = kind.named(given);
+    var id = was.target().id();
+    long waiting = shown.waiting(id);
+    if (!given.flag("Force") && waiting > 0) {
+      throw new IamException(
+          Code.DeleteConflict,
+          "The backlog of %s is not empty (%d waiting). --force drops it.".formatted(id, waiting));
+    }
+    return kind.stored
+        .delete(id, was.version())
+        .thenApply(written -> unlessOvertaken(written, new Fields().with("Events", waiting)));
+  }
+
+  private static <T> T unlessOvertaken(boolean written, T answer) {
+    if (!written) {
+      throw new IamException(
+          Code.ConcurrentModification, "Another request has changed the target. Please try again.");
+    }
+    return answer;
+  }
+
+  private static CompletionStage<Fields> inIamsTerms(Throwable failure) {
+    return CompletableFuture.failedFuture(
+        S3Errors.cause(failure) instanceof StoreException unavailable
+            ? new IamException(Code.ServiceUnavailable, Reason.of(unavailable))
+            : failure);
+  }
+}

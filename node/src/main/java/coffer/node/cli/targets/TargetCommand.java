@@ -1,0 +1,137 @@
+package coffer.node.cli.targets;
+
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.StartException;
+import coffer.node.config.remote.SignedClient;
+import coffer.store.text.XmlElement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command {@code coffer target}. */
+@Command(
+    name = "target",
+    customSynopsis = {
+      "coffer target list [--json]",
+      "       coffer target (add | update | show | test | purge | remove) (webhook | site) NAME"
+          + " [OPTIONS]"
+    },
+    description = {
+      "Manages the webhooks that get events, and the sites that buckets replicate to.",
+      "  list     shows all targets with their backlogs and last errors",
+      "  add      defines a target",
+      "  update   changes the settings that are given, and keeps the backlog",
+      "  show     shows one target",
+      "  test     posts a test event to a webhook",
+      "  purge    discards the backlog of a webhook",
+      "  remove   deletes a target",
+      "The server and the operator's credentials are named as for the AWS CLI."
+    },
+    sortOptions = false,
+    usageHelpWidth = 100)
+public final class TargetCommand implements Runnable {
+  private static final Map<String, String> OPERATIONS =
+      Map.of(
+          "list", "ListTargets",
+          "add", "CreateTarget",
+          "update", "UpdateTarget",
+          "show", "GetTarget",
+          "test", "TestTarget",
+          "purge", "PurgeTarget",
+          "remove", "DeleteTarget");
+
+  @Parameters(hidden = true)
+  private List<String> words = new ArrayList<>();
+
+  @Mixin private TargetOptions options = new TargetOptions();
+
+  @Option(names = "--force", description = "remove: even if events wait, which are dropped")
+  private boolean force;
+
+  @Option(names = "--json", description = "prints JSON")
+  private boolean json;
+
+  @Override
+  public void run() {
+    var action = words.isEmpty() ? "" : words.getFirst();
+    var operation = OPERATIONS.get(action);
+    if (operation == null) {
+      throw new StartException(
+          "coffer target needs list, add, update, show, test, purge or remove");
+    }
+    var parameters = parameters(action);
+    var newKey =
+        defines(action)
+            ? TargetOptions.addSecret(parameters, System.getenv(TargetOptions.SECRET))
+            : Optional.<String>empty();
+    try (var client = SignedClient.ofProcess()) {
+      System.out.print(text(action, client.query("iam", operation, parameters), newKey));
+    }
+  }
+
+  private static boolean defines(String action) {
+    return action.equals("add") || action.equals("update");
+  }
+
+  private Map<String, String> parameters(String action) {
+    var parameters = options.parameters();
+    require(defines(action) || parameters.isEmpty(), "takes no settings: add and update do");
+    require(!force || action.equals("remove"), "does not take --force");
+    require(!json || !List.of("test", "purge", "remove").contains(action), "does not take --json");
+    if (action.equals("list")) {
+      require(words.size() == 1, "takes no target");
+      return parameters;
+    }
+    require(
+        words.size() == 3 && List.of("webhook", "site").contains(words.get(1)),
+        "needs webhook or site, and a name");
+    require(!action.equals("add") || parameters.containsKey("Endpoint"), "needs --url");
+    require(!action.equals("update") || !parameters.isEmpty(), "needs a setting: try --help");
+    parameters.put("Kind", words.get(1));
+    parameters.put("Name", words.get(2));
+    if (force) {
+      parameters.put("Force", "true");
+    }
+    return parameters;
+  }
+
+  private String text(String action, XmlElement answer, Optional<String> newKey) {
+    var named = String.join(" ", words.subList(1, words.size()));
+    var events = answer.childText("Events").orElse("0");
+    return switch (action) {
+      case "list" -> {
+        var all =
+            answer.child("Targets").orElseThrow().children("member").stream()
+                .map(target -> ShownTarget.of(target, Optional.empty()))
+                .toList();
+        yield json ? StatusPage.json(Map.of("targets", all)) + "\n" : TargetText.table(all);
+      }
+      case "test" -> {
+        var reason = answer.childText("Reason");
+        if (reason.isPresent()) {
+          throw new StartException(named + " has not taken the test event: " + reason.get());
+        }
+        yield "coffer: " + named + " has taken the test event\n";
+      }
+      case "purge" -> "coffer: " + named + " is purged (" + events + " discarded)\n";
+      case "remove" ->
+          "coffer: %s is removed (%s dropped); events of rules that still name it will be dropped\n"
+              .formatted(named, events);
+      default -> {
+        var target = ShownTarget.of(answer.child("Target").orElseThrow(), newKey);
+        yield json ? StatusPage.json(target) + "\n" : TargetText.of(target);
+      }
+    };
+  }
+
+  private void require(boolean met, String otherwise) {
+    if (!met) {
+      throw new StartException("coffer target " + words.getFirst() + " " + otherwise);
+    }
+  }
+}
