@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * and secrets are left out.
  */
 final class AuditParameters {
-  private static final Set<String> LEFT_OUT = Set.of("Action", "Version");
+  /** A file of authorities may by mistake have a private key. */
+  private static final Set<String> LEFT_OUT = Set.of("Action", "Version", "Authorities");
 
   /** Members that hold secrets, or whose holder could act with them. */
   private static final Set<String> SECRET =

@@ -41,7 +41,8 @@ record Definition(IamParameters given, AccountDirectory accounts, TargetSecrets 
     refuse("webhook", "AccessKeyId", "BytesPerSecond", "Region");
     var name = name();
     var url = endpoint(was.map(Webhook::url));
-    var proof = choice("Authentication", Proof.values(), was.map(Webhook::proof).orElse(Proof.NONE));
+    var proof =
+        choice("Authentication", Proof.values(), was.map(Webhook::proof).orElse(Proof.NONE));
     byte[] sealed = null;
     if (given.has("Authentication") && proof != Proof.NONE) {
       sealed = secrets.seal(Webhook.KIND + name, secret(proof));

@@ -40,7 +40,9 @@ record Description(List<Backlog> all, TargetFailures failures) {
             "LastError",
             failures
                 .last(target.id())
-                .map(last -> new Fields().time("Time", last.millis()).with("Reason", last.reason())));
+                .map(
+                    last ->
+                        new Fields().time("Time", last.millis()).with("Reason", last.reason())));
   }
 
   private static Fields ofKind(OperatorTarget target) {

@@ -137,7 +137,8 @@ final class TargetOptions {
   }
 
   /** Adds the secret of the environment, or else a new signing key, which it returns. */
-  static Optional<String> addSecret(Map<String, String> parameters, @Nullable String ofEnvironment) {
+  static Optional<String> addSecret(
+      Map<String, String> parameters, @Nullable String ofEnvironment) {
     if (ofEnvironment != null && !ofEnvironment.isEmpty()) {
       parameters.putIfAbsent("Secret", ofEnvironment);
     }

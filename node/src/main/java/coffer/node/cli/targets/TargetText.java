@@ -37,7 +37,8 @@ final class TargetText {
       line(
           text,
           "requests",
-          "%d at a time, up to %d s each".formatted(webhook.concurrency(), webhook.timeoutSeconds()));
+          "%d at a time, up to %d s each"
+              .formatted(webhook.concurrency(), webhook.timeoutSeconds()));
     }
     var site = target.site();
     if (site != null) {

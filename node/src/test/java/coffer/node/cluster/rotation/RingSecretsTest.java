@@ -20,7 +20,11 @@ import coffer.kms.rootkey.RootKeyRotation;
 import coffer.kms.rootkey.RootKeySource.GeneratedFile;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.Rotation.Stage;
+import coffer.store.event.Bound;
+import coffer.store.event.Site;
+import coffer.store.event.TargetSecrets;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -91,6 +95,18 @@ final class RingSecretsTest {
     assertMoved("kms-material/arn/b", key.current().sealed());
     assertMoved("kms-material/arn/c", Objects.requireNonNull(external.next()).sealed());
     assertMoved("kms-material/arn/identity", external.identityKey());
+  }
+
+  @Test
+  void secretOfATargetMoves() {
+    var codec = new RowCodec<>(Site.class);
+    var sealed = new TargetSecrets(old).seal("site/paris", "secret");
+    var endpoint = URI.create("https://example.org");
+    var site = new Site("paris", endpoint, "eu", "id", sealed, null, 0, List.of(), Bound.USUAL);
+    var row = secrets.rewrapped(new Row("target/site/paris", 1, codec.encode(site)));
+    var moved = codec.decode(row.value());
+    assertEquals("secret", new TargetSecrets(next.alone()).open(moved));
+    assertThrows(TamperedException.class, () -> new TargetSecrets(old).open(moved));
   }
 
   @Test
