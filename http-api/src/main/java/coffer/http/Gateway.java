@@ -28,6 +28,7 @@ import coffer.http.s3.routing.S3Operations;
 import coffer.http.s3.website.ErrorPage;
 import coffer.http.s3.website.WebsitePage;
 import coffer.http.s3.website.Websites;
+import coffer.http.sqs.SqsEndpoint;
 import coffer.http.wire.Headers;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -39,6 +40,7 @@ import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Buckets;
 import coffer.store.event.Site;
 import coffer.store.event.Targets;
+import coffer.store.event.queue.Queues;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
 import java.security.SecureRandom;
@@ -52,9 +54,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The handler of all requests on an S3 port: health and metrics, KMS, IAM, STS and S3. Requests are
- * authenticated, routed, handled, counted and, depending on the operation, audited. Every failure
- * becomes an error response; only internal errors have status 5xx and are logged.
+ * The handler of all requests on an S3 port: health and metrics, KMS, IAM, STS, SQS and S3.
+ * Requests are authenticated, routed, handled, counted and, depending on the operation, audited.
+ * Every failure becomes an error response; only internal errors have status 5xx and are logged.
  */
 public final class Gateway {
   private static final String NO_OPERATION = "None";
@@ -67,6 +69,7 @@ public final class Gateway {
   private final CrossOrigin crossOrigin;
   private final Websites websites;
   private final ControlEndpoint control;
+  private final SqsEndpoint sqs;
   private final AccountServices services;
   private final CountedResponses responses;
   private final AuditedOperations operations;
@@ -90,6 +93,7 @@ public final class Gateway {
       SecureRandom random,
       Settings settings,
       Notifications notifications,
+      Queues queues,
       AccessPoints points,
       Optional<FileSystems> fileSystems) {}
 
@@ -157,6 +161,7 @@ public final class Gateway {
     this.responses = new CountedResponses(shared.metrics(), shared.clock());
     this.services = new AccountServices(shared, authentication, audit, responses);
     this.operations = new AuditedOperations(parts.buckets(), audit);
+    this.sqs = new SqsEndpoint(authentication, audit, parts.queues(), region, shared.clock());
     this.control =
         new ControlEndpoint(
             authentication,
@@ -223,6 +228,10 @@ public final class Gateway {
 
   /** Handles a request; the stage never fails. */
   public CompletionStage<S3Response> handle(S3Request request) {
+    if (SqsEndpoint.isIn(request)) {
+      return responses.respond(
+          "SQS", request, () -> sqs.handle(request), of -> SqsEndpoint.refusal(request, of));
+    }
     var answer = services.handle(request);
     if (answer != null) {
       return answer;

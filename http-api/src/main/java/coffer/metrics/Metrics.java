@@ -156,6 +156,9 @@ public final class Metrics implements KmsCallListener {
     switch (operation) {
       case "GetObject", "HeadObject" -> latencies.read(duration.toNanos());
       case "PutObject", "UploadPart" -> latencies.upload(bodyBytes, duration.toNanos());
+      case "SQS" -> {
+        // A long poll is slow by design.
+      }
       default -> latencies.other(duration.toNanos());
     }
   }

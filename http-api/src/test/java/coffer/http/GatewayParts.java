@@ -63,6 +63,7 @@ record GatewayParts(
             random,
             settings,
             EmptyServices.notifications(buckets, clock),
+            EmptyServices.queues(),
             EmptyServices.points(),
             Optional.empty()));
   }

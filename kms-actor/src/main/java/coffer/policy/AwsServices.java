@@ -5,7 +5,7 @@ import java.util.Set;
 /**
  * The service prefixes of AWS's IAM actions, such as {@code ec2}. Identity policies may name any of
  * them, because policies written for AWS often do; Coffer serves none of these actions but {@code
- * cloudtrail:LookupEvents}. Source: the Service Authorization Reference.
+ * cloudtrail:LookupEvents} and those of SQS. Source: the Service Authorization Reference.
  */
 final class AwsServices {
   private static final Set<String> NAMES =

@@ -17,7 +17,7 @@ public final class Wildcard {
     return text.replace('*', LITERAL_STAR).replace('?', LITERAL_QUESTION_MARK);
   }
 
-  static boolean matches(String pattern, String text) {
+  public static boolean matches(String pattern, String text) {
     return matches(pattern, text, false);
   }
 

@@ -101,10 +101,9 @@ public final class StsAnswer {
   }
 
   private S3Response refusal(StsError error) {
-    var type = error.status() < 500 ? "Sender" : "Receiver";
     if (json) {
       var fields = new LinkedHashMap<String, Object>();
-      fields.put("Type", type);
+      fields.put("Type", error.fault());
       fields.put("Code", error.code());
       fields.put("Message", error.message());
       var response = new LinkedHashMap<String, Object>();
@@ -112,16 +111,7 @@ public final class StsAnswer {
       response.put("RequestId", request.requestId());
       return json(error.status(), response);
     }
-    return xml(
-        error.status(),
-        XmlWriter.document("ErrorResponse", namespace)
-            .open("Error")
-            .text("Type", type)
-            .text("Code", error.code())
-            .text("Message", error.message())
-            .close()
-            .text("RequestId", request.requestId())
-            .bytes());
+    return xml(error.status(), error.xml(namespace, request.requestId()).bytes());
   }
 
   private static S3Response xml(int status, byte[] xml) {

@@ -4,14 +4,31 @@ import coffer.http.auth.admission.RateRefusal;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Request;
+import coffer.store.text.XmlWriter;
 
 /**
  * An error with a code of the AWS page "Common Errors" of the STS API reference and the message of
  * STS.
  */
-record StsError(int status, String code, String message) {
+public record StsError(int status, String code, String message) {
+  /** Who is to blame. */
+  public String fault() {
+    return status < 500 ? "Sender" : "Receiver";
+  }
 
-  static StsError of(S3Exception refused, S3Request request) {
+  /** The error as all services of the query protocol write it. */
+  public XmlWriter xml(String namespace, String requestId) {
+    return XmlWriter.document("ErrorResponse", namespace)
+        .open("Error")
+        .text("Type", fault())
+        .text("Code", code)
+        .text("Message", message)
+        .close()
+        .text("RequestId", requestId);
+  }
+
+  /** Translates a failure of the signature, the body or the store. */
+  public static StsError of(S3Exception refused, S3Request request) {
     var message = refused.getMessage() == null ? refused.error().message() : refused.getMessage();
     if (RateRefusal.is(refused)) {
       return new StsError(400, "Throttling", message);

@@ -4,6 +4,7 @@ import coffer.http.s3.access.UserPolicies;
 import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.operation.event.Listeners;
 import coffer.http.s3.operation.event.Notifications;
+import coffer.iam.binding.PrincipalBinding;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.RootKeySealer;
@@ -12,8 +13,12 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.service.KmsService;
 import coffer.store.bucket.Buckets;
 import coffer.store.event.Outboxes;
+import coffer.store.event.Queue;
 import coffer.store.event.Site;
 import coffer.store.event.Targets;
+import coffer.store.event.queue.LongPolls;
+import coffer.store.event.queue.Messages;
+import coffer.store.event.queue.Queues;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -51,6 +56,18 @@ public final class EmptyServices {
   public static Notifications notifications(Buckets buckets, Clock clock) {
     return new Notifications(
         List.of(), new Listeners(buckets, Unreachable.of(Outboxes.class), clock));
+  }
+
+  /** No queues. */
+  public static Queues queues() {
+    var ring = new MemoryKeyRing();
+    return new Queues(
+        new Targets<>(ring, Queue.class),
+        Unreachable.of(Messages.class),
+        new LongPolls(),
+        new PrincipalBinding(ring),
+        () -> CompletableFuture.completedFuture(null),
+        () -> CompletableFuture.completedFuture(null));
   }
 
   /** No access points. */

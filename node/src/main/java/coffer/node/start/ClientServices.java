@@ -171,7 +171,8 @@ final class ClientServices {
     var webhooks =
         NodeTargets.start(index, events.outboxes(), events.failures(), rootKey, services, stopWith);
     var listeners = new Listeners(buckets, events.outboxes(), clock);
-    var notifications = new Notifications(List.of(webhooks), listeners);
+    var queues = events.queues();
+    var notifications = new Notifications(List.of(queues.access(), webhooks), listeners);
     var gateway =
         new Gateway(
             new Gateway.Dependencies(
@@ -191,6 +192,7 @@ final class ClientServices {
                     settings.clients().kmsRequiresSigV4().orElse(folder.hasStrictDefaults()),
                     !folder.hasStrictDefaults()),
                 notifications,
+                queues.queues(),
                 new AccessPoints(index.keyRing(), index::requireAccessPoints),
                 fileSystems()));
     var housekeeping = housekeeping(keys.accounts()::ids, quarantine, metrics);
@@ -209,6 +211,7 @@ final class ClientServices {
         () -> listeners.review().toCompletableFuture().join());
     // They stop before the server, which waits for its answers to end.
     stopWith.accept("listeners", listeners);
+    stopWith.accept("long polls", queues.queues().polls());
     return port;
   }
 

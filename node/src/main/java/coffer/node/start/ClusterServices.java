@@ -23,6 +23,7 @@ import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
+import coffer.node.start.event.NodeQueues;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.KeptQuarantine;
@@ -330,6 +331,11 @@ final class ClusterServices implements AutoCloseable {
     var logs = new AuditCalls(own, members, peering.calls());
     peering.server().register(AuditCalls.PATH, logs);
     return logs::logs;
+  }
+
+  /** For the calls of queues, which only the region's leader answers. */
+  NodeQueues.Peers peers() {
+    return new NodeQueues.Peers(peering.server(), peering.calls());
   }
 
   /** The progress of the blob repair. */

@@ -8,6 +8,8 @@ import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
+import coffer.store.event.Queue;
+import coffer.store.event.Targets;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -26,13 +28,21 @@ record NodeAccountHost(IndexNode index) implements AccountHost {
             bucket ->
                 bucket
                     .map(found -> "the bucket " + found.name())
-                    .or(() -> anyAccessPoint(account)));
+                    .or(() -> anyAccessPoint(account))
+                    .or(() -> anyQueue(account)));
   }
 
   /** One for a bucket of another account would keep that bucket from ever being deleted. */
   private Optional<String> anyAccessPoint(String account) {
     return new AccessPoints(index.keyRing(), index::requireAccessPoints)
         .list(account).stream().findFirst().map(point -> "the access point " + point.name());
+  }
+
+  private Optional<String> anyQueue(String account) {
+    return new Targets<>(index.keyRing(), Queue.class)
+        .list(Queue.id(account, "")).stream()
+            .findFirst()
+            .map(row -> "the queue " + row.target().name());
   }
 
   private static <T> CompletionStage<T> orUnavailable(CompletionStage<T> stage, String what) {

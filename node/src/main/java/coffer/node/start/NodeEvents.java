@@ -3,6 +3,7 @@ package coffer.node.start;
 import coffer.node.cluster.status.TargetBacklog;
 import coffer.node.index.outbox.ReplicatedOutboxes;
 import coffer.node.object.lifecycle.Housekeeping;
+import coffer.node.start.event.NodeQueues;
 import coffer.store.event.Outboxes;
 import coffer.store.event.TargetFailures;
 import java.time.Duration;
@@ -15,6 +16,7 @@ final class NodeEvents {
 
   private final ReplicatedOutboxes outboxes;
   private final TargetFailures failures;
+  private final NodeQueues queues;
   private volatile List<TargetBacklog> backlogs = List.of();
 
   /**
@@ -26,6 +28,8 @@ final class NodeEvents {
     outboxes = base.index().events().outboxes(base.index().index());
     stopWith.accept("outboxes", outboxes);
     var time = base.time();
+    var peers = base.others().map(ClusterServices::peers);
+    queues = new NodeQueues(base.index(), outboxes, peers, time.dates());
     var tasks = new Housekeeping();
     failures = new TargetFailures(base.index().keyRing(), time.dates());
     tasks.every(
@@ -36,6 +40,7 @@ final class NodeEvents {
             failures.save();
           }
         });
+    tasks.every(NodeQueues.SWEEP_INTERVAL, "memory of queues", queues::sweep);
     tasks.every(INTERVAL, "bounds of outboxes", () -> outboxes.trim(time.agreed()));
     tasks.every(
         INTERVAL,
@@ -50,6 +55,10 @@ final class NodeEvents {
 
   TargetFailures failures() {
     return failures;
+  }
+
+  NodeQueues queues() {
+    return queues;
   }
 
   /** As of a second ago. */

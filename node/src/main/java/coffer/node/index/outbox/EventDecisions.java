@@ -9,6 +9,8 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.store.bucket.Bucket;
+import coffer.store.event.Bound;
+import coffer.store.event.Event;
 import coffer.store.event.Origin;
 import java.time.Instant;
 import java.util.List;
@@ -18,13 +20,14 @@ import java.util.function.Supplier;
 
 /**
  * The decision of a write together with its events, so that both commit in one log entry or neither
- * does. Rules are those of the stored bucket, whatever the caller knew. Pure but for two caches.
+ * does. Rules are those of the stored bucket, whatever the caller knew. Pure but for its caches.
  */
 public final class EventDecisions {
   private record Subscribed(Bucket bucket, List<Subscriber> subscribers) {}
 
   private final ParsedRows<Subscribed> buckets = new ParsedRows<>();
   private final Bounds bounds = new Bounds();
+  private final QueueAdmission queues = new QueueAdmission();
 
   /**
    * Decides the calls about outboxes, and adds their events to all others.
@@ -83,10 +86,15 @@ public final class EventDecisions {
         subscriber.on(
             change.get(),
             (outbox, event) ->
-                OutboxDecisions.add(view, changes, outbox, bounds.of(view, outbox), event, now));
+                OutboxDecisions.add(view, changes, outbox, bound(view, outbox, event), event, now));
       }
     }
     return decision;
+  }
+
+  /** An event that its queue refuses is dropped and counted, like one without a target. */
+  private Optional<Bound> bound(IndexView view, String outbox, Event event) {
+    return queues.refuses(view, outbox, event) ? Optional.empty() : bounds.of(view, outbox);
   }
 
   private Optional<Subscribed> subscribed(IndexView view, String name) {

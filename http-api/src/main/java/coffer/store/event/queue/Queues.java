@@ -1,0 +1,22 @@
+package coffer.store.event.queue;
+
+import coffer.iam.binding.PrincipalBinding;
+import coffer.store.event.Queue;
+import coffer.store.event.Targets;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * What a node has of queues.
+ *
+ * @param principals binds those that policies name
+ * @param supported completes if all nodes of the cluster know queues
+ * @param caughtUp completes when {@code rows} has all changes acknowledged before the call
+ */
+public record Queues(
+    Targets<Queue> rows,
+    Messages messages,
+    LongPolls polls,
+    PrincipalBinding principals,
+    Supplier<CompletionStage<Void>> supported,
+    Supplier<CompletionStage<Void>> caughtUp) {}
