@@ -9,6 +9,7 @@ import {encryptionKind} from './encryption.js';
 import './inventory.js';
 import './lock.js';
 import {loggingKind} from './logging.js';
+import {notificationsKind} from './notifications.js';
 import './quota.js';
 import {TAGS} from './tags.js';
 import {websiteKind} from './website.js';
@@ -82,6 +83,7 @@ class BucketProperties extends View {
             <bucket-lock .bucket=${this.bucket} @saved=${this.reloadVersioning}></bucket-lock>
             <bucket-tags .bucket=${this.bucket} .kind=${TAGS}></bucket-tags>
             <bucket-config .bucket=${this.bucket} .kind=${loggingKind(this.bucket)}></bucket-config>
+            <bucket-config .bucket=${this.bucket} .kind=${notificationsKind()}></bucket-config>
             <bucket-inventory .bucket=${this.bucket}></bucket-inventory>
             <bucket-config .bucket=${this.bucket} .kind=${websiteKind(this.bucket)}></bucket-config>`}`;
   }
