@@ -10,6 +10,7 @@ import coffer.node.cli.importer.side.Side;
 import coffer.node.cli.importer.side.SideFailure;
 import coffer.policy.PolicyDocument;
 import coffer.store.StoreException;
+import coffer.store.event.NotificationConfiguration;
 import coffer.store.object.TagSet;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlWriter;
@@ -35,6 +36,8 @@ public final class BucketSettings {
 
   /** In the order in which they are written: what deletes or locks comes last. */
   private final Map<Setting, byte[]> late = new LinkedHashMap<>();
+
+  private final Optional<NotificationConfiguration> notifications;
 
   private boolean unblocks;
 
@@ -66,6 +69,7 @@ public final class BucketSettings {
     if (source.xml(Setting.LOCK).flatMap(lock -> lock.child("Rule")).isPresent()) {
       copy(Setting.LOCK, document -> {});
     }
+    notifications = source.xml(Setting.NOTIFICATION).flatMap(this::notifications);
     reportTheRest();
   }
 
@@ -143,10 +147,17 @@ public final class BucketSettings {
     }
   }
 
+  private Optional<NotificationConfiguration> notifications(XmlElement document) {
+    var carried = NotificationRules.of(document, why -> leftBehind(Setting.NOTIFICATION, why));
+    carried.rules().stream()
+        .flatMap(rule -> rule.targetId().stream())
+        .distinct()
+        .map(id -> "they need the target " + id + ", which only coffer target add makes")
+        .forEach(note -> report.note(subject(Setting.NOTIFICATION), note));
+    return Optional.of(carried).filter(some -> !some.rules().isEmpty());
+  }
+
   private void reportTheRest() {
-    source
-        .xml(Setting.NOTIFICATION)
-        .ifPresent(any -> leftBehind(Setting.NOTIFICATION, "Coffer sends no events"));
     source
         .xml(Setting.REPLICATION)
         .ifPresent(
@@ -194,6 +205,7 @@ public final class BucketSettings {
       titles.add(Setting.TAGS.title);
     }
     late.keySet().forEach(one -> titles.add(one == Setting.LOCK ? "default retention" : one.title));
+    notifications.ifPresent(any -> titles.add(Setting.NOTIFICATION.title));
     return titles;
   }
 
@@ -215,11 +227,24 @@ public final class BucketSettings {
           Setting.PUBLIC_ACCESS, () -> target.send("DELETE", path, Setting.PUBLIC_ACCESS.query()));
     }
     late.forEach((setting, xml) -> write(setting, () -> target.put(path, setting.query(), xml)));
+    notifications.ifPresent(carried -> writeNotifications(carried, target, bucket));
     // One that the source has lost since the last run cannot be told from one of the operator.
     for (var setting : List.of(Setting.POLICY, Setting.LIFECYCLE, Setting.CORS, Setting.WEBSITE)) {
       if (!late.containsKey(setting) && bucket.present(setting).document(setting).isPresent()) {
         report.note(subject(setting), "the target keeps its own, and the source has none to copy");
       }
+    }
+  }
+
+  /** Never over other rules, whose consumers would silently get no more events. */
+  private void writeNotifications(
+      NotificationConfiguration carried, Side target, TargetBucket bucket) {
+    var setting = Setting.NOTIFICATION;
+    var present = bucket.present(setting).xml(setting).map(NotificationConfiguration::of);
+    if (present.isEmpty()) {
+      write(setting, () -> target.put("/" + source.bucket(), setting.query(), carried.xml()));
+    } else if (!NotificationRules.same(present.get(), carried)) {
+      leftBehind(setting, "the target has other rules, and keeps them");
     }
   }
 

@@ -56,6 +56,7 @@ final class MinioActions {
                   GetBucketWebsite:GetBucketPolicy GetEncryptionConfiguration
                   GetLifecycleConfiguration GetReplicationConfiguration ListBucket
                   ListBucketMultipartUploads ListBucketVersions:ListBucket:ListBucketVersions
+                  ListenBucketNotification
                   PutBucketCORS PutBucketNotification PutBucketObjectLockConfiguration
                   PutBucketPolicy PutBucketPublicAccessBlock:PutBucketPolicy PutBucketTagging
                   PutBucketVersioning PutEncryptionConfiguration PutLifecycleConfiguration
@@ -71,7 +72,6 @@ final class MinioActions {
           "s3:ForceDeleteBucket",
           "s3:GetObjectVersionForReplication",
           "s3:HeadBucket",
-          "s3:ListenBucketNotification",
           "s3:ListenNotification",
           "s3:PutObjectFanOut",
           "s3:ReplicateDelete",

@@ -54,7 +54,7 @@ final class BucketExportTest {
                 "one/versioning.xml", VERSIONING,
                 "one/quota.json", "{\"quota\":1024,\"size\":0,\"rate\":0,\"requests\":0}",
                 "one/notification.xml",
-                    "<NotificationConfiguration><QueueConfiguration/></NotificationConfiguration>",
+                    "<NotificationConfiguration><TopicConfiguration/></NotificationConfiguration>",
                 "one/bucket-targets.json", "<BucketTargets></BucketTargets>",
                 "one/new\nfile", ""));
     var settings =
@@ -67,7 +67,8 @@ final class BucketExportTest {
     assertEquals(
         List.of(
             "not carried over: bucket one: the export has the unknown file new\\u000afile",
-            "not carried over: bucket one: notifications: Coffer sends no events"),
+            "not carried over: bucket one: notifications: TopicConfiguration: events go only to"
+                + " queues and webhooks"),
         printed.toString().lines().toList());
   }
 

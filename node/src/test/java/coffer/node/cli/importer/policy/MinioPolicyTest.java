@@ -161,7 +161,7 @@ final class MinioPolicyTest {
 
   @Test
   void bucketPolicyLosesOnlyActionsThatDoNotExist() {
-    var watching = READ.replace("'s3:GetObject'", "'s3:GetObject','s3:ListenBucketNotification'");
+    var watching = READ.replace("'s3:GetObject'", "'s3:GetObject','s3:ListenNotification'");
     var translation = MinioPolicy.ofBucket(policy(watching), "b", ACCOUNT);
     assertEquals(Optional.of(policy(READ)), translation.document());
     assertTrue(translation.faithful() && translation.notes().getFirst().contains("s3:Listen"));
