@@ -359,7 +359,7 @@ HARMLESS = {
     "List*.OptionalObjectAttributes": "It asks for the restore status, which only archived objects have.",
     "GetBucket[AM]*Configuration.Id GetBucketIntelligent*.Id ListBucket[AM]*.ContinuationToken ListBucketIntelligent*.ContinuationToken":
         "No bucket has analytics, metrics or tiering.",
-    "PutBucketNotificationConfiguration.SkipDestinationValidation": "Every destination is refused.",
+    "PutBucketNotificationConfiguration.SkipDestinationValidation": "It skips the test message, and the scene has no target.",
     "PutBucketPolicy.ConfirmRemoveSelfBucketAccess": "The root user can always change a bucket's policy.",
     "PutObjectLockConfiguration.Token": "Object Lock is enabled without a token.",
 }

@@ -12,7 +12,6 @@ import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.service.KmsService;
 import coffer.store.bucket.Buckets;
-import coffer.store.event.Outboxes;
 import coffer.store.event.Queue;
 import coffer.store.event.Site;
 import coffer.store.event.Targets;
@@ -55,7 +54,7 @@ public final class EmptyServices {
   /** No targets, and no events for listeners. */
   public static Notifications notifications(Buckets buckets, Clock clock) {
     return new Notifications(
-        List.of(), new Listeners(buckets, Unreachable.of(Outboxes.class), clock));
+        List.of(), new Listeners(buckets, Unreachable.of(Listeners.Feed.class), clock));
   }
 
   /** No queues. */

@@ -170,7 +170,7 @@ final class ClientServices {
     var objects = new StoredObjects(index.index(), streams);
     var webhooks =
         NodeTargets.start(index, events.outboxes(), events.failures(), rootKey, services, stopWith);
-    var listeners = new Listeners(buckets, events.outboxes(), clock);
+    var listeners = new Listeners(buckets, events.outboxes()::follow, clock);
     var queues = events.queues();
     var notifications = new Notifications(List.of(queues.access(), webhooks), listeners);
     var gateway =

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.BoundedSourceQueue;
@@ -47,19 +48,25 @@ public final class Listeners implements AutoCloseable {
    */
   record Request(Bucket bucket, String account, Selection selection, Predicate<Bucket> permitted) {}
 
+  /** See {@link Outboxes#follow}. */
+  @FunctionalInterface
+  public interface Feed {
+    Outboxes.Registration follow(String outbox, Consumer<Entry> listener);
+  }
+
   private record Listener(Request request, BoundedSourceQueue<Entry> queue) {}
 
   private final Buckets buckets;
-  private final Outboxes outboxes;
+  private final Feed feed;
   private final ListenerLease lease;
   private final Set<Listener> open = ConcurrentHashMap.newKeySet();
 
   /** The names of the buckets, by id, that have listeners here or the lease of former ones. */
   private final Map<String, String> leased = new ConcurrentHashMap<>();
 
-  public Listeners(Buckets buckets, Outboxes outboxes, Clock clock) {
+  public Listeners(Buckets buckets, Feed feed, Clock clock) {
     this.buckets = buckets;
-    this.outboxes = outboxes;
+    this.feed = feed;
     this.lease = new ListenerLease(buckets, clock);
   }
 
@@ -96,7 +103,7 @@ public final class Listeners implements AutoCloseable {
     }
     open.add(listener);
     leased.put(bucket.id(), bucket.name());
-    var following = outboxes.follow(Outboxes.listening(bucket.id()), of -> offer(listener, of));
+    var following = feed.follow(Outboxes.listening(bucket.id()), of -> offer(listener, of));
     ended.whenComplete(
         (done, failure) -> {
           following.close();
