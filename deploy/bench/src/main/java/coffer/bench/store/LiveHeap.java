@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * The peak of another JVM's live heap: the most that a full collection has left. Collections are
  * forced from outside, and read from the JVM's log.
  */
-final class LiveHeap {
+public final class LiveHeap {
   private static final Pattern FULL = Pattern.compile("Pause Full.*->(\\d+)M\\(");
   private static final Duration PAUSE_MIN = Duration.ofMillis(500);
 
@@ -20,12 +20,12 @@ final class LiveHeap {
 
   private final Path log;
 
-  LiveHeap(Path log) {
+  public LiveHeap(Path log) {
     this.log = log;
   }
 
   /** The option that the JVM needs. */
-  String jvmOption() {
+  public String jvmOption() {
     return "-Xlog:gc:file=" + log + "::filecount=0";
   }
 
@@ -43,7 +43,8 @@ final class LiveHeap {
     }
   }
 
-  void collect(Process jvm) throws IOException, InterruptedException {
+  /** Forces one collection. */
+  public void collect(Process jvm) throws IOException, InterruptedException {
     // The signal of jcmd would end a launcher that has not become the JVM yet.
     if (Files.exists(log)) {
       var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
@@ -53,6 +54,11 @@ final class LiveHeap {
           .start()
           .waitFor();
     }
+  }
+
+  /** The peak in MiB of a JVM that goes on. */
+  public long peakSoFar() throws IOException {
+    return peak(Files.readString(log));
   }
 
   /** The peak in MiB. Deletes the log, so that the next JVM can use it. */

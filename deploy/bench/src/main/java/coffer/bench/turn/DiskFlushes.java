@@ -8,14 +8,14 @@ import java.nio.file.Path;
  * The number of flush requests that the disks of this machine have completed (Linux 5.5 and later),
  * from {@code /proc/diskstats}. Flushes that the kernel merged count once.
  */
-final class DiskFlushes {
+public final class DiskFlushes {
   private static final Path DISKS = Path.of("/proc/diskstats");
   private static final int FLUSHES = 18;
 
   private DiskFlushes() {}
 
   /** NaN if the kernel does not tell. */
-  static double count() {
+  public static double count() {
     double flushes = Double.NaN;
     try {
       for (var line : Files.readAllLines(DISKS)) {

@@ -103,7 +103,7 @@ public final class RootClient {
       throws IOException {
     var parameters = new TreeMap<>(more);
     parameters.putAll(
-        Map.of("Kind", kind, "Name", name, "Url", url.toString(), "AllowHttp", "true"));
+        Map.of("Kind", kind, "Name", name, "Endpoint", url.toString(), "AllowHttp", "true"));
     var answer = iam("CreateTarget", parameters);
     if (answer.failed()) {
       throw new IOException("cannot create the " + kind + " " + name + ": " + answer.body());

@@ -1,0 +1,109 @@
+package coffer.bench.event;
+
+import coffer.bench.wire.Body;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The same objects of 16 MiB from one node to another, by replication and by {@code mc mirror}. The
+ * second node is paused while they are written, so that both begin with all objects waiting.
+ */
+public record ReplicationSpeed(int objects, int turns, PrintStream out) {
+  private static final int MEBIBYTES = 16;
+  private static final Duration ARRIVAL_MAX = Duration.ofMinutes(5);
+
+  /** Prints both rates. A first round warms up. */
+  public void run(Servers servers) throws IOException, InterruptedException {
+    var first = servers.coffer("first", "");
+    var second = servers.coffer("second", "");
+    first.createSite(second);
+    var replicated = new ArrayList<Double>();
+    var mirrored = new ArrayList<Double>();
+    var ratios = new ArrayList<Double>();
+    for (int round = 0; round <= turns; round++) {
+      double own = replicate(first, second, "round-" + round);
+      double other = mirror(servers, first, second, "round-" + round);
+      if (round > 0) {
+        replicated.add(own);
+        mirrored.add(other);
+        ratios.add(own / other);
+      }
+    }
+    out.printf(
+        "replication %s MiB/s, mc mirror %s MiB/s, x %s%n",
+        Puts.spread("%.0f", replicated),
+        Puts.spread("%.0f", mirrored),
+        Puts.spread("%.2f", ratios));
+  }
+
+  private double replicate(Server first, Server second, String bucket)
+      throws IOException, InterruptedException {
+    first.createVersionedBucket(bucket);
+    second.createVersionedBucket(bucket);
+    first.replicate(bucket, second);
+    var body = Body.ofLength((long) MEBIBYTES << 20);
+    signal("-STOP", second);
+    try (var client = first.client(bucket)) {
+      for (int number = 0; number < objects; number++) {
+        client.put("object-" + number, body);
+      }
+    }
+    long start = System.nanoTime();
+    signal("-CONT", second);
+    return rateOnArrival(second, bucket, start);
+  }
+
+  private double mirror(Servers servers, Server first, Server second, String bucket)
+      throws IOException, InterruptedException {
+    var copy = bucket + "-mirror";
+    second.createVersionedBucket(copy);
+    var variables =
+        Map.of(
+            "MC_HOST_first", withKeys(first),
+            "MC_HOST_second", withKeys(second),
+            "MC_CONFIG_DIR", servers.folder().resolve("mc").toString());
+    long start = System.nanoTime();
+    execute(variables, List.of("mc", "mirror", "--quiet", "first/" + bucket, "second/" + copy));
+    return rateOnArrival(second, copy, start);
+  }
+
+  private double rateOnArrival(Server server, String bucket, long start)
+      throws IOException, InterruptedException {
+    try (var client = server.client(bucket)) {
+      var all = "<KeyCount>" + objects + "</KeyCount>";
+      while (!client.request("GET", "", "list-type=2", "").contains(all)) {
+        if (System.nanoTime() - start > ARRIVAL_MAX.toNanos()) {
+          throw new IOException("not all objects have arrived in " + bucket);
+        }
+        Thread.sleep(Duration.ofMillis(50));
+      }
+    }
+    return objects * MEBIBYTES * 1e9 / (double) (System.nanoTime() - start);
+  }
+
+  private static String withKeys(Server server) {
+    var keys = server.root().accessKeyId() + ":" + server.root().secret();
+    return server.endpoint().toString().replace("://", "://" + keys + "@");
+  }
+
+  private static void signal(String signal, Server server)
+      throws IOException, InterruptedException {
+    execute(Map.of(), List.of("sh", "-c", "kill " + signal + " " + server.process().pid()));
+  }
+
+  private static void execute(Map<String, String> variables, List<String> words)
+      throws IOException, InterruptedException {
+    var command = new ProcessBuilder(words).redirectErrorStream(true);
+    command.environment().putAll(variables);
+    var process = command.start();
+    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(String.join(" ", words) + ": " + output);
+    }
+  }
+}
