@@ -17,6 +17,7 @@ public final class AgentJar {
           "NodeAgent$Transformer",
           "NodeHooks",
           "DriveHooks",
+          "TargetHooks",
           "NodeAgent$1",
           "NodeHooks$Conditions",
           "NodeStart");

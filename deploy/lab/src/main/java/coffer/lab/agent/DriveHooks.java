@@ -77,7 +77,7 @@ public final class DriveHooks {
     return folder != null && full.stream().anyMatch(folder::startsWith);
   }
 
-  private static Object field(Object of, String name) throws ReflectiveOperationException {
+  static Object field(Object of, String name) throws ReflectiveOperationException {
     var field = of.getClass().getDeclaredField(name);
     field.setAccessible(true);
     return field.get(of);

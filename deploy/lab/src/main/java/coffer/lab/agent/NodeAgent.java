@@ -50,6 +50,8 @@ public final class NodeAgent {
           "coffer/kms/actor/KmsActorClient", "ask",
           "coffer/kms/service/KmsService", "perform");
 
+  private static final String WEBHOOK = "coffer/http/observe/webhook/WebhookClient";
+  private static final String SITE = "coffer/node/backup/replication/Link";
   private static final String CHUNK_STORE = "coffer/node/storage/disk/ChunkStore";
 
   private static final Map<String, Throwable> FAILED = new ConcurrentHashMap<>();
@@ -82,14 +84,26 @@ public final class NodeAgent {
   }
 
   private static boolean concerns(String type) {
-    return DISK.contains(type) || KEY_SERVICE.containsKey(type) || type.equals(CHUNK_STORE);
+    return DISK.contains(type)
+        || KEY_SERVICE.containsKey(type)
+        || type.equals(WEBHOOK)
+        || type.equals(SITE)
+        || type.equals(CHUNK_STORE);
   }
 
   /** Returns the class with its calls and results redirected. */
   static byte[] rewrite(String type, byte[] bytes) {
     var file = ClassFile.of();
     if (type.equals(CHUNK_STORE)) {
-      return file.transformClass(file.parse(bytes), beforeUse());
+      return file.transformClass(file.parse(bytes), before("use", 0, DriveHooks.class, "using"));
+    }
+    if (type.equals(WEBHOOK)) {
+      return file.transformClass(
+          file.parse(bytes), before("request", 1, TargetHooks.class, "posting"));
+    }
+    if (type.equals(SITE)) {
+      return file.transformClass(
+          file.parse(bytes), before("client", 0, TargetHooks.class, "sending"));
     }
     var method = KEY_SERVICE.get(type);
     var transform =
@@ -97,16 +111,21 @@ public final class NodeAgent {
     return file.transformClass(file.parse(bytes), transform);
   }
 
-  private static ClassTransform beforeUse() {
+  /**
+   * Calls a hook at the start of a method.
+   *
+   * @param slot of the hook's argument: 0 for the object, 1 for the first parameter
+   */
+  private static ClassTransform before(String name, int slot, Class<?> hooks, String hook) {
     return ClassTransform.transformingMethodBodies(
-        method -> isNamed(method, "use"),
+        method -> isNamed(method, name),
         new CodeTransform() {
           @Override
           public void atStart(CodeBuilder code) {
-            code.aload(0)
+            code.aload(slot)
                 .invokestatic(
-                    ClassDesc.of(DriveHooks.class.getName()),
-                    "using",
+                    ClassDesc.of(hooks.getName()),
+                    hook,
                     MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object));
           }
 

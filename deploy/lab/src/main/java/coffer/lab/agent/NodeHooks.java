@@ -52,6 +52,7 @@ public final class NodeHooks {
       }
     }
     DriveHooks.set(text);
+    TargetHooks.set(text);
     boolean wasFull = conditions.diskFull;
     conditions =
         new Conditions(

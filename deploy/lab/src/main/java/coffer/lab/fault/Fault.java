@@ -132,6 +132,22 @@ public sealed interface Fault {
     }
   }
 
+  /** The webhook refuses connections. */
+  record TargetDown(String webhook) implements Fault {
+    @Override
+    public String text() {
+      return "target-down " + webhook;
+    }
+  }
+
+  /** No node can connect to the site that buckets are replicated to. */
+  record SiteCutOff(String site) implements Fault {
+    @Override
+    public String text() {
+      return "site-cut-off " + site;
+    }
+  }
+
   /** Each flush of the node's disk takes longer. */
   record DiskSlow(NodeId node, Duration delay) implements Fault {
     @Override

@@ -76,6 +76,16 @@ public final class FaultForms {
               "the KMS key is scheduled for deletion until the fault ends",
               words -> new Fault.KeyPendingDeletion(words.word("a key"))),
           new FaultForm(
+              "target-down",
+              "WEBHOOK",
+              "the webhook refuses connections, and its events wait",
+              words -> new Fault.TargetDown(words.word("a webhook"))),
+          new FaultForm(
+              "site-cut-off",
+              "SITE",
+              "the link to the second site is cut, and new versions stay pending",
+              words -> new Fault.SiteCutOff(words.word("a site"))),
+          new FaultForm(
               "disk-slow",
               "NODE TIME",
               "each flush of the node's disk is delayed by TIME",

@@ -85,6 +85,8 @@ public final class FaultInjector implements AutoCloseable {
       case Fault.KeyServiceDown() -> everywhere(new Condition.KeysDown());
       case Fault.KeyDisabled(var key) -> Optional.of(keys.disable(key));
       case Fault.KeyPendingDeletion(var key) -> Optional.of(keys.scheduleDeletion(key));
+      case Fault.TargetDown(var webhook) -> unreachable("webhook", webhook);
+      case Fault.SiteCutOff(var site) -> unreachable("site", site);
       case Fault.DiskSlow(var node, var delay) ->
           Optional.of(conditions.add(node, new Condition.FlushDelay(delay.toMillis())));
       case Fault.DiskFull(var node) -> Optional.of(conditions.add(node, new Condition.DiskFull()));
@@ -154,6 +156,14 @@ public final class FaultInjector implements AutoCloseable {
       }
     }
     return ways;
+  }
+
+  private Optional<Undo> unreachable(String kind, String name) throws IOException {
+    var root = new RootClient(cluster.endpoints(), cluster.credentials());
+    if (root.iam("GetTarget", Map.of("Kind", kind, "Name", name)).failed()) {
+      throw new IOException("there is no " + kind + " " + name + "; see coffer target list");
+    }
+    return everywhere(new Condition.Unreachable(kind + "/" + name));
   }
 
   private Optional<Undo> everywhere(Condition condition) throws IOException {

@@ -2,6 +2,7 @@ package coffer.lab.fault;
 
 import coffer.lab.agent.DriveHooks;
 import coffer.lab.agent.NodeHooks;
+import coffer.lab.agent.TargetHooks;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.NodeNetwork.Undo;
 import java.io.IOException;
@@ -12,8 +13,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The conditions inside the nodes that faults have set: slow and full disks, and a key service that
- * is slow or down. They hold for restarted nodes too.
+ * The conditions inside the nodes that faults have set: slow and full disks, a key service that is
+ * slow or down, and targets that cannot be reached. They hold for restarted nodes too.
  */
 final class NodeConditions {
   private final Map<NodeId, List<Condition>> conditions = new ConcurrentHashMap<>();
@@ -32,6 +33,8 @@ final class NodeConditions {
     record KeysDelay(long millis) implements Condition {}
 
     record KeysDown() implements Condition {}
+
+    record Unreachable(String target) implements Condition {}
   }
 
   /** Sets the conditions of a running node. */
@@ -88,17 +91,18 @@ final class NodeConditions {
     long keys = 0;
     boolean full = false;
     boolean down = false;
-    var drives = new StringBuilder();
+    var named = new StringBuilder();
     for (var condition : conditions.getOrDefault(node, List.of())) {
       switch (condition) {
         case Condition.FlushDelay(var millis) -> flush += millis;
         case Condition.KeysDelay(var millis) -> keys += millis;
         case Condition.DiskFull() -> full = true;
         case Condition.DriveHung(var folder) ->
-            drives.append(DriveHooks.setting(DriveHooks.HUNG, folder));
+            named.append(DriveHooks.setting(DriveHooks.HUNG, folder));
         case Condition.DriveFull(var folder) ->
-            drives.append(DriveHooks.setting(DriveHooks.FULL, folder));
+            named.append(DriveHooks.setting(DriveHooks.FULL, folder));
         case Condition.KeysDown() -> down = true;
+        case Condition.Unreachable(var target) -> named.append(TargetHooks.setting(target));
       }
     }
     return "%s=%d,%s=%b,%s=%d,%s=%b"
@@ -111,6 +115,6 @@ final class NodeConditions {
                 keys,
                 NodeHooks.KEYS_DOWN,
                 down)
-        + drives;
+        + named;
   }
 }

@@ -42,6 +42,8 @@ final class FaultSyntaxTest {
         "zone-latency all 80ms 20ms for 1h",
         "zone-loss zone2-az1 2.5%",
         "zone-bandwidth zone2-az1 512KiB/s",
+        "target-down thumbnails for 1m",
+        "site-cut-off second",
         "kms-slow 2s",
         "kms-down for 10s",
         "key-disabled alias/app",
