@@ -1,0 +1,111 @@
+/** The rules by which a bucket replicates to other sites. */
+
+import {html} from 'lit';
+import {NAMESPACE} from '../../api/s3.js';
+import {first, text, xml} from '../../api/xml.js';
+import {fieldsOf, verbatim} from '../../ui/fields.js';
+import {rulesOf} from './rules.js';
+
+const SITE = 'arn:coffer:site:::';
+
+/**
+ * @typedef {object} Rule
+ * @property {string} id
+ * @property {boolean} enabled
+ * @property {string} priority
+ * @property {string} prefix
+ * @property {boolean} tagged whether it also filters by tags, which only the text shows
+ * @property {boolean} markers
+ * @property {string} site
+ * @property {string} bucket
+ * @property {string} kmsKey
+ */
+
+const RULES = rulesOf({
+  root: 'ReplicationConfiguration',
+  element: 'Rule',
+  read: readRule,
+  write: writeRule,
+  sentence,
+  fields,
+  create: (number) => ({...readRule(undefined), enabled: true, priority: String(number), markers: false}),
+});
+
+/** @type {import('./config.js').Kind} */
+export const REPLICATION = {
+  title: 'Replication',
+  query: 'replication',
+  about:
+    'Copies new versions to a bucket at another site, which an operator has added. Both buckets need versioning. Deletions of versions are never copied.',
+  ...RULES,
+  write: (/** @type {{rules: Rule[]}} */ {rules}) =>
+    rules.length === 0 ? '' : xml(`ReplicationConfiguration ${NAMESPACE}`, {Role: '', Rule: rules.map(writeRule)}),
+};
+
+/** @param {Element | undefined} rule @returns {Rule} */
+function readRule(rule) {
+  const arn = text(rule, 'Destination/Bucket').trim();
+  const [site, bucket] = arn.startsWith(SITE)
+    ? arn.slice(SITE.length).split('/')
+    : [text(rule?.parentElement ?? undefined, 'Role').trim().slice(SITE.length), arn.replace('arn:aws:s3:::', '')];
+  return {
+    id: text(rule, 'ID'),
+    enabled: text(rule, 'Status') === 'Enabled',
+    priority: text(rule, 'Priority'),
+    prefix: text(rule, 'Filter/Prefix') || text(rule, 'Filter/And/Prefix') || text(rule, 'Prefix'),
+    tagged: Boolean(first(rule, 'Filter/Tag') ?? first(rule, 'Filter/And/Tag')),
+    markers: !first(rule, 'Filter') || text(rule, 'DeleteMarkerReplication/Status') === 'Enabled',
+    site,
+    bucket,
+    kmsKey: text(rule, 'Destination/EncryptionConfiguration/ReplicaKmsKeyID'),
+  };
+}
+
+/** @param {boolean} on */
+function status(on) {
+  return {Status: on ? 'Enabled' : 'Disabled'};
+}
+
+/** @param {Rule} rule */
+function writeRule({id, enabled, priority, prefix, markers, site, bucket, kmsKey}) {
+  return {
+    ID: id || undefined,
+    ...status(enabled),
+    Priority: priority,
+    Filter: {Prefix: prefix},
+    DeleteMarkerReplication: status(markers),
+    SourceSelectionCriteria: kmsKey ? {SseKmsEncryptedObjects: status(true)} : undefined,
+    Destination: {
+      Bucket: `${SITE}${site.trim()}/${bucket.trim()}`,
+      EncryptionConfiguration: kmsKey ? {ReplicaKmsKeyID: kmsKey} : undefined,
+    },
+  };
+}
+
+/** @param {Rule} rule */
+function sentence({id, enabled, prefix, tagged, markers, site, bucket, kmsKey}) {
+  return html`${verbatim(id)}${enabled ? '' : ' (disabled)'}:
+  ${prefix ? html`keys below ${verbatim(prefix)}` : 'all keys'}${tagged ? ' with certain tags' : ''}, to
+  ${verbatim(bucket)} at ${verbatim(site)}, ${markers ? 'with' : 'without'} delete markers,
+  ${kmsKey ? 'with' : 'without'} objects under KMS keys`;
+}
+
+/** @param {Rule} rule @param {() => void} remove */
+function fields(rule, remove) {
+  const {input, check} = fieldsOf(rule, () => {});
+  return html`<fieldset class="group">
+    <legend>Rule</legend>
+    <div class="columns">
+      ${input('site', 'Site', {required: true})} ${input('bucket', 'Bucket at that site', {required: true})}
+      ${input('prefix', 'Prefix', {placeholder: 'All keys'})}
+    </div>
+    <div class="columns">
+      ${input('id', 'Name, optional')} ${input('priority', 'Priority', {type: 'number', min: 0, required: true})}
+      ${input('kmsKey', 'KMS key at that site', {hint: 'Without it, objects under KMS keys are not copied.'})}
+    </div>
+    <div class="actions">
+      ${check('enabled', 'Enabled')} ${check('markers', 'Copy delete markers')}
+      <button type="button" class="quiet" @click=${remove}>Remove rule</button>
+    </div>
+  </fieldset>`;
+}
