@@ -92,3 +92,11 @@ class Api:
 
 
 s3, s3control, kms, iam, sts = map(Api, ("s3", "s3control", "kms", "iam", "sts"))
+
+
+def add_site(name, endpoint):
+    """Defines a site for replication, by Coffer's extension of the IAM API."""
+    message = iam.serialize("GetUser", {})
+    message["body"].update(Action="CreateTarget", Kind="site", Name=name, Endpoint=endpoint, AccessKeyId="AKIDSITE", Secret="unused-secret")
+    answer = iam.send("DeleteUser", message)
+    assert answer.code is None, answer

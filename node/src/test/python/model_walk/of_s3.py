@@ -7,7 +7,7 @@ import hashlib
 import json
 from functools import cached_property
 
-from .api import ACCOUNT, GUEST, GUEST_ACCOUNT, kms, md5, s3, s3control
+from .api import ACCOUNT, ENDPOINT, GUEST, GUEST_ACCOUNT, add_site, kms, md5, s3, s3control
 from .walk import FUTURE, Scene, Service, fresh, lookup
 
 ZONE = {"Location": {"Type": "AvailabilityZone", "Name": "zone1-az1"},
@@ -199,6 +199,23 @@ def acl(things):
             of("MalformedACLError", Type="AmazonCustomerByEmail")]
 
 
+@functools.cache
+def site(name):
+    add_site(name, ENDPOINT)
+    return "arn:coffer:site:::" + name
+
+
+def replication(to=None, **rule):
+    destination = {"Bucket": "arn:aws:s3:::copy", **(to or {})}
+    return Scene(OwnLocked, lambda t: {"ReplicationConfiguration": {
+        "Role": site("first"), "Rules": [{"ID": "a", "Status": "Enabled", "Destination": destination, **rule}]}})
+
+
+def status(enabled):
+    return {"Status": "Enabled" if enabled else "Disabled"}
+
+
+FILTERED = {"Priority": 1, "DeleteMarkerReplication": status(False)}
 EXPIRATION = {"Expiration": {"Days": 30}}
 KMS = {"ServerSideEncryption": "aws:kms"}
 MISSING = {"Cors": "NoSuchCORSConfiguration", "LifecycleConfiguration": "NoSuchLifecycleConfiguration",
@@ -244,6 +261,12 @@ SCENES = {
     "PutBucketNotification*": [Scene(Plain, {"NotificationConfiguration": {}})],
     "PutBucketOwnershipControls": [Scene(Own, {"OwnershipControls": {"Rules": [{"ObjectOwnership": "ObjectWriter"}]}})],
     "PutBucketPolicy": [Scene(Own, lambda t: {"Policy": policy("arn:aws:s3:::" + t.Bucket)})],
+    "PutBucketReplication": [
+        replication({"Metrics": status(True), "EncryptionConfiguration": {"ReplicaKmsKeyID": "a"}}, Filter={}, **FILTERED,
+                    ExistingObjectReplication=status(False),
+                    SourceSelectionCriteria={"SseKmsEncryptedObjects": status(True), "ReplicaModifications": status(False)}),
+        replication(Filter={"Tag": TAGS[0]}, **FILTERED), replication(Filter={"And": {"Prefix": "a", "Tags": TAGS}}, **FILTERED),
+        replication(Prefix="a")],
     "PutBucketRequestPayment": [Scene(Own)],
     "PutBucketTagging": [Scene(Own, {"Tagging": {"TagSet": TAGS}})],
     "PutBucketVersioning": [Scene(Own, {"VersioningConfiguration": {"Status": "Enabled"}})],
@@ -361,7 +384,7 @@ HARMLESS = {
         "No bucket has analytics, metrics or tiering.",
     "PutBucketNotificationConfiguration.SkipDestinationValidation": "It skips the test message, and the scene has no target.",
     "PutBucketPolicy.ConfirmRemoveSelfBucketAccess": "The root user can always change a bucket's policy.",
-    "PutObjectLockConfiguration.Token": "Object Lock is enabled without a token.",
+    "PutObjectLockConfiguration.Token PutBucketReplication.Token": "Object Lock is enabled without a token.",
 }
 
 S3 = Service(s3, SCENES, VALUES, read_back, HARMLESS)

@@ -21,7 +21,12 @@ final class ModelWalkIT {
             .formatted(StartedServer.SECRET);
     var settings = Files.writeString(folder.resolve("coffer.conf"), guest);
     try (var server = StartedServer.start("--config", settings.toString())) {
-      for (var script : List.of("test_bucket_guards.py", "test_model_walk.py", "test_quotas.py")) {
+      for (var script :
+          List.of(
+              "test_bucket_guards.py",
+              "test_model_walk.py",
+              "test_quotas.py",
+              "test_replication_rules.py")) {
         var output = new PythonScript(script).run(server, server.endpoint(), 3);
         assertTrue(output.contains("Ran "), output);
       }

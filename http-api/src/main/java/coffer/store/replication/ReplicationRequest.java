@@ -99,10 +99,13 @@ public final class ReplicationRequest {
   private static void checkSupport(XmlElement rule) {
     if (isEnabled(rule, "ExistingObjectReplication")) {
       throw unsupported(
-          "ExistingObjectReplication", "Send existing objects with `coffer replication resync`.");
+          "ExistingObjectReplication with the Status Enabled",
+          "Send existing objects with `coffer replication resync`.");
     }
     if (isEnabled(rule, "SourceSelectionCriteria", "ReplicaModifications")) {
-      throw unsupported("ReplicaModifications", "Changes of replicas stay at their site.");
+      throw unsupported(
+          "ReplicaModifications with the Status Enabled",
+          "Changes of replicas stay at their site.");
     }
     if (isEnabled(rule, "Destination", "ReplicationTime")
         || at(rule, "Destination", "Metrics", "EventThreshold").isPresent()) {

@@ -170,6 +170,7 @@ class BucketObject extends View {
       ['ETag', this.header('etag').replaceAll('"', '')],
       ...checksums.map(([name, value]) => /** @type {[string, string]} */ ([name.slice(15).toUpperCase(), value])),
       ['Version', version === 'null' ? 'null (written without versioning)' : version],
+      ['Replication', this.header('x-amz-replication-status')],
       ['Expires', expiry ? `${dateTime(expiry.date)}, by ${expiry.rule ? `the lifecycle rule “${expiry.rule}”` : 'a lifecycle rule'}` : ''],
     ];
     return facts.filter(([, value]) => value);

@@ -11,6 +11,7 @@ import './lock.js';
 import {loggingKind} from './logging.js';
 import {notificationsKind} from './notifications.js';
 import './quota.js';
+import {REPLICATION} from './replication.js';
 import {TAGS} from './tags.js';
 import {websiteKind} from './website.js';
 
@@ -84,6 +85,7 @@ class BucketProperties extends View {
             <bucket-tags .bucket=${this.bucket} .kind=${TAGS}></bucket-tags>
             <bucket-config .bucket=${this.bucket} .kind=${loggingKind(this.bucket)}></bucket-config>
             <bucket-config .bucket=${this.bucket} .kind=${notificationsKind()}></bucket-config>
+            <bucket-config .bucket=${this.bucket} .kind=${REPLICATION}></bucket-config>
             <bucket-inventory .bucket=${this.bucket}></bucket-inventory>
             <bucket-config .bucket=${this.bucket} .kind=${websiteKind(this.bucket)}></bucket-config>`}`;
   }

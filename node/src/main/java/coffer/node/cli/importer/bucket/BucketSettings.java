@@ -160,8 +160,8 @@ public final class BucketSettings {
   private void reportTheRest() {
     source
         .xml(Setting.REPLICATION)
-        .ifPresent(
-            any -> leftBehind(Setting.REPLICATION, "Coffer does not replicate to other stores"));
+        .map(ReplicationRules::leftBehind)
+        .ifPresent(rules -> rules.forEach(reason -> leftBehind(Setting.REPLICATION, reason)));
     source
         .xml(Setting.LOGGING)
         .ifPresent(

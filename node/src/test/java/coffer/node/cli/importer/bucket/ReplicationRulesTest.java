@@ -16,7 +16,8 @@ final class ReplicationRulesTest {
         <Rule><ID>one</ID><DeleteReplication><Status>Enabled</Status></DeleteReplication>
         <Destination><Bucket>arn:minio:replication::3f6c:copy</Bucket></Destination></Rule>
         <Rule><Destination><Bucket>arn:aws:s3:::other</Bucket></Destination></Rule>
-        </ReplicationConfiguration>""";
+        </ReplicationConfiguration>\
+        """;
     var said =
         ReplicationRules.leftBehind(
             XmlElement.parse(xml.getBytes(StandardCharsets.UTF_8), Setting.REPLICATION.root));
