@@ -31,6 +31,7 @@ record Environment(Map<String, String> variables) {
           "COFFER_REGION",
           DriveFolders.VARIABLE,
           "COFFER_JOIN_TOKEN",
+          "COFFER_TARGET_SECRET",
           "COFFER_LOG_LEVEL",
           "COFFER_LOG_FORMAT",
           "COFFER_MEMORY",
