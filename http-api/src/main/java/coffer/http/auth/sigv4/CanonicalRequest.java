@@ -5,6 +5,7 @@ import coffer.http.wire.Query;
 import coffer.http.wire.RawTarget;
 import coffer.store.text.PercentCoding;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -57,6 +58,18 @@ public final class CanonicalRequest {
 
   /** Encodes and sorts the query parameters, without {@code X-Amz-Signature}. */
   static String query(Query query) {
+    return query(query, true);
+  }
+
+  /**
+   * The queries that a client may have signed, the standard one first. minio-go does not sort the
+   * values of a repeated name, which it sends only to listen to events.
+   */
+  static List<String> queries(Query query) {
+    return query.has("events") ? List.of(query(query), query(query, false)) : List.of(query(query));
+  }
+
+  private static String query(Query query, boolean sortsValues) {
     record Encoded(String name, String value) implements Comparable<Encoded> {
       @Override
       public int compareTo(Encoded other) {
@@ -73,7 +86,7 @@ public final class CanonicalRequest {
                 PercentCoding.encode(parameter.value(), false)));
       }
     }
-    encoded.sort(null);
+    encoded.sort(sortsValues ? Comparator.naturalOrder() : Comparator.comparing(Encoded::name));
     var text = new StringBuilder();
     for (var each : encoded) {
       text.append(text.isEmpty() ? "" : "&").append(each.name()).append('=').append(each.value());

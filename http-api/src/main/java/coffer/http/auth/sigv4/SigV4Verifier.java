@@ -140,7 +140,7 @@ public final class SigV4Verifier {
    */
   private static List<String> candidates(
       S3Request request, Headers headers, SignedRequest signed, Set<String> payloadHashes) {
-    var query = CanonicalRequest.query(request.query());
+    var queries = CanonicalRequest.queries(request.query());
     var encoded = CanonicalRequest.path(request.rawPath());
     var sent = request.rawPath();
     var paths = encoded.equals(sent) ? List.of(sent) : List.of(encoded, sent);
@@ -151,9 +151,17 @@ public final class SigV4Verifier {
     for (var hash : payloadHashes) {
       for (var path : paths) {
         for (var separator : spaced ? List.of(",", ", ") : List.of(",")) {
-          candidates.add(
-              CanonicalRequest.of(
-                  request.method(), path, query, headers, signed.signedHeaders(), separator, hash));
+          for (var query : queries) {
+            candidates.add(
+                CanonicalRequest.of(
+                    request.method(),
+                    path,
+                    query,
+                    headers,
+                    signed.signedHeaders(),
+                    separator,
+                    hash));
+          }
         }
       }
     }
