@@ -237,6 +237,13 @@ final class ConsoleIT {
   }
 
   @Test
+  void replicationRuleIsAddedAndRemoved() throws Exception {
+    try (var s3 = browser.s3()) {
+      new ReplicationSteps(browser, s3, node.endpoint()).addAndRemoveRule();
+    }
+  }
+
+  @Test
   void quotaIsSetAndShown() throws Exception {
     try (var s3 = browser.s3()) {
       new QuotaSteps(browser, s3).setFillAndRemove();

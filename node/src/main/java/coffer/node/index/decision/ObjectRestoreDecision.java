@@ -1,5 +1,6 @@
 package coffer.node.index.decision;
 
+import coffer.store.replication.ReplicationState;
 import coffer.node.index.decision.RestoredObjects.Item;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
@@ -49,6 +50,10 @@ final class ObjectRestoreDecision {
           case Item.Current(var key, var row) -> VersionRow.of(row);
           case Item.Older(var key, var row) -> row;
         };
+    // A restore queues nothing, and what the backup says of destinations may be of another bucket.
+    if (!saved.replication().isExempt()) {
+      saved = saved.with(ReplicationState.NONE);
+    }
     var object = saved.object().map(this::fitted);
     if (object.filter(this::lacksExtents).isPresent()) {
       return;
@@ -57,7 +62,7 @@ final class ObjectRestoreDecision {
     switch (placements.of(item)) {
       case THERE, KEPT, UNVERSIONED -> {}
       case CURRENT -> makeCurrent(key, object.orElseThrow());
-      case ON_TOP -> makeCurrent(key, asNewest(key, object.orElseThrow()));
+      case ON_TOP -> makeCurrent(key, asNewest(key, object.orElseThrow()).with(ReplicationState.NONE));
       case OLDER -> addOlder(key, object.map(VersionRow::of).orElse(saved));
       case MENDED ->
           mend(

@@ -1,5 +1,6 @@
 package coffer.node.index.decision;
 
+import coffer.store.replication.ReplicationState;
 import static coffer.node.index.record.RestorePlacement.CURRENT;
 import static coffer.node.index.record.RestorePlacement.KEPT;
 import static coffer.node.index.record.RestorePlacement.MENDED;
@@ -97,6 +98,16 @@ final class ObjectRestoreDecisionTest {
     assertEquals(ON_TOP, restore(current("b", version(6)), true));
     assertEquals("b", etag(ObjectVersion.NULL));
     assertEquals(List.of(1), view.garbage());
+  }
+
+  @Test
+  void restoredVersionClaimsNoReplication() {
+    create(Optional.of(Versioning.ENABLED));
+    var rows = new RowChanges();
+    var sent = object("a", version(5), rows).with(new ReplicationState("far/copy=COMPLETED"));
+    restore(rows.put(RowKeys.object(bucket.id(), "k"), sent.encode()), false);
+    var restored = ObjectDecisions.row(view, bucket, "k").orElseThrow();
+    assertEquals(ReplicationState.NONE, ReplicationState.of(restored.info()));
   }
 
   @Test

@@ -1,0 +1,61 @@
+package coffer.node.console;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import coffer.node.config.remote.S3Access;
+import coffer.node.config.remote.SignedClient;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** What a person does with the replication rules of a bucket. */
+record ReplicationSteps(ConsoleBrowser browser, S3Client s3, URI endpoint) {
+  private static final String BUCKET = "replicated";
+
+  void addAndRemoveRule() throws IOException {
+    s3.createBucket(bucket -> bucket.bucket(BUCKET).objectLockEnabledForBucket(true));
+    browser.open("buckets/" + BUCKET + "?tab=properties");
+    browser.click("Edit Replication");
+    browser.click("Add rule");
+    browser.field("Site").fill("north");
+    browser.field("Bucket at that site").fill("copy");
+    browser.field("Prefix").fill("<b>&");
+    assertEquals(List.of(), browser.barriers());
+    browser.click("Save changes");
+    browser.see("There is no site north");
+    addSite();
+    browser.click("Save changes");
+    browser.see("to copy at north, without delete markers");
+    browser.picture("replication");
+    var stored = s3.getBucketReplication(get -> get.bucket(BUCKET)).replicationConfiguration();
+    assertEquals("<b>&", stored.rules().getFirst().filter().prefix());
+    browser.click("Edit Replication");
+    browser.click("Remove rule");
+    browser.click("Save changes");
+    browser.button("Edit Replication").waitFor();
+    assertThrows(S3Exception.class, () -> s3.getBucketReplication(get -> get.bucket(BUCKET)));
+  }
+
+  private void addSite() {
+    var variables =
+        Map.of(
+            "AWS_ENDPOINT_URL", endpoint.toString(),
+            "AWS_ACCESS_KEY_ID", ConsoleNode.ACCESS_KEY,
+            "AWS_SECRET_ACCESS_KEY", ConsoleNode.SECRET);
+    try (var client = SignedClient.of(S3Access.of(variables))) {
+      client.query(
+          "iam",
+          "CreateTarget",
+          Map.of(
+              "Kind", "site",
+              "Name", "north",
+              "Endpoint", endpoint.toString(),
+              "AccessKeyId", "AKIDSITE",
+              "Secret", "unused-secret"));
+    }
+  }
+}
