@@ -1,6 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.store.replication.ReplicationState;
 import coffer.node.index.decision.RestoredObjects.Item;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
@@ -12,6 +11,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.lock.ObjectLock;
 import coffer.store.lock.ObjectLockConfiguration;
 import coffer.store.object.ObjectInfo;
+import coffer.store.replication.ReplicationState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +62,8 @@ final class ObjectRestoreDecision {
     switch (placements.of(item)) {
       case THERE, KEPT, UNVERSIONED -> {}
       case CURRENT -> makeCurrent(key, object.orElseThrow());
-      case ON_TOP -> makeCurrent(key, asNewest(key, object.orElseThrow()).with(ReplicationState.NONE));
+      case ON_TOP ->
+          makeCurrent(key, asNewest(key, object.orElseThrow()).with(ReplicationState.NONE));
       case OLDER -> addOlder(key, object.map(VersionRow::of).orElse(saved));
       case MENDED ->
           mend(

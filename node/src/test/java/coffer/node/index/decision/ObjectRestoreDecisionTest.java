@@ -1,6 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.store.replication.ReplicationState;
 import static coffer.node.index.record.RestorePlacement.CURRENT;
 import static coffer.node.index.record.RestorePlacement.KEPT;
 import static coffer.node.index.record.RestorePlacement.MENDED;
@@ -23,6 +22,7 @@ import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Versioning;
 import coffer.store.lock.ObjectLock;
+import coffer.store.replication.ReplicationState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
