@@ -127,6 +127,14 @@ add_s3_client() {
   done
 }
 
+# What a node needs of them to replicate.
+add_http_client() {
+  local jar
+  for jar in "$node_files"/lib/org.apache.httpcomponents.*.jar; do
+    CLASSPATH+=:$jar
+  done
+}
+
 # start_jvm ARGUMENT...: becomes the JVM in java_home, which runs the command that the arguments are.
 start_jvm() {
   local prepared=()
@@ -141,7 +149,11 @@ start_jvm() {
   umask 077
   # Not by -cp: lists of processes stay legible.
   CLASSPATH=$(class_path)
-  [[ ! "${1:-}" =~ ^(account|backup|import|login|quota|restore|target)$ ]] || add_s3_client
+  if [[ "${1:-}" =~ ^(account|backup|import|login|quota|replication|restore|target)$ ]]; then
+    add_s3_client
+  else
+    add_http_client
+  fi
   export CLASSPATH
   # shellcheck disable=SC2086 # options are words
   exec "$java_home/bin/java" "${jvm_options[@]}" "${prepared[@]}" ${COFFER_JAVA_OPTS:-} coffer.node.Main "$@"

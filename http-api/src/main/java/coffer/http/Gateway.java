@@ -43,6 +43,7 @@ import coffer.store.event.Targets;
 import coffer.store.event.queue.Queues;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
+import coffer.store.replication.Replications;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -89,6 +90,7 @@ public final class Gateway {
       Objects objects,
       Uploads uploads,
       Targets<Site> sites,
+      Replications replications,
       S3Keys keys,
       SecureRandom random,
       Settings settings,
@@ -199,6 +201,7 @@ public final class Gateway {
         objects,
         uploads,
         parts.sites(),
+        parts.replications(),
         access,
         new EncryptionDecider(parts.keys()),
         authentication,

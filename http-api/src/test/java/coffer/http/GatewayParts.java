@@ -59,6 +59,7 @@ record GatewayParts(
             objects,
             uploads,
             EmptyServices.sites(),
+            EmptyServices.replications(clock),
             keys,
             random,
             settings,

@@ -12,12 +12,16 @@ import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.service.KmsService;
 import coffer.store.bucket.Buckets;
+import coffer.store.event.Outboxes;
 import coffer.store.event.Queue;
 import coffer.store.event.Site;
+import coffer.store.event.TargetFailures;
 import coffer.store.event.Targets;
 import coffer.store.event.queue.LongPolls;
 import coffer.store.event.queue.Messages;
 import coffer.store.event.queue.Queues;
+import coffer.store.replication.ProgressRows;
+import coffer.store.replication.Replications;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -72,6 +76,16 @@ public final class EmptyServices {
   /** No access points. */
   public static AccessPoints points() {
     return new AccessPoints(new MemoryKeyRing(), () -> CompletableFuture.completedFuture(null));
+  }
+
+  /** No rule has sent anything. */
+  public static Replications replications(Clock clock) {
+    var ring = new MemoryKeyRing();
+    return new Replications(
+        Unreachable.of(Outboxes.class),
+        new ProgressRows(ring),
+        new TargetFailures(ring, clock),
+        clock);
   }
 
   public static Targets<Site> sites() {

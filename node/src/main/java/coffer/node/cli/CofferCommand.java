@@ -2,6 +2,7 @@ package coffer.node.cli;
 
 import coffer.kms.stage.Reason;
 import coffer.node.cli.login.LoginCommand;
+import coffer.node.cli.targets.ReplicationCommand;
 import coffer.node.cli.targets.TargetCommand;
 import coffer.node.config.DataOption;
 import coffer.node.config.NearestName;
@@ -69,6 +70,7 @@ public final class CofferCommand {
           "account",
           "quota",
           "target",
+          "replication",
           "audit",
           "doctor",
           "root-credentials",
@@ -141,6 +143,7 @@ public final class CofferCommand {
       case "account" -> Optional.of(new AccountCommand());
       case "quota" -> Optional.of(new QuotaCommand());
       case "target" -> Optional.of(new TargetCommand());
+      case "replication" -> Optional.of(new ReplicationCommand());
       case "audit" -> Optional.of(new AuditCommand());
       case "doctor" -> Optional.of(new DoctorCommand());
       case "root-credentials" -> Optional.of(new RootCredentialsCommand());

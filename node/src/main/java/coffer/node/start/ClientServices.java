@@ -36,6 +36,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.runtime.pace.Pacing;
+import coffer.node.start.event.NodeReplication;
 import coffer.node.start.event.NodeTargets;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.quarantine.Quarantine;
@@ -171,6 +172,10 @@ final class ClientServices {
     var webhooks =
         NodeTargets.start(index, events.outboxes(), events.failures(), rootKey, services, stopWith);
     var listeners = new Listeners(buckets, events.outboxes()::follow, clock);
+    var replication =
+        new NodeReplication(index, events.outboxes(), events.failures(), base.time().dates());
+    replication.start(
+        buckets, objects, rootKey, Materializer.matFromSystem(system), metrics, stopWith);
     var queues = events.queues();
     var notifications = new Notifications(List.of(queues.access(), webhooks), listeners);
     var gateway =
@@ -181,6 +186,7 @@ final class ClientServices {
                 objects,
                 new StoredUploads(index.index(), streams),
                 new Targets<>(index.keyRing(), Site.class),
+                replication.replications(),
                 kms.forS3(),
                 keys.random(),
                 new Gateway.Settings(

@@ -67,6 +67,8 @@ final class StringToSign {
           "publicAccessBlock",
           "quota",
           "renameObject",
+          "replication-resync",
+          "replication-status",
           "retention",
           "select",
           "select-type",

@@ -33,6 +33,7 @@ import coffer.http.s3.operation.bucketconfig.WebsiteKind;
 import coffer.http.s3.operation.event.ListenBucketNotification;
 import coffer.http.s3.operation.event.NotificationKind;
 import coffer.http.s3.operation.lock.ObjectLockKind;
+import coffer.http.s3.operation.replication.ReplicationStatusOperation;
 import coffer.http.s3.routing.Route.Kinds;
 import coffer.http.wire.S3Response;
 import coffer.store.bucket.Bucket;
@@ -202,6 +203,18 @@ final class ConfigurationOperations {
         "DELETE ?replication",
         "PutReplicationConfiguration",
         delete(kind::without));
+    var replications = environment.replications();
+    general.addWithAction(
+        "GetBucketReplicationStatus",
+        "GET ?replication-status",
+        "GetReplicationConfiguration",
+        action ->
+            new ReplicationStatusOperation(environment.access(), replications, action, false));
+    general.addWithAction(
+        "ResyncBucketReplication",
+        "POST ?replication-resync",
+        "PutReplicationConfiguration",
+        action -> new ReplicationStatusOperation(environment.access(), replications, action, true));
   }
 
   private void quota() {

@@ -33,6 +33,8 @@ final class Features {
           Map.entry("publicAccessBlock", "Public Access Block"),
           Map.entry("replica", "Replication"),
           Map.entry("replication", "Replication"),
+          Map.entry("replication-resync", "Replication"),
+          Map.entry("replication-status", "Replication"),
           Map.entry("requestPayment", "Requester Pays"),
           Map.entry("restore", "RestoreObject"),
           Map.entry("retention", "Object Lock"),

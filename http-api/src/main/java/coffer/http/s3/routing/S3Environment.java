@@ -13,6 +13,7 @@ import coffer.store.event.Site;
 import coffer.store.event.Targets;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
+import coffer.store.replication.Replications;
 import java.security.SecureRandom;
 import java.time.Clock;
 
@@ -28,6 +29,7 @@ public record S3Environment(
     Objects objects,
     Uploads uploads,
     Targets<Site> sites,
+    Replications replications,
     Access access,
     EncryptionDecider encryption,
     Authentication authentication,

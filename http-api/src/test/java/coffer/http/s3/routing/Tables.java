@@ -48,6 +48,7 @@ final class Tables {
             objects,
             uploads,
             EmptyServices.sites(),
+            EmptyServices.replications(clock),
             new Access(
                 buckets, new Permissions(), Samples.NO_OBJECTS, keys, region, clock, points, true),
             new EncryptionDecider(keys),

@@ -1,9 +1,12 @@
 package coffer.node.config.remote;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
@@ -22,10 +25,10 @@ final class Connections {
 
   private Connections() {}
 
-  static CloseableHttpClient of(S3Access access) {
+  static CloseableHttpClient of(URI endpoint, Optional<TrustManager[]> trust) {
     var pool =
         PoolingHttpClientConnectionManagerBuilder.create()
-            .setTlsSocketStrategy(tls(access))
+            .setTlsSocketStrategy(tls(endpoint, trust))
             .setMaxConnTotal(CONNECTIONS_MAX)
             .setMaxConnPerRoute(CONNECTIONS_MAX)
             .setConnectionFactory(
@@ -49,23 +52,22 @@ final class Connections {
     return HttpClients.createMinimal(pool.build());
   }
 
-  private static TlsSocketStrategy tls(S3Access access) {
-    if (access.endpoint().filter(url -> url.getScheme().equals("http")).isPresent()) {
+  private static TlsSocketStrategy tls(URI endpoint, Optional<TrustManager[]> trust) {
+    if (endpoint.getScheme().equals("http")) {
       // Loading Java's certificate authorities would slow the command's start.
       return (socket, host, port, attachment, context) -> {
         throw new IOException("TLS is not set up for " + host);
       };
     }
-    return access
-        .authorities()
-        .map(bundle -> new DefaultClientTlsStrategy(context(bundle)))
+    return trust
+        .map(managers -> new DefaultClientTlsStrategy(context(managers)))
         .orElseGet(DefaultClientTlsStrategy::createDefault);
   }
 
-  private static SSLContext context(CaBundle bundle) {
+  private static SSLContext context(TrustManager[] managers) {
     try {
       var context = SSLContext.getInstance("TLS");
-      context.init(null, bundle.trustManagers(), null);
+      context.init(null, managers, null);
       return context;
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException("this Java has no TLS", impossible);

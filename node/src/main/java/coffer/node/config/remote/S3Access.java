@@ -107,6 +107,17 @@ public record S3Access(
     }
   }
 
+  /** The present access key, which is fetched again if it expires. */
+  SignedClient.Keys keys() {
+    var keys = credentials.resolveCredentials();
+    return new SignedClient.Keys(
+        keys.accessKeyId(),
+        keys.secretAccessKey(),
+        keys instanceof AwsSessionCredentials session
+            ? Optional.of(session.sessionToken())
+            : Optional.empty());
+  }
+
   private static AwsCredentialsProvider firstFound() {
     var chain =
         DefaultCredentialsProvider.builder()

@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import javax.net.ssl.TrustManager;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.core5.http.HttpEntity;
@@ -28,13 +30,12 @@ import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /**
- * Signed requests to one server, for the commands that are its clients. Unlike the SDK it reaches
- * Coffer's own operations, passes on headers in UTF-8, and keeps the order of a listing. It follows
- * no redirect and repeats no request. All calls block, and fail with {@link RemoteFailure}.
+ * Signed requests to one server, for replication and the commands that are its clients. Unlike the
+ * SDK it reaches Coffer's own operations, passes on headers in UTF-8, and keeps the order of a
+ * listing. It follows no redirect and repeats no request. All calls block, and fail with {@link
+ * RemoteFailure}.
  */
 public final class SignedClient implements AutoCloseable {
   private static final int ANSWER_BYTES_MAX = 16 << 20;
@@ -44,7 +45,8 @@ public final class SignedClient implements AutoCloseable {
 
   private static final byte[] NOTHING = {};
 
-  private final S3Access access;
+  private final Supplier<Keys> credentials;
+  private final String region;
   private final URI endpoint;
   private final HttpHost host;
   private final String hostHeader;
@@ -52,14 +54,29 @@ public final class SignedClient implements AutoCloseable {
   private final Map<String, Signer> signers = new ConcurrentHashMap<>();
 
   /** A signer keeps its derived key; credentials may be renewed. */
-  private record Signer(AwsCredentials keys, RequestSigner signer) {}
+  private record Signer(Keys keys, RequestSigner signer) {}
 
-  private SignedClient(S3Access access, URI endpoint) {
-    this.access = access;
+  /** An access key. Its text has no secret. */
+  public record Keys(String id, String secret, Optional<String> sessionToken) {
+    @Override
+    public String toString() {
+      return id;
+    }
+  }
+
+  /**
+   * Needs no class of the AWS SDK, which a serving node does not have.
+   *
+   * @param trust empty for Java's certificate authorities
+   */
+  public SignedClient(
+      URI endpoint, String region, Supplier<Keys> credentials, Optional<TrustManager[]> trust) {
+    this.credentials = credentials;
+    this.region = region;
     this.endpoint = endpoint;
     this.host = HttpHost.create(endpoint);
     this.hostHeader = host.toHostString();
-    this.http = Connections.of(access);
+    this.http = Connections.of(endpoint, trust);
   }
 
   /** For the server that this process is given, as the AWS CLI would be. */
@@ -85,7 +102,8 @@ public final class SignedClient implements AutoCloseable {
       throw new StartException(
           "the URL of " + endpoint.getHost() + " must have only a scheme, a host and a port");
     }
-    return new SignedClient(access, endpoint);
+    return new SignedClient(
+        endpoint, access.region(), access::keys, access.authorities().map(CaBundle::trustManagers));
   }
 
   public URI endpoint() {
@@ -181,18 +199,13 @@ public final class SignedClient implements AutoCloseable {
   }
 
   private RequestSigner signer(String service) {
-    var keys = access.credentials().resolveCredentials();
+    var keys = credentials.get();
     var known = signers.get(service);
     if (known == null || !known.keys.equals(keys)) {
-      var token =
-          keys instanceof AwsSessionCredentials session
-              ? Optional.of(session.sessionToken())
-              : Optional.<String>empty();
       known =
           new Signer(
               keys,
-              new RequestSigner(
-                  keys.accessKeyId(), keys.secretAccessKey(), token, access.region(), service));
+              new RequestSigner(keys.id(), keys.secret(), keys.sessionToken(), region, service));
       signers.put(service, known);
     }
     return known.signer;

@@ -1,6 +1,6 @@
 package coffer.node.cli.importer.bucket;
 
-import coffer.node.cli.importer.side.Listing;
+import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.Side;
 import coffer.node.cli.importer.side.SideFailure;
 import coffer.store.object.TagSet;
@@ -73,7 +73,7 @@ public final class TargetBucket {
   public Optional<String> conflict(Optional<String> origin) {
     var marked = Optional.ofNullable(tags().get(SOURCE_TAG));
     boolean own = marked.isPresent() && (origin.isEmpty() || origin.equals(marked));
-    if (!exists() || own || Listing.ofTarget(target, name).peek().isEmpty()) {
+    if (!exists() || own || Listings.ofTarget(target, name).peek().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

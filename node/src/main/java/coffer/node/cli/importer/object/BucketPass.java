@@ -1,9 +1,10 @@
 package coffer.node.cli.importer.object;
 
 import coffer.node.cli.importer.report.Tally;
-import coffer.node.cli.importer.side.Listing;
-import coffer.node.cli.importer.side.Listing.History;
-import coffer.node.cli.importer.side.Version;
+import coffer.node.cli.importer.side.Listings;
+import coffer.node.config.remote.listing.Listing;
+import coffer.node.config.remote.listing.Listing.History;
+import coffer.node.config.remote.listing.Version;
 
 /** One pass over a bucket: the listings of both sides, merged key by key, feed the workers. */
 public final class BucketPass {
@@ -26,7 +27,8 @@ public final class BucketPass {
   public static Tally run(Job job, SourceBucket source, boolean exists) {
     var pass = new BucketPass(job, source, exists);
     pass.merge(
-        source.listing(), exists ? Listing.ofTarget(job.target(), source.name()) : Listing.empty());
+        source.listing(),
+        exists ? Listings.ofTarget(job.target(), source.name()) : Listing.empty());
     job.workers().await();
     return pass.work.tally();
   }
@@ -39,7 +41,7 @@ public final class BucketPass {
         // A store that does not sort as S3 does: the target's listing has passed this key.
         plan(
             next.get(),
-            exists ? Listing.inTarget(job.target(), source.name(), key) : History.none(key));
+            exists ? Listings.inTarget(job.target(), source.name(), key) : History.none(key));
         continue;
       }
       last = key;

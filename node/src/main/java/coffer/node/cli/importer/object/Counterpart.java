@@ -1,8 +1,8 @@
 package coffer.node.cli.importer.object;
 
 import coffer.node.cli.importer.side.SideFailure;
-import coffer.node.cli.importer.side.State;
-import coffer.node.cli.importer.side.Version;
+import coffer.node.config.remote.listing.State;
+import coffer.node.config.remote.listing.Version;
 import coffer.store.lock.ObjectLock;
 import coffer.store.lock.Retention;
 import coffer.store.text.XmlWriter;

@@ -1,6 +1,6 @@
 package coffer.node.cli.importer.object;
 
-import coffer.node.cli.importer.side.Version;
+import coffer.node.config.remote.listing.Version;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package coffer.node.cli.importer.object;
 
 import coffer.node.cli.importer.side.SideFailure;
-import coffer.node.cli.importer.side.Version;
 import coffer.node.config.remote.Answer;
 import coffer.node.config.remote.RemoteFailure;
+import coffer.node.config.remote.listing.Version;
 import coffer.store.text.XmlWriter;
 import java.util.Map;
 import java.util.Optional;

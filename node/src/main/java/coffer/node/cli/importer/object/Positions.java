@@ -1,7 +1,7 @@
 package coffer.node.cli.importer.object;
 
 import coffer.node.cli.importer.side.Digests;
-import coffer.node.cli.importer.side.Version;
+import coffer.node.config.remote.listing.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 

@@ -1,12 +1,13 @@
 package coffer.node.cli.importer.object;
 
-import coffer.node.cli.importer.side.Listing;
+import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.Side;
 import coffer.node.cli.importer.side.SideFailure;
-import coffer.node.cli.importer.side.State;
-import coffer.node.cli.importer.side.Version;
 import coffer.node.config.StartException;
 import coffer.node.config.remote.Download;
+import coffer.node.config.remote.listing.Listing;
+import coffer.node.config.remote.listing.State;
+import coffer.node.config.remote.listing.Version;
 import coffer.store.object.TagSet;
 import java.io.IOException;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ public record SourceBucket(Side side, String name, boolean versioned, boolean lo
   }
 
   public Listing listing() {
-    return Listing.ofSource(side, name, versioned);
+    return Listings.ofSource(side, name, versioned);
   }
 
   String path(String key) {
@@ -122,7 +123,7 @@ public record SourceBucket(Side side, String name, boolean versioned, boolean lo
     if (imported.sourceId().isEmpty()) {
       // A delete marker, whose old id is not stored.
       return !versioned
-          || Listing.inSource(side, name, imported.key()).versions().stream()
+          || Listings.inSource(side, name, imported.key()).versions().stream()
               .noneMatch(version -> imported.id().endsWith(Positions.tail(version)));
     }
     try {

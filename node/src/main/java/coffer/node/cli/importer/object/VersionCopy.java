@@ -1,7 +1,7 @@
 package coffer.node.cli.importer.object;
 
 import coffer.node.cli.importer.side.SideFailure;
-import coffer.node.cli.importer.side.Version;
+import coffer.node.config.remote.listing.Version;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;

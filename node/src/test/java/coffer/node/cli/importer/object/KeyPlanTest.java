@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.cli.importer.object.KeyPlan.Missing;
 import coffer.node.cli.importer.object.KeyPlan.Present;
 import coffer.node.cli.importer.object.KeyPlan.Taken;
-import coffer.node.cli.importer.side.Version;
+import coffer.node.config.remote.listing.Version;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package coffer.node.cli.importer.side;
+package coffer.node.config.remote.listing;
 
 import coffer.store.Failure;
 import coffer.store.StoreException;

@@ -1,4 +1,4 @@
-package coffer.node.cli.importer.side;
+package coffer.node.config.remote.listing;
 
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,11 +1,10 @@
-package coffer.node.cli.importer.side;
+package coffer.node.config.remote.listing;
 
 import coffer.node.config.StartException;
 import coffer.store.text.XmlElement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,34 +35,12 @@ public final class Listing {
   /**
    * @param pages the page for the parameters that continue a listing
    */
-  Listing(Function<Map<String, String>, XmlElement> pages) {
+  public Listing(Function<Map<String, String>, XmlElement> pages) {
     this.pages = pages;
   }
 
-  /** With {@code metadata}, MinIO adds tags and locks; other stores ignore it. */
-  public static Listing ofSource(Side source, String bucket, boolean versioned) {
-    return versioned
-        ? of(source, bucket, "ListVersionsResult", Map.of("versions", "", "metadata", "true"))
-        : of(source, bucket, "ListBucketResult", Map.of("list-type", "2", "metadata", "true"));
-  }
-
-  /** The versions of one key in a source with versioning. */
-  public static History inSource(Side source, String bucket, String key) {
-    return of(source, bucket, "ListVersionsResult", Map.of("versions", "", "prefix", key))
-        .first(key);
-  }
-
-  public static Listing ofTarget(Side target, String bucket) {
-    return of(target, bucket, "ListImportedVersionsResult", Map.of("import", ""));
-  }
-
-  /** The versions of one key in the target. */
-  public static History inTarget(Side target, String bucket, String key) {
-    return of(target, bucket, "ListImportedVersionsResult", Map.of("import", "", "prefix", key))
-        .first(key);
-  }
-
-  private History first(String key) {
+  /** The versions of the next key, if it is this one. */
+  public History first(String key) {
     return next().filter(first -> first.key().equals(key)).orElse(History.none(key));
   }
 
@@ -72,16 +49,6 @@ public final class Listing {
     var listing = new Listing(next -> new XmlElement("", "", List.of()));
     listing.ended = true;
     return listing;
-  }
-
-  private static Listing of(Side side, String bucket, String root, Map<String, String> kind) {
-    return new Listing(
-        next -> {
-          var query = new HashMap<>(kind);
-          query.put("encoding-type", "url");
-          query.putAll(next);
-          return side.get("/" + bucket, query).xml(root);
-        });
   }
 
   /** The key that {@link #next} will return. */

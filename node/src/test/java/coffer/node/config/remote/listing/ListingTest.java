@@ -1,4 +1,4 @@
-package coffer.node.cli.importer.side;
+package coffer.node.config.remote.listing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

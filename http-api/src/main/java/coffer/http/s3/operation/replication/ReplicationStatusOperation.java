@@ -1,0 +1,93 @@
+package coffer.http.s3.operation.replication;
+
+import coffer.http.auth.S3Call;
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import coffer.http.s3.access.Access;
+import coffer.http.s3.operation.S3Operation;
+import coffer.http.wire.S3Response;
+import coffer.store.bucket.Bucket;
+import coffer.store.replication.ReplicationConfiguration;
+import coffer.store.replication.ReplicationRule;
+import coffer.store.replication.Replications;
+import coffer.store.replication.RuleLag;
+import coffer.store.text.XmlWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * GetBucketReplicationStatus and ResyncBucketReplication, operations of Coffer. Both answer with
+ * the lag of each rule, or of the one in the parameter {@code rule}.
+ *
+ * @param action the required IAM action, without its service prefix
+ * @param resyncs whether it first starts a resync
+ */
+public record ReplicationStatusOperation(
+    Access access, Replications replications, String action, boolean resyncs)
+    implements S3Operation {
+  @Override
+  public CompletionStage<S3Response> handle(S3Call call) {
+    return access
+        .authorizeControl(call, action)
+        .thenCompose(bucket -> answer(bucket, call.request().query().first("rule")));
+  }
+
+  private CompletionStage<S3Response> answer(Bucket bucket, Optional<String> named) {
+    CompletionStage<XmlWriter> xml =
+        CompletableFuture.completedStage(XmlWriter.document("ReplicationStatus"));
+    for (var rule : rules(bucket, named)) {
+      if (resyncs) {
+        xml = xml.thenCompose(open -> replications.resync(bucket, rule).thenApply(done -> open));
+      }
+      xml =
+          xml.thenCompose(open -> replications.lag(bucket, rule).thenApply(of -> write(open, of)));
+    }
+    return xml.thenApply(whole -> S3Response.xml(200, whole.bytes()));
+  }
+
+  private List<ReplicationRule> rules(Bucket bucket, Optional<String> named) {
+    var rules =
+        ReplicationConfiguration.of(bucket)
+            .orElseThrow(() -> new S3Exception(S3Error.ReplicationConfigurationNotFoundError))
+            .rules()
+            .stream()
+            .filter(rule -> named.map(rule.id()::equals).orElse(true))
+            .filter(rule -> rule.enabled() || !resyncs)
+            .toList();
+    if (rules.isEmpty()) {
+      throw new S3Exception(
+          S3Error.InvalidRequest,
+          "The bucket has no %sreplication rule%s."
+              .formatted(resyncs ? "enabled " : "", named.isPresent() ? " with this ID" : ""));
+    }
+    return rules;
+  }
+
+  private static XmlWriter write(XmlWriter xml, RuleLag lag) {
+    var progress = lag.progress();
+    xml.open("Rule")
+        .text("ID", lag.rule().id())
+        .text("Status", lag.rule().enabled() ? "Enabled" : "Disabled")
+        .text("Destination", lag.rule().destination().name())
+        .text("Waiting", Long.toString(lag.backlog().entries()))
+        .text("LagBytes", Long.toString(lag.backlog().objectBytes()))
+        .text("LagSeconds", Long.toString(lag.seconds()))
+        .text("Dropped", Long.toString(lag.backlog().dropped() - lag.backlog().settled()))
+        .text("Failed", Long.toString(progress.failed()))
+        .text("LastRefusal", Optional.of(progress.lastRefusal()).filter(text -> !text.isEmpty()))
+        .text("LastOutage", lag.outage());
+    var resync = progress.resync();
+    if (resync != null) {
+      xml.open("Resync")
+          .text("Started", Instant.ofEpochMilli(resync.id()).toString())
+          .text("Finished", Boolean.toString(resync.finished()))
+          .text("Compared", Long.toString(resync.compared()))
+          .text("Differed", Long.toString(resync.sent()))
+          .close();
+    }
+    return xml.close();
+  }
+}

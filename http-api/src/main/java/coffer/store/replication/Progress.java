@@ -1,0 +1,60 @@
+package coffer.store.replication;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the sender of one rule has to remember besides its outbox.
+ *
+ * @param failed the versions that were refused since the last resync began
+ * @param lastRefusal the key and the reason of the latest of them
+ * @param resync the latest comparison of both sides that someone has asked for
+ * @param catchUp the search for pending versions whose events were dropped, while it runs
+ */
+public record Progress(
+    String outbox,
+    String bucketId,
+    long failed,
+    String lastRefusal,
+    @Nullable Scan resync,
+    @Nullable Scan catchUp) {
+  /**
+   * A pass over the keys of a rule.
+   *
+   * @param id of a resync, the milliseconds since 1970 of its request; of a catch-up, the drops
+   *     that it makes up for
+   * @param after the last key that is done
+   * @param sent the versions that the destination lacked, or had with other tags or locks
+   */
+  public record Scan(long id, String after, long compared, long sent, boolean finished) {
+    public static Scan begin(long id) {
+      return new Scan(id, "", 0, 0, false);
+    }
+  }
+
+  public boolean isResyncing() {
+    return resync != null && !resync.finished();
+  }
+
+  /** A resync tries all refused versions again, so their count starts anew. */
+  public Progress withNewResync(Instant now) {
+    long id = Math.max(now.toEpochMilli(), resync == null ? 0 : resync.id() + 1);
+    return new Progress(outbox, bucketId, 0, "", Scan.begin(id), catchUp);
+  }
+
+  /** Unchanged if another resync has been asked for since. */
+  public Progress withResync(Scan advanced) {
+    return resync != null && resync.id() == advanced.id()
+        ? new Progress(outbox, bucketId, failed, lastRefusal, advanced, catchUp)
+        : this;
+  }
+
+  public Progress withCatchUp(Scan advanced) {
+    return new Progress(
+        outbox, bucketId, failed, lastRefusal, resync, advanced.finished() ? null : advanced);
+  }
+
+  public Progress withRefusals(long more, String last) {
+    return new Progress(outbox, bucketId, failed + more, last, resync, catchUp);
+  }
+}

@@ -1,0 +1,70 @@
+package coffer.store.replication;
+
+import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.RowCodec;
+import coffer.store.Failure;
+import coffer.store.StoreException;
+import coffer.store.bucket.Bucket;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+
+/** The {@link Progress} of all rules, in the key ring. Reads are local and never block. */
+public final class ProgressRows {
+  private static final String ROWS = "replication/";
+  private static final int ATTEMPTS = 50;
+  private static final RowCodec<Progress> CODEC = new RowCodec<>(Progress.class);
+
+  private final KeyRing ring;
+
+  public ProgressRows(KeyRing ring) {
+    this.ring = ring;
+  }
+
+  public List<Progress> all() {
+    return ring.scan(ROWS).stream().map(row -> CODEC.decode(row.value())).toList();
+  }
+
+  public Progress of(Bucket bucket, String outbox) {
+    return decoded(ring.read(ROWS + outbox), bucket, outbox);
+  }
+
+  /** The row of an earlier bucket with the same name counts as none. */
+  private static Progress decoded(Optional<KeyRing.Row> row, Bucket bucket, String outbox) {
+    return row.map(found -> CODEC.decode(found.value()))
+        .filter(stored -> stored.bucketId().equals(bucket.id()))
+        .orElseGet(() -> new Progress(outbox, bucket.id(), 0, "", null, null));
+  }
+
+  /** Changes a row, whatever else changes it meanwhile. */
+  public CompletionStage<Void> update(
+      Bucket bucket, String outbox, UnaryOperator<Progress> change) {
+    return update(bucket, outbox, change, ATTEMPTS);
+  }
+
+  private CompletionStage<Void> update(
+      Bucket bucket, String outbox, UnaryOperator<Progress> change, int attempts) {
+    if (attempts == 0) {
+      return CompletableFuture.failedStage(new StoreException(Failure.BUSY));
+    }
+    var row = ring.read(ROWS + outbox);
+    var changed = CODEC.encode(change.apply(decoded(row, bucket, outbox)));
+    long version = row.map(KeyRing.Row::version).orElse(0L);
+    return ring.write(List.of(new KeyRing.Write(ROWS + outbox, version, changed)))
+        .thenCompose(
+            stored ->
+                stored
+                    ? CompletableFuture.completedStage(null)
+                    : update(bucket, outbox, change, attempts - 1));
+  }
+
+  /** Deletes the row of a rule that is gone; false if it has changed since it was read. */
+  public CompletionStage<Boolean> delete(Progress read) {
+    return ring.read(ROWS + read.outbox())
+        .filter(row -> CODEC.decode(row.value()).equals(read))
+        .map(row -> ring.write(List.of(new KeyRing.Write(row.id(), row.version(), null))))
+        .orElseGet(() -> CompletableFuture.completedStage(false));
+  }
+}

@@ -1,0 +1,231 @@
+package coffer.node.backup.replication;
+
+import coffer.kms.stage.Reason;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.Buckets;
+import coffer.store.event.Backlog;
+import coffer.store.event.Entry;
+import coffer.store.event.EventDocuments;
+import coffer.store.event.Outboxes;
+import coffer.store.event.Site;
+import coffer.store.event.Targets;
+import coffer.store.object.Objects;
+import coffer.store.replication.Outcome;
+import coffer.store.replication.Progress;
+import coffer.store.replication.ProgressRows;
+import coffer.store.replication.ReplicationConfiguration;
+import coffer.store.replication.ReplicationRule;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.apache.pekko.stream.Materializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a {@link Lane} running for each outbox of a site that has work, while this node leads. A
+ * lane knows one state of its site and its bucket, and is replaced when either changes.
+ */
+public final class Replicator implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
+  private static final Duration INTERVAL = Duration.ofMillis(500);
+  private static final Duration STOP = Duration.ofSeconds(2);
+  private static final int REVIEWS_PER_CLEANUP = 120;
+
+  /** The entries in memory: for one lane, and for all together unless there are very many. */
+  private static final int WINDOW_MAX = 256;
+
+  private static final int WINDOWS_MAX = 8192;
+
+  /**
+   * What replication uses of its node.
+   *
+   * @param secrets opens the secret access key of a site
+   * @param outages takes an outbox and the reason why it is held up; must not block
+   */
+  public record Parts(
+      Outboxes outboxes,
+      Targets<Site> sites,
+      Function<Site, String> secrets,
+      Buckets buckets,
+      Objects objects,
+      BiFunction<Bucket, Outcome, CompletionStage<?>> outcomes,
+      ProgressRows progress,
+      BiConsumer<String, String> outages,
+      Materializer streams) {}
+
+  private record OpenLink(long version, Link link) {}
+
+  private final Parts parts;
+  private final Map<String, Lane> lanes = new ConcurrentHashMap<>();
+  private final Map<String, OpenLink> links = new ConcurrentHashMap<>();
+  private final Outboxes.Registration registration;
+  private final Thread thread;
+
+  public Replicator(Parts parts) {
+    this.parts = parts;
+    registration =
+        parts
+            .outboxes()
+            .onAdded(outbox -> Optional.ofNullable(lanes.get(outbox)).ifPresent(Lane::wake));
+    thread = Thread.ofPlatform().name("coffer-replication").daemon().start(this::run);
+  }
+
+  private void run() {
+    for (long round = 1; !Thread.currentThread().isInterrupted(); round++) {
+      try {
+        Waits.pause(INTERVAL);
+        review();
+        if (round % REVIEWS_PER_CLEANUP == 0 && parts.outboxes().leads()) {
+          forgetDeletedRules();
+        }
+      } catch (RuntimeException failure) {
+        LOG.debug("replication was not reviewed: {}", Reason.of(failure));
+      }
+    }
+  }
+
+  private void review() {
+    boolean leads = parts.outboxes().leads();
+    lanes.values().removeIf(Lane::hasEnded);
+    for (var target : List.copyOf(links.keySet())) {
+      reviewLink(target, leads);
+    }
+    if (!leads) {
+      return;
+    }
+    var due = new HashSet<>(lanes.keySet());
+    Waits.of(parts.outboxes().backlogs()).stream()
+        .filter(backlog -> backlog.entries() > 0 || backlog.dropped() > backlog.settled())
+        .map(Backlog::outbox)
+        .filter(outbox -> outbox.startsWith(Site.KIND))
+        .forEach(due::add);
+    parts.progress().all().stream()
+        .filter(Progress::isResyncing)
+        .forEach(of -> due.add(of.outbox()));
+    for (var outbox : due) {
+      try {
+        reviewLane(outbox, Math.clamp(WINDOWS_MAX / due.size(), 2, WINDOW_MAX));
+      } catch (RuntimeException failure) {
+        parts.outages().accept(outbox, Reason.of(failure));
+      }
+    }
+  }
+
+  private void reviewLink(String target, boolean leads) {
+    var open = links.get(target);
+    var current = parts.sites().find(target).map(Targets.Versioned::version);
+    if (open == null
+        || leads && current.equals(Optional.of(open.version())) && !open.link().isStalled()) {
+      return;
+    }
+    boolean stalled = open.link().isStalled();
+    lanes.forEach(
+        (outbox, lane) -> {
+          if (Outboxes.targetOf(outbox).equals(target)) {
+            lane.stop();
+            if (stalled) {
+              lane.interrupted("it has taken no data for " + Link.STALL.toSeconds() + " seconds");
+            }
+          }
+        });
+    open.link().close();
+    links.remove(target);
+  }
+
+  private void reviewLane(String outbox, int window) {
+    var bucket = bucketOf(outbox);
+    var running = lanes.get(outbox);
+    if (running != null) {
+      running.resize(window);
+      if (bucket.filter(now -> hasSameRules(now, running.bucket())).isEmpty()) {
+        running.stop();
+      }
+      return;
+    }
+    var site = parts.sites().find(Outboxes.targetOf(outbox));
+    if (site.isEmpty()) {
+      return;
+    }
+    var configuration = bucket.flatMap(ReplicationConfiguration::of);
+    if (configuration.isEmpty()) {
+      discard(outbox);
+      return;
+    }
+    var rule = ruleOf(outbox, bucket.orElseThrow());
+    if (!site.get().target().admits(bucket.get().account())) {
+      parts.outages().accept(outbox, "the bucket's account may no longer use this site");
+    } else if (rule.filter(own -> !own.enabled()).isEmpty()) {
+      var lane = new Lane(parts, link(site.get()), outbox, bucket.get(), configuration.get(), rule);
+      lane.resize(window);
+      lanes.put(outbox, lane);
+      lane.start();
+    }
+  }
+
+  private static boolean hasSameRules(Bucket one, Bucket other) {
+    return one.id().equals(other.id())
+        && one.document(EventDocuments.REPLICATION)
+            .equals(other.document(EventDocuments.REPLICATION));
+  }
+
+  /** The entries are read before the bucket, so none is of a configuration that is just put. */
+  private void discard(String outbox) {
+    var backlog = Waits.of(parts.outboxes().backlog(outbox));
+    var entries = Waits.of(parts.outboxes().read(outbox, 0, Outboxes.BATCH_MAX));
+    if (bucketOf(outbox).flatMap(ReplicationConfiguration::of).isEmpty()) {
+      Waits.of(parts.outboxes().remove(outbox, entries.stream().map(Entry::sequence).toList()));
+      Waits.of(parts.outboxes().settle(outbox, backlog.dropped()));
+      forgetDeletedRules();
+    }
+  }
+
+  private Link link(Targets.Versioned<Site> site) {
+    var target = site.target();
+    return links
+        .computeIfAbsent(
+            target.id(),
+            id -> new OpenLink(site.version(), new Link(target, parts.secrets().apply(target))))
+        .link();
+  }
+
+  private void forgetDeletedRules() {
+    for (var progress : parts.progress().all()) {
+      if (bucketOf(progress.outbox())
+          .filter(bucket -> bucket.id().equals(progress.bucketId()))
+          .flatMap(bucket -> ruleOf(progress.outbox(), bucket))
+          .isEmpty()) {
+        Waits.of(parts.progress().delete(progress));
+      }
+    }
+  }
+
+  private Optional<Bucket> bucketOf(String outbox) {
+    int from = outbox.indexOf('#') + 1;
+    return Waits.of(parts.buckets().find(outbox.substring(from, outbox.indexOf('/', from))));
+  }
+
+  private static Optional<ReplicationRule> ruleOf(String outbox, Bucket bucket) {
+    return ReplicationConfiguration.of(bucket).stream()
+        .flatMap(configuration -> configuration.rules().stream())
+        .filter(rule -> rule.outbox(bucket.name()).equals(outbox))
+        .findFirst();
+  }
+
+  @Override
+  public void close() {
+    registration.close();
+    thread.interrupt();
+    Waits.on(() -> thread.join(STOP));
+    lanes.values().forEach(Lane::stop);
+    links.values().forEach(open -> open.link().close());
+    lanes.values().forEach(lane -> lane.awaitEnd(STOP));
+  }
+}

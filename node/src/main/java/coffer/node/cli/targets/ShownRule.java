@@ -1,0 +1,86 @@
+package coffer.node.cli.targets;
+
+import coffer.store.text.XmlElement;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a replication rule, as {@code coffer replication} prints it.
+ *
+ * @param dropped changes that exceeded the site's limit, and that a scan has yet to find
+ */
+record ShownRule(
+    String id,
+    boolean enabled,
+    String destination,
+    long waiting,
+    long lagBytes,
+    long lagSeconds,
+    long dropped,
+    long failed,
+    @Nullable String lastRefusal,
+    @Nullable String lastOutage,
+    @Nullable Resync resync) {
+  record Resync(String started, boolean finished, long compared, long differed) {
+    static Resync of(XmlElement resync) {
+      return new Resync(
+          resync.childText("Started").orElse(""),
+          resync.childText("Finished").filter("true"::equals).isPresent(),
+          number(resync, "Compared"),
+          number(resync, "Differed"));
+    }
+  }
+
+  static ShownRule of(XmlElement rule) {
+    return new ShownRule(
+        rule.childText("ID").orElse(""),
+        rule.childText("Status").filter("Enabled"::equals).isPresent(),
+        rule.childText("Destination").orElse(""),
+        number(rule, "Waiting"),
+        number(rule, "LagBytes"),
+        number(rule, "LagSeconds"),
+        number(rule, "Dropped"),
+        number(rule, "Failed"),
+        rule.childText("LastRefusal").orElse(null),
+        rule.childText("LastOutage").orElse(null),
+        rule.child("Resync").map(Resync::of).orElse(null));
+  }
+
+  private static long number(XmlElement parent, String name) {
+    return Long.parseLong(parent.childText(name).orElseThrow());
+  }
+
+  /** Whether an enabled rule still has something to send or to compare. */
+  boolean busy() {
+    return enabled && (waiting > 0 || dropped > 0 || resync != null && !resync.finished());
+  }
+
+  String text() {
+    var lines = new ArrayList<String>();
+    lines.add("rule %s to %s%s".formatted(id, destination, enabled ? "" : " (disabled)"));
+    lines.add(
+        "  waiting  %d changes, %d bytes, %d s behind".formatted(waiting, lagBytes, lagSeconds));
+    if (lastOutage != null) {
+      lines.add("  outage   " + lastOutage);
+    }
+    if (dropped > 0) {
+      lines.add("  dropped  %d changes, which a scan will find".formatted(dropped));
+    }
+    if (failed > 0) {
+      lines.add("  failed   %d versions, last %s".formatted(failed, lastRefusal));
+    }
+    if (resync != null) {
+      lines.add(
+          "  resync   %s: %d versions compared, %d differed (started %s)"
+              .formatted(
+                  resync.finished() ? "finished" : "running",
+                  resync.compared(),
+                  resync.differed(),
+                  resync.started()));
+    }
+    return lines.stream()
+        .map(line -> line.replaceAll("[\\p{Cc}\\p{Cf}]", "?") + "\n")
+        .collect(Collectors.joining());
+  }
+}

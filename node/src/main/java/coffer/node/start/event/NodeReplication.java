@@ -1,0 +1,123 @@
+package coffer.node.start.event;
+
+import coffer.kms.rootkey.RootKey;
+import coffer.metrics.Metrics;
+import coffer.node.backup.replication.Replicator;
+import coffer.node.index.IndexNode;
+import coffer.node.object.lifecycle.Housekeeping;
+import coffer.store.bucket.Buckets;
+import coffer.store.event.Backlog;
+import coffer.store.event.Outboxes;
+import coffer.store.event.Site;
+import coffer.store.event.TargetFailures;
+import coffer.store.event.TargetSecrets;
+import coffer.store.event.Targets;
+import coffer.store.object.Objects;
+import coffer.store.replication.Progress;
+import coffer.store.replication.ProgressRows;
+import coffer.store.replication.Replications;
+import coffer.store.replication.RuleLag;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.pekko.stream.Materializer;
+
+/** The start of a node's replication, and its metrics. */
+public final class NodeReplication {
+  private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
+  private static final int SERIES_MAX = 1000;
+
+  private final IndexNode index;
+  private final Replications replications;
+
+  /** Those that are furthest behind, as of a second ago. */
+  private volatile List<Backlog> backlogs = List.of();
+
+  public NodeReplication(
+      IndexNode index, Outboxes outboxes, TargetFailures failures, InstantSource clock) {
+    this.index = index;
+    replications = new Replications(outboxes, new ProgressRows(index.keyRing()), failures, clock);
+  }
+
+  public Replications replications() {
+    return replications;
+  }
+
+  /**
+   * @param stopWith registers started services, to be stopped in reverse order
+   */
+  public void start(
+      Buckets buckets,
+      Objects objects,
+      RootKey rootKey,
+      Materializer streams,
+      Metrics metrics,
+      BiConsumer<String, AutoCloseable> stopWith) {
+    var parts =
+        new Replicator.Parts(
+            replications.outboxes(),
+            new Targets<>(index.keyRing(), Site.class),
+            new TargetSecrets(rootKey)::open,
+            buckets,
+            objects,
+            index.index()::noteReplication,
+            replications.progress(),
+            replications.failures()::failed,
+            streams);
+    stopWith.accept("replication", new Replicator(parts));
+    var tasks = new Housekeeping();
+    tasks.every(METRICS_INTERVAL, "lag of replication", this::measure);
+    stopWith.accept("lag of replication", tasks);
+    register(metrics);
+  }
+
+  private void measure() {
+    backlogs =
+        replications.outboxes().backlogs().toCompletableFuture().join().stream()
+            .filter(backlog -> backlog.outbox().startsWith(Site.KIND))
+            .sorted(Comparator.comparing(backlog -> backlog.oldest().orElse(Instant.MAX)))
+            .limit(SERIES_MAX)
+            .toList();
+  }
+
+  private void register(Metrics metrics) {
+    metrics.gauge(
+        "coffer_replication_lag_seconds",
+        "The age of the oldest change that waits for a rule.",
+        "site",
+        "rule",
+        () -> byRule(backlog -> RuleLag.seconds(backlog, replications.clock().instant())));
+    metrics.gauge(
+        "coffer_replication_lag_bytes",
+        "The size of the versions that wait for a rule.",
+        "site",
+        "rule",
+        () -> byRule(Backlog::objectBytes));
+    metrics.gauge(
+        "coffer_replication_failed",
+        "Versions that could not be sent since a rule's last resync began.",
+        "site",
+        "rule",
+        () ->
+            replications.progress().all().stream()
+                .sorted(Comparator.comparingLong(Progress::failed).reversed())
+                .limit(SERIES_MAX)
+                .collect(Collectors.toMap(of -> labels(of.outbox()), Progress::failed)));
+  }
+
+  private Map<List<String>, Long> byRule(Function<Backlog, Long> value) {
+    return backlogs.stream().collect(Collectors.toMap(of -> labels(of.outbox()), value));
+  }
+
+  /** The site's name, and {@code BUCKET/RULE}. */
+  private static List<String> labels(String outbox) {
+    var target = Outboxes.targetOf(outbox);
+    return List.of(target.substring(Site.KIND.length()), outbox.substring(target.length() + 1));
+  }
+}
