@@ -22,6 +22,7 @@ import coffer.store.bucket.Versioning;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.encryption.ObjectEncryption;
+import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
 import coffer.store.lock.ObjectLock;
 import coffer.store.lock.Retention;
@@ -107,6 +108,13 @@ final class IndexCodecTest {
                 "a=b",
                 ObjectLock.NONE.withLegalHold(true),
                 true)),
+        new IndexCall.Attributed(
+            Origin.STORE, new IndexCall.Tag(bucket, "k", Optional.empty(), "")),
+        new IndexCall.AddEvent("webhook/a", new byte[] {1}),
+        new IndexCall.RemoveEvents("webhook/a", List.of(1L, 2L)),
+        new IndexCall.PurgeOutbox("webhook/a", 2),
+        new IndexCall.TrimOutbox("webhook/a"),
+        new IndexCall.SettleDrops("webhook/a", 3),
         new IndexCall.Reencrypt(
             bucket,
             "k",
