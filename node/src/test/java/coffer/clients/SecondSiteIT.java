@@ -1,0 +1,18 @@
+package coffer.clients;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The manual's page on replication, followed as it stands. */
+@Tag("slow")
+final class SecondSiteIT {
+  @Test
+  void firstSiteIsLostAndRefilled() throws Exception {
+    try (var second = StartedServer.start()) {
+      var output = new PythonScript("test_second_site.py").run(second, second.endpoint(), 5);
+      assertTrue(output.contains("Ran 1 test"), output);
+    }
+  }
+}
