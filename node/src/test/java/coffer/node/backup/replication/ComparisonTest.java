@@ -1,7 +1,12 @@
 package coffer.node.backup.replication;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import coffer.node.config.remote.listing.State;
 import coffer.node.config.remote.listing.Version;
+import coffer.store.encryption.ObjectEncryption;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects.ListedVersion;
@@ -14,18 +19,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Test;
-import coffer.store.encryption.ObjectEncryption;
 
 /** What a scan sends of one key. */
 final class ComparisonTest {
   private static final Instant TIME = Instant.parse("2026-01-01T00:00:00.123Z");
   private static final Destination TO = new Destination("other", "copy");
   private static final ReplicationRule RULE =
-      new ReplicationRule("all", true, 1, "", Map.of(), true, TO, Optional.empty(), Optional.empty());
+      new ReplicationRule(
+          "all", true, 1, "", Map.of(), true, TO, Optional.empty(), Optional.empty());
 
   private final Comparison comparison =
       new Comparison(new ReplicationConfiguration(List.of(RULE)), RULE);
@@ -33,7 +35,16 @@ final class ComparisonTest {
   private static ListedVersion here(String id, String state) {
     var headers = Map.of(ReplicationState.HEADER, state);
     var info =
-        new ObjectInfo("k", 1, "etag-" + id, TIME, headers, ObjectEncryption.SSE_S3, Optional.empty(), Optional.of(id), List.of());
+        new ObjectInfo(
+            "k",
+            1,
+            "etag-" + id,
+            TIME,
+            headers,
+            ObjectEncryption.SSE_S3,
+            Optional.empty(),
+            Optional.of(id),
+            List.of());
     return new ListedVersion("k", id, false, TIME, Optional.of(info));
   }
 
@@ -43,7 +54,8 @@ final class ComparisonTest {
 
   private static Version there(String id, String tags) {
     var state = Optional.of(new State(TagSet.ofHeader(tags), ObjectLock.NONE));
-    return new Version("k", id, false, false, TIME, "etag-" + id, 1, state, Optional.empty(), Optional.empty());
+    return new Version(
+        "k", id, false, false, TIME, "etag-" + id, 1, state, Optional.empty(), Optional.empty());
   }
 
   private static List<String> shown(List<Task> tasks) {
@@ -53,10 +65,17 @@ final class ComparisonTest {
   @Test
   void cofferGetsEveryVersionThatIsMissingOrDiffers() {
     var done = "other/copy=COMPLETED";
-    var here = List.of(here("1", done), here("2", done), here("3", done), here("4", "other/copy=FAILED"), marker(""));
+    var here =
+        List.of(
+            here("1", done),
+            here("2", done),
+            here("3", done),
+            here("4", "other/copy=FAILED"),
+            marker(""));
     var there = List.of(there("1", ""), there("3", "a=b"), there("4", ""), there("own", ""));
     assertEquals(
-        List.of("MISSING 2", "STALE 3", "STALE 4", "MISSING m"), shown(comparison.withCoffer(here, there)));
+        List.of("MISSING 2", "STALE 3", "STALE 4", "MISSING m"),
+        shown(comparison.withCoffer(here, there)));
   }
 
   @Test
@@ -73,7 +92,11 @@ final class ComparisonTest {
   @Test
   void afterDropsOnlyPendingVersionsAreSent() {
     var here =
-        List.of(here("1", ""), here("2", "other/copy=PENDING"), here("3", "third/copy=PENDING"), here("4", "REPLICA"));
+        List.of(
+            here("1", ""),
+            here("2", "other/copy=PENDING"),
+            here("3", "third/copy=PENDING"),
+            here("4", "REPLICA"));
     assertEquals(List.of("CREATED 2"), shown(comparison.pending(here)));
   }
 

@@ -1,8 +1,9 @@
 package coffer.node.backup.replication;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import coffer.node.config.remote.RemoteFailure;
 import java.nio.charset.StandardCharsets;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +23,7 @@ final class RefusalTest {
   })
   void onlyAnErrorAboutTheVersionIsFinal(int status, String code, boolean isFinal) {
     var body = "<Error><Code>" + code + "</Code></Error>";
-    assertEquals(isFinal, Refusal.is(RemoteFailure.refused(status, body.getBytes(StandardCharsets.UTF_8))));
+    assertEquals(
+        isFinal, Refusal.is(RemoteFailure.refused(status, body.getBytes(StandardCharsets.UTF_8))));
   }
 }

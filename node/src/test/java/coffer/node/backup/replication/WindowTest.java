@@ -1,13 +1,14 @@
 package coffer.node.backup.replication;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.api.Test;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
 
 /** The order of work. */
 final class WindowTest {
@@ -31,7 +32,12 @@ final class WindowTest {
   void nothingOvertakesWorkThatHasFailed() {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var window = new Window(threads);
-      var first = window.add("a", () -> { throw new CancellationException(); });
+      var first =
+          window.add(
+              "a",
+              () -> {
+                throw new CancellationException();
+              });
       assertTrue(first.handle((none, failure) -> failure != null).join());
       assertTrue(window.add("a", () -> done.add("a")).isCompletedExceptionally());
     }
