@@ -23,7 +23,6 @@ import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
-import coffer.node.start.event.NodeQueues;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.KeptQuarantine;
@@ -333,9 +332,8 @@ final class ClusterServices implements AutoCloseable {
     return logs::logs;
   }
 
-  /** For the calls of queues, which only the region's leader answers. */
-  NodeQueues.Peers peers() {
-    return new NodeQueues.Peers(peering.server(), peering.calls());
+  PeerEndpoint peering() {
+    return peering;
   }
 
   /** The progress of the blob repair. */

@@ -28,7 +28,10 @@ final class NodeEvents {
     outboxes = base.index().events().outboxes(base.index().index());
     stopWith.accept("outboxes", outboxes);
     var time = base.time();
-    var peers = base.others().map(ClusterServices::peers);
+    var peers =
+        base.others()
+            .map(ClusterServices::peering)
+            .map(of -> new NodeQueues.Peers(of.server(), of.calls()));
     queues = new NodeQueues(base.index(), outboxes, peers, time.dates());
     var tasks = new Housekeeping();
     failures = new TargetFailures(base.index().keyRing(), time.dates());

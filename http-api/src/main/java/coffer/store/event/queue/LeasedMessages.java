@@ -84,8 +84,10 @@ public final class LeasedMessages implements Messages {
 
     Received fill() {
       leases.expire(terms.now());
+      int counted = leases.size();
       addReturned(true);
-      int room = budget.room(Queue.accountIn(queue));
+      // The budget still counts those that have just turned out to be gone.
+      int room = budget.room(Queue.accountIn(queue)) + counted - leases.size();
       int wanted = Math.min(room, limit - messages.size());
       if (wanted > 0) {
         read(queue, leases.cursor(), wanted).forEach(this::add);
