@@ -174,6 +174,13 @@ final class ConsoleIT {
   }
 
   @Test
+  void notifications() throws Exception {
+    try (var s3 = browser.s3()) {
+      new NotificationSteps(browser, s3, "notifying").addAndRemoveRule();
+    }
+  }
+
+  @Test
   void folders() {
     try (var s3 = browser.s3()) {
       s3.createBucket(bucket -> bucket.bucket("folders"));
