@@ -31,7 +31,7 @@ public interface Outboxes {
     return end < 0 ? outbox : outbox.substring(0, end);
   }
 
-  /** The outbox that listeners {@link #follow}. Nobody removes its events; they expire at once. */
+  /** The outbox that listeners {@link #follow}. Nobody removes its events; they soon expire. */
   static String listening(String bucketId) {
     return lane(LISTENERS, bucketId);
   }

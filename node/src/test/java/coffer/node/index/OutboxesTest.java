@@ -81,7 +81,7 @@ final class OutboxesTest {
         var outboxes = node.events().outboxes(node.index())) {
       assertEquals(followed.subList(1, 2), done(outboxes.read(OUTBOX, 0, 10)));
       assertEquals(ORIGIN, followed.getLast().event().origin());
-      outboxes.trim(Optional.of(Instant.now()));
+      outboxes.trim(Optional.of(Instant.now().plusSeconds(60)));
       assertEquals(List.of(), done(outboxes.read(OUTBOX, 0, 10)));
     }
   }

@@ -11,8 +11,11 @@ import java.util.Optional;
 
 /** The bounds of outboxes, from the rows of their targets. */
 final class Bounds {
-  /** Listeners see an event as it is applied, so it need not stay. */
-  private static final Bound OF_LISTENERS = new Bound(0, 64 << 20, false);
+  /**
+   * Listeners see an event as it is applied, so it need not stay long. But if the log entry that
+   * adds it could also drop it, they would never see it.
+   */
+  private static final Bound OF_LISTENERS = new Bound(3, 64 << 20, false);
 
   private static final RowCodec<Bounded> CODEC = new RowCodec<>(Bounded.class);
 

@@ -113,6 +113,17 @@ final class EventDecisionsTest {
     return ((IndexReply.Flag) call(new IndexCall.TrimOutbox(HOOK))).value();
   }
 
+  /** A batch that both added and dropped an event would show listeners nothing. */
+  @Test
+  void eventsOfListenersOutliveTheirBatch() {
+    call(put(listenedTo(PLAIN), "key"));
+    call(new IndexCall.TrimOutbox(LISTENING));
+    assertEquals(1, heard().size());
+    now = now.plusSeconds(3);
+    call(new IndexCall.TrimOutbox(LISTENING));
+    assertEquals(List.of(), heard());
+  }
+
   @Test
   void bucketWithoutRulesWritesNoRow() {
     call(new IndexCall.CreateBucket(PLAIN));
