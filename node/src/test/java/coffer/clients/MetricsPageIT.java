@@ -1,5 +1,10 @@
 package coffer.clients;
 
+import coffer.node.config.remote.S3Access;
+import coffer.node.config.remote.SignedClient;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ReplicationRule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.manual.MetricsPage;
@@ -47,6 +52,7 @@ final class MetricsPageIT {
       new QuotaSteps(server.endpoint()).limitBytes("counted", 1);
       new QuotaSteps(server.endpoint()).refuseAnAccount();
       kms.listKeys();
+      causeEvents(server, s3, "http://127.0.0.1:" + collector.getLocalPort());
 
       // Blobs and objects have no series until the node has counted them.
       var documented = MetricsPage.read();
@@ -56,6 +62,24 @@ final class MetricsPageIT {
         Thread.sleep(200);
       }
       assertEquals(documented, scrape(server));
+    }
+  }
+
+  /** Gives a webhook and a site, which never answer, an event each. */
+  private static void causeEvents(StartedServer server, S3Client s3, String silent) {
+    try (var client = SignedClient.of(S3Access.of(PythonScript.clientOf(server.endpoint())))) {
+      client.query("iam", "CreateTarget", Map.of("Kind", "webhook", "Name", "silent", "Endpoint", silent, "TimeoutSeconds", "1"));
+      client.query("iam", "CreateTarget", Map.of("Kind", "site", "Name", "silent", "Endpoint", silent, "AccessKeyId", "AKID", "Secret", StartedServer.SECRET));
+      s3.createBucket(request -> request.bucket("sent").objectLockEnabledForBucket(true));
+      var notification = """
+          <NotificationConfiguration><QueueConfiguration><Queue>arn:coffer:webhook:::silent</Queue>
+          <Event>s3:ObjectCreated:*</Event></QueueConfiguration></NotificationConfiguration>""";
+      var untested = Map.of("x-amz-skip-destination-validation", "true");
+      client.send("PUT", "/sent", Map.of("notification", ""), untested, notification.getBytes(StandardCharsets.UTF_8));
+      var rule = ReplicationRule.builder().status("Enabled").destination(to -> to.bucket("arn:aws:s3:::copy")).build();
+      s3.putBucketReplication(request -> request.bucket("sent").replicationConfiguration(all -> all.role("arn:coffer:site:::silent").rules(rule)));
+      s3.putObject(request -> request.bucket("sent").key("k"), RequestBody.empty());
+      client.send("POST", "/sent", Map.of("replication-resync", ""));
     }
   }
 

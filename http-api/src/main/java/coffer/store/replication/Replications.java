@@ -30,8 +30,9 @@ public record Replications(
 
   private static long waitingSince(Backlog backlog, Progress stored) {
     var resync = stored.resync();
+    var waiting = backlog.dropped() > backlog.settled() ? backlog.lastDrop() : backlog.oldest();
     return Math.min(
-        backlog.oldest().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE),
+        waiting.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE),
         resync == null || resync.finished() ? Long.MAX_VALUE : resync.id());
   }
 

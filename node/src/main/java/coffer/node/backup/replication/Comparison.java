@@ -66,7 +66,12 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
     }
     if (hasLatest) {
       var latest = here.getLast();
-      if (there.isEmpty() || !standsFor(latest, there.getLast())) {
+      if (there.isEmpty()) {
+        // Some stores keep no delete marker for a key that they do not have.
+        if (latest.object().isPresent() || isOwed(latest)) {
+          tasks.add(Task.of(Task.Need.MISSING, latest));
+        }
+      } else if (!standsFor(latest, there.getLast())) {
         tasks.add(Task.of(Task.Need.MISSING, latest));
       } else if (isStale(latest, there.getLast())) {
         tasks.add(Task.of(Task.Need.STALE, latest));

@@ -87,6 +87,7 @@ final class ComparisonTest {
         List.of("STALE 2", "MISSING 3"),
         shown(comparison.withPlainStore(here, true, List.of(there("3", ""), there("1", "")))));
     assertEquals(List.of("STALE 2"), shown(comparison.withPlainStore(here, false, List.of())));
+    assertEquals(List.of(), comparison.withPlainStore(List.of(marker("")), true, List.of()));
   }
 
   @Test
