@@ -1,14 +1,11 @@
 package coffer.clients;
 
-import coffer.node.config.remote.S3Access;
-import coffer.node.config.remote.SignedClient;
-import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.model.ReplicationRule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.manual.MetricsPage;
 import coffer.manual.MetricsPage.Metric;
+import coffer.node.config.remote.S3Access;
+import coffer.node.config.remote.SignedClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,6 +21,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ReplicationRule;
 
 /** A cluster node with every optional metric serves just what {@code metrics.md} describes. */
 final class MetricsPageIT {
@@ -68,16 +68,48 @@ final class MetricsPageIT {
   /** Gives a webhook and a site, which never answer, an event each. */
   private static void causeEvents(StartedServer server, S3Client s3, String silent) {
     try (var client = SignedClient.of(S3Access.of(PythonScript.clientOf(server.endpoint())))) {
-      client.query("iam", "CreateTarget", Map.of("Kind", "webhook", "Name", "silent", "Endpoint", silent, "TimeoutSeconds", "1"));
-      client.query("iam", "CreateTarget", Map.of("Kind", "site", "Name", "silent", "Endpoint", silent, "AccessKeyId", "AKID", "Secret", StartedServer.SECRET));
+      client.query(
+          "iam",
+          "CreateTarget",
+          Map.of("Kind", "webhook", "Name", "silent", "Endpoint", silent, "TimeoutSeconds", "1"));
+      client.query(
+          "iam",
+          "CreateTarget",
+          Map.of(
+              "Kind",
+              "site",
+              "Name",
+              "silent",
+              "Endpoint",
+              silent,
+              "AccessKeyId",
+              "AKID",
+              "Secret",
+              StartedServer.SECRET));
       s3.createBucket(request -> request.bucket("sent").objectLockEnabledForBucket(true));
-      var notification = """
+      var notification =
+          """
           <NotificationConfiguration><QueueConfiguration><Queue>arn:coffer:webhook:::silent</Queue>
-          <Event>s3:ObjectCreated:*</Event></QueueConfiguration></NotificationConfiguration>""";
+          <Event>s3:ObjectCreated:*</Event></QueueConfiguration></NotificationConfiguration>\
+          """;
       var untested = Map.of("x-amz-skip-destination-validation", "true");
-      client.send("PUT", "/sent", Map.of("notification", ""), untested, notification.getBytes(StandardCharsets.UTF_8));
-      var rule = ReplicationRule.builder().status("Enabled").destination(to -> to.bucket("arn:aws:s3:::copy")).build();
-      s3.putBucketReplication(request -> request.bucket("sent").replicationConfiguration(all -> all.role("arn:coffer:site:::silent").rules(rule)));
+      client.send(
+          "PUT",
+          "/sent",
+          Map.of("notification", ""),
+          untested,
+          notification.getBytes(StandardCharsets.UTF_8));
+      var rule =
+          ReplicationRule.builder()
+              .status("Enabled")
+              .destination(to -> to.bucket("arn:aws:s3:::copy"))
+              .build();
+      s3.putBucketReplication(
+          request ->
+              request
+                  .bucket("sent")
+                  .replicationConfiguration(
+                      all -> all.role("arn:coffer:site:::silent").rules(rule)));
       s3.putObject(request -> request.bucket("sent").key("k"), RequestBody.empty());
       client.send("POST", "/sent", Map.of("replication-resync", ""));
     }

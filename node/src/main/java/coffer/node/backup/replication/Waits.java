@@ -3,6 +3,7 @@ package coffer.node.backup.replication;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -38,7 +39,8 @@ final class Waits {
           try {
             return stage.toCompletableFuture().get();
           } catch (ExecutionException failed) {
-            throw StageFailure.cause(failed.getCause()) instanceof RuntimeException cause
+            throw StageFailure.cause(Objects.requireNonNullElse(failed.getCause(), failed))
+                    instanceof RuntimeException cause
                 ? cause
                 : new IllegalStateException(Reason.of(failed), failed);
           }
