@@ -67,6 +67,18 @@ def tenant(name):
 
 
 class Accounts(unittest.TestCase):
+    def test_queue_keeps_its_account_from_being_deleted(self):
+        created = manage("CreateAccount", AccountName="consumer")
+        account, sqs = created["Account"]["AccountId"], client("sqs", created["AccessKey"])
+        url = sqs.create_queue(QueueName="left")["QueueUrl"]
+        manage("SuspendAccount", AccountId=account)
+        self.assertEqual("AccessDenied", outcome(sqs.receive_message, QueueUrl=url))
+        self.assertIn("the queue left", manage("DeleteAccount", AccountId=account)["Message"])
+        manage("ResumeAccount", AccountId=account)
+        sqs.delete_queue(QueueUrl=url)
+        manage("SuspendAccount", AccountId=account)
+        self.assertNotIn("Code", manage("DeleteAccount", AccountId=account))
+
     def test_suspension_closes_every_way_in(self):
         key, s3 = tenant("suspended")
         read = {"Bucket": "suspended", "Key": "k"}
