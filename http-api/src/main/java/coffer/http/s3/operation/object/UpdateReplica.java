@@ -21,17 +21,7 @@ import java.util.concurrent.CompletionStage;
  * UpdateReplica, an operation of Coffer: gives a version the tags and the lock that it has by now
  * at another site. It takes the parameters of ImportObject, and no body.
  */
-public final class UpdateReplica implements S3Operation {
-  private final Access access;
-  private final Objects objects;
-  private final Clock clock;
-
-  public UpdateReplica(Access access, Objects objects, Clock clock) {
-    this.access = access;
-    this.objects = objects;
-    this.clock = clock;
-  }
-
+public record UpdateReplica(Access access, Objects objects, Clock clock) implements S3Operation {
   @Override
   public CompletionStage<S3Response> handle(S3Call call) {
     return access
