@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
@@ -81,7 +82,11 @@ final class OutboxesTest {
         var outboxes = node.events().outboxes(node.index())) {
       assertEquals(followed.subList(1, 2), done(outboxes.read(OUTBOX, 0, 10)));
       assertEquals(ORIGIN, followed.getLast().event().origin());
-      outboxes.trim(Optional.of(Instant.now().plusSeconds(60)));
+      var end = Instant.now().plusSeconds(60);
+      while (!done(outboxes.read(OUTBOX, 0, 10)).isEmpty() && Instant.now().isBefore(end)) {
+        LockSupport.parkNanos(100_000_000);
+        outboxes.trim(Optional.of(Instant.now()));
+      }
       assertEquals(List.of(), done(outboxes.read(OUTBOX, 0, 10)));
     }
   }

@@ -95,11 +95,7 @@ public final class NotificationKind implements ConfigurationKind {
   }
 
   private static boolean skipsTest(S3Call call) {
-    var value = call.request().headers().first(SKIP_TEST).orElse("false");
-    if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-      throw NotificationRequest.invalid(SKIP_TEST + " must be true or false.", SKIP_TEST, value);
-    }
-    return value.equalsIgnoreCase("true");
+    return call.request().headers().first(SKIP_TEST).filter("true"::equalsIgnoreCase).isPresent();
   }
 
   private Event testEvent(S3Call call, Bucket bucket) {

@@ -91,8 +91,8 @@ final class NotificationRequest {
     if (service != null) {
       throw new S3Exception(
           S3Error.NotImplemented,
-          "Events cannot go to %s. Name a queue or a webhook in a QueueConfiguration."
-              .formatted(service));
+          "%s is not supported: events cannot go to %s. Name a queue or a webhook instead."
+              .formatted(rule.name(), service));
     }
   }
 
