@@ -178,11 +178,6 @@ final class LoopbackNetwork implements NodeNetwork {
   }
 
   @Override
-  public String clientHost() {
-    return LOCALHOST;
-  }
-
-  @Override
   public List<String> jvmOptions(NodeId node) {
     return List.of("-Djdk.net.hosts.file=" + hosts(node));
   }

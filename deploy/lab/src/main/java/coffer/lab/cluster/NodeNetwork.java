@@ -27,7 +27,9 @@ public sealed interface NodeNetwork extends AutoCloseable
   String clusterHost(NodeId node);
 
   /** Returns the address at which nodes reach servers of this process. */
-  String clientHost();
+  default String clientHost() {
+    return "127.0.0.1";
+  }
 
   /** Returns the JVM options that a node needs to reach the others. */
   List<String> jvmOptions(NodeId node);
