@@ -7,7 +7,7 @@ import hashlib
 import json
 from functools import cached_property
 
-from .api import ACCOUNT, ENDPOINT, GUEST, GUEST_ACCOUNT, add_site, kms, md5, s3, s3control
+from .api import ACCOUNT, ENDPOINT, GUEST, GUEST_ACCOUNT, Api, add_site, kms, md5, s3, s3control
 from .walk import FUTURE, Scene, Service, fresh, lookup
 
 ZONE = {"Location": {"Type": "AvailabilityZone", "Name": "zone1-az1"},
@@ -28,6 +28,12 @@ def key_arn(purpose):
 @functools.cache
 def owner(caller=None):
     return (s3.call("ListBuckets", {}, caller).members if caller else s3("ListBuckets"))["Owner"]["ID"]
+
+
+@functools.cache
+def queue_arn(name):
+    Api("sqs")("CreateQueue", QueueName=name)
+    return f"arn:aws:sqs:us-east-1:{ACCOUNT}:{name}"
 
 
 def policy(resource, action="s3:*", account=GUEST_ACCOUNT):
@@ -258,7 +264,11 @@ SCENES = {
     "PutBucketLifecycle*": lifecycle({"Prefix": "a", **EXPIRATION, **CLEANING}, {"Prefix": "a", "Expiration": {"Date": FUTURE}},
                                      {"Prefix": "a", "Expiration": {"ExpiredObjectDeleteMarker": False}}),
     "PutBucketLogging": [logging(TargetObjectKeyFormat={"PartitionedPrefix": {}})],
-    "PutBucketNotification*": [Scene(Plain, {"NotificationConfiguration": {}})],
+    "PutBucketNotification": [Scene(Own, lambda t: {"NotificationConfiguration": {"QueueConfiguration": {
+        "Id": "a", "Queue": queue_arn("first"), "Events": ["s3:ObjectCreated:Put"]}}})],
+    "PutBucketNotificationConfiguration": [Scene(Own, lambda t: {"NotificationConfiguration": {"QueueConfigurations": [{
+        "Id": "a", "QueueArn": queue_arn("first"), "Events": ["s3:ObjectCreated:Put"],
+        "Filter": {"Key": {"FilterRules": [{"Name": "prefix", "Value": "a"}]}}}]}})],
     "PutBucketOwnershipControls": [Scene(Own, {"OwnershipControls": {"Rules": [{"ObjectOwnership": "ObjectWriter"}]}})],
     "PutBucketPolicy": [Scene(Own, lambda t: {"Policy": policy("arn:aws:s3:::" + t.Bucket)})],
     "PutBucketReplication": [
@@ -348,6 +358,8 @@ VALUES = {
     "*.HttpErrorCodeReturnedEquals": ["404"],
     "*.HttpRedirectCode": ["302"],
     "*.S3BucketDestination.Bucket": ["arn:aws:s3:::other"],
+    "*.Queue *.QueueArn": [lambda t: queue_arn("second")],
+    "*.QueueConfiguration*.Events": [["s3:ObjectRemoved:Delete"]],
     "*.BucketRegion": ["eu-west-1"],
     "*.Policy": [lambda t: policy("arn:aws:s3:::" + t.Bucket, "s3:ListBucket")],
 }
@@ -382,7 +394,7 @@ HARMLESS = {
     "List*.OptionalObjectAttributes": "It asks for the restore status, which only archived objects have.",
     "GetBucket[AM]*Configuration.Id GetBucketIntelligent*.Id ListBucket[AM]*.ContinuationToken ListBucketIntelligent*.ContinuationToken":
         "No bucket has analytics, metrics or tiering.",
-    "PutBucketNotificationConfiguration.SkipDestinationValidation": "It skips the test message, and the scene has no target.",
+    "PutBucketNotificationConfiguration.SkipDestinationValidation": "It skips the test message, which the walk does not look for.",
     "PutBucketPolicy.ConfirmRemoveSelfBucketAccess": "The root user can always change a bucket's policy.",
     "PutObjectLockConfiguration.Token PutBucketReplication.Token": "Object Lock is enabled without a token.",
 }
