@@ -21,7 +21,8 @@ import org.apache.hc.core5.http.io.entity.AbstractHttpEntity;
 
 /**
  * The bytes of one version on their way, in the parts that it has here, so that ETags and checksums
- * come out the same. Each body has a checksum. A further attempt sends only the missing parts.
+ * come out the same. Each body has a checksum. A further attempt sends only the missing parts,
+ * unless the version has changed: its tags and its lock are fixed when the upload begins.
  */
 final class Upload {
   private static final long ONE_STREAM_BYTES = 64 << 20;
@@ -32,6 +33,7 @@ final class Upload {
   private final String path;
   private final Map<Integer, String> etags = new ConcurrentHashMap<>();
   private Optional<String> id = Optional.empty();
+  private List<Map<String, String>> begunAs = List.of();
 
   /**
    * One attempt.
@@ -77,6 +79,11 @@ final class Upload {
       }
       put(request.version(), 0, info.size(), checksum, request.query(), headers);
       return;
+    }
+    var described = List.of(request.query(), request.headers());
+    if (!described.equals(begunAs)) {
+      abort();
+      begunAs = described;
     }
     try {
       var upload = id.orElseGet(() -> create(request));
