@@ -5,6 +5,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A target outside the store. Only the operator defines its address and its credentials. */
 public sealed interface OperatorTarget extends Target permits Webhook, Site {
+  /**
+   * A regular expression for how the ARNs in rules start. Terraform refuses those whose partition
+   * does not begin with {@code aws}.
+   */
+  String ARN_START = "arn:(?:aws-)?coffer:";
+
   /** Among the {@link #accounts}, stands for all. */
   String EVERY_ACCOUNT = "*";
 

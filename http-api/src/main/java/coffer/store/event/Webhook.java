@@ -30,7 +30,7 @@ public record Webhook(
 
   private static final String ARN = "arn:coffer:webhook:::";
   private static final Pattern ARNS =
-      Pattern.compile(ARN + "([\\w.-]+)|arn:minio:sqs:[^:]*:([\\w.-]+):webhook");
+      Pattern.compile(ARN_START + "webhook:::([\\w.-]+)|arn:minio:sqs:[^:]*:([\\w.-]+):webhook");
 
   /** Whose messages the endpoint expects. */
   public enum Format {

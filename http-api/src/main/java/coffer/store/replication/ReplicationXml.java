@@ -1,5 +1,6 @@
 package coffer.store.replication;
 
+import coffer.store.event.OperatorTarget;
 import static coffer.store.text.XmlSchema.choiceOrNothing;
 import static coffer.store.text.XmlSchema.element;
 import static coffer.store.text.XmlSchema.text;
@@ -22,7 +23,7 @@ final class ReplicationXml {
   static final int RULES_MAX = 1000;
 
   private static final String NAME = "([A-Za-z0-9._-]{1,255})";
-  private static final Pattern SITE = Pattern.compile("arn:coffer:site:::" + NAME);
+  private static final Pattern SITE = Pattern.compile(OperatorTarget.ARN_START + "site:::" + NAME);
   private static final Pattern BUCKET = Pattern.compile("arn:aws:s3:::" + NAME);
   private static final Pattern BOTH = Pattern.compile(SITE + "/" + NAME);
 

@@ -92,6 +92,15 @@ final class ReplicationConfigurationTest {
   }
 
   @Test
+  void siteMayBeInAPartitionThatTerraformAccepts() {
+    var document =
+        document(
+            rule(1, "", true, TO_FAR),
+            rule(2, "", true, "<Bucket>arn:coffer:site:::near/copy</Bucket>"));
+    assertEquals(accepted(document), accepted(document.replace(":coffer:", ":aws-coffer:")));
+  }
+
+  @Test
   void versionThatHasBeenSentIsFollowedWithoutItsTags() {
     var rules =
         accepted(document(rule(1, "<And><Prefix>a</Prefix>" + TAG + "</And>", false, TO_FAR)));

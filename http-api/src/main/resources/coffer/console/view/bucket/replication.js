@@ -44,10 +44,10 @@ export const REPLICATION = {
 
 /** @param {Element | undefined} rule @returns {Rule} */
 function readRule(rule) {
-  const arn = text(rule, 'Destination/Bucket').trim();
+  const arn = arnIn(rule, 'Destination/Bucket');
   const [site, bucket] = arn.startsWith(SITE)
     ? arn.slice(SITE.length).split('/')
-    : [text(rule?.parentElement ?? undefined, 'Role').trim().slice(SITE.length), arn.replace('arn:aws:s3:::', '')];
+    : [arnIn(rule?.parentElement ?? undefined, 'Role').slice(SITE.length), arn.replace('arn:aws:s3:::', '')];
   return {
     id: text(rule, 'ID'),
     enabled: text(rule, 'Status') === 'Enabled',
@@ -59,6 +59,11 @@ function readRule(rule) {
     bucket,
     kmsKey: text(rule, 'Destination/EncryptionConfiguration/ReplicaKmsKeyID'),
   };
+}
+
+/** Terraform has another spelling of the partition. @param {Element | undefined} parent @param {string} path */
+function arnIn(parent, path) {
+  return text(parent, path).trim().replace('arn:aws-coffer:', 'arn:coffer:');
 }
 
 /** @param {boolean} on */

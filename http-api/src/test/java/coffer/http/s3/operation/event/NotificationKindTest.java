@@ -104,6 +104,13 @@ final class NotificationKindTest {
   }
 
   @Test
+  void webhookMayBeInAPartitionThatTerraformAccepts() {
+    var arn = "arn:aws-coffer:webhook:::a";
+    assertEquals(arn, stored(rule(arn, CREATED, "", "")).getFirst().arn());
+    assertEquals(List.of("webhook/a TEST"), tested);
+  }
+
+  @Test
   void ruleWithAnArnOfMinioMeansWhatItMeansThere() {
     var rules =
         stored(
