@@ -99,13 +99,14 @@ class Queues(unittest.TestCase):
         (again,) = self.receive(MessageSystemAttributeNames=["ApproximateReceiveCount"])
         self.assertEqual(first[1]["MessageId"], again["MessageId"])
         self.assertEqual({"ApproximateReceiveCount": "2"}, again["Attributes"])
-        self.refused("AWS.SimpleQueueService.MessageNotInflight", SQS.change_message_visibility, **release)
+        self.refused("InvalidParameterValue", SQS.change_message_visibility, **release)
 
         handles = [message["ReceiptHandle"] for message in first] + ["0" * 64]
         entries = [{"Id": str(at), "ReceiptHandle": handle} for at, handle in enumerate(handles)]
         extensions = [{**entry, "VisibilityTimeout": 60} for entry in entries]
         extended = SQS.change_message_visibility_batch(QueueUrl=self.url, Entries=extensions)
         self.assertEqual(["0", "2"], [entry["Id"] for entry in extended["Successful"]])
+        self.assertEqual(["ReceiptHandleIsInvalid"] * 2, [entry["Code"] for entry in extended["Failed"]])
         deleted = SQS.delete_message_batch(QueueUrl=self.url, Entries=entries)
         self.assertEqual([("3", "ReceiptHandleIsInvalid")], [(one["Id"], one["Code"]) for one in deleted["Failed"]])
         self.assertEqual((0, 0), self.counts())

@@ -128,7 +128,7 @@ final class MessageCalls {
   Fields changeVisibility(SqsCall call) {
     var queue = rows.recent(call, call.queue());
     var outcomes = messages.extend(queue.id(), List.of(extension(queue, call.parameters())));
-    var refusal = refusal(outcomes.getFirst());
+    var refusal = refusal(outcomes.getFirst(), SqsError.InvalidParameterValueException);
     if (refusal.isPresent()) {
       throw refusal.get();
     }
@@ -141,7 +141,8 @@ final class MessageCalls {
     var extensions = batch.read(entry -> extension(queue, entry));
     var outcomes = messages.extend(queue.id(), List.copyOf(extensions.values())).iterator();
     for (var id : extensions.keySet()) {
-      refusal(outcomes.next()).ifPresent(why -> batch.refuse(id, why));
+      refusal(outcomes.next(), SqsError.ReceiptHandleIsInvalid)
+          .ifPresent(why -> batch.refuse(id, why));
     }
     return batch.result();
   }
@@ -152,15 +153,19 @@ final class MessageCalls {
         hiddenSeconds(given).orElseThrow(() -> Parameters.missing(VISIBILITY)));
   }
 
-  private static Optional<SqsException> refusal(Extended outcome) {
+  /**
+   * Consumers know an expired handle by this code and sentence. SQS does not answer with the
+   * MessageNotInflight of its reference: https://github.com/aws/aws-sdk-java/issues/1628.
+   */
+  private static Optional<SqsException> refusal(Extended outcome, SqsError ifExpired) {
     return switch (outcome) {
       case DONE -> Optional.empty();
       case NOT_IN_FLIGHT ->
           Optional.of(
               new SqsException(
-                  SqsError.MessageNotInflight,
-                  "The receipt handle has expired: the message is visible, has been received"
-                      + " again, or is deleted."));
+                  ifExpired,
+                  "Value for parameter ReceiptHandle is invalid. Reason: Message does not exist or"
+                      + " is not available for visibility timeout change."));
       case TOO_LONG ->
           Optional.of(
               new SqsException(

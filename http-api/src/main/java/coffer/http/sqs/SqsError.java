@@ -11,7 +11,6 @@ enum SqsError {
   InvalidAttributeValue(400, "InvalidAttributeValue"),
   InvalidBatchEntryId(400, "AWS.SimpleQueueService.InvalidBatchEntryId"),
   InvalidParameterValueException(400, "InvalidParameterValue"),
-  MessageNotInflight(400, "AWS.SimpleQueueService.MessageNotInflight"),
   MissingRequiredParameterException(400, "MissingParameter"),
   OverLimit(403, "OverLimit"),
   QueueDoesNotExist(400, "AWS.SimpleQueueService.NonExistentQueue"),
