@@ -168,6 +168,11 @@ final class ConnectionRegistry {
       active = false;
     }
 
+    /** Closes the connection immediately. */
+    void abort() {
+      peer.abort();
+    }
+
     /** Called when the connection has been closed. */
     void closed() {
       lost = true;

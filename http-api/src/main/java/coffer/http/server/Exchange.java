@@ -20,16 +20,22 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
+import org.apache.pekko.japi.pf.PFBuilder;
+import org.apache.pekko.stream.Graph;
 import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.SourceShape;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The handler of HTTP exchanges: converts the request, calls the operation, applies the time limit
  * and converts the response or error.
  */
 final class Exchange {
+  private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
   private static final HexFormat UPPER_HEX = HexFormat.of().withUpperCase();
 
   /** A safety net: operations have timeouts of their own. */
@@ -108,7 +114,7 @@ final class Exchange {
       case S3Response.Streamed(var length, var bytes) when length > 0 ->
           response.with(new S3Response.Streamed(length, tracked(bytes, connection)));
       case S3Response.Chunked(var bytes) ->
-          response.with(new S3Response.Chunked(tracked(bytes, connection)));
+          response.with(new S3Response.Chunked(tracked(abortable(bytes, connection), connection)));
       default -> {
         connection.requestCompleted();
         yield response;
@@ -123,6 +129,28 @@ final class Exchange {
           ended.whenComplete((done, failure) -> connection.requestCompleted());
           return nothing;
         });
+  }
+
+  /**
+   * A body without a length can tell of a refusal only by a broken connection. Pekko HTTP would
+   * break it too, but log an error of the server.
+   */
+  private static Source<ByteString, NotUsed> abortable(
+      Source<ByteString, NotUsed> bytes, ConnectionRegistry.TrackedConnection connection) {
+    return bytes.recoverWithRetries(
+        1,
+        new PFBuilder<Throwable, Graph<SourceShape<ByteString>, NotUsed>>()
+            .match(
+                S3Exception.class,
+                refused -> {
+                  LOG.info(
+                      "closed the connection of {}: {}",
+                      connection.address(),
+                      refused.getMessage());
+                  connection.abort();
+                  return Source.never();
+                })
+            .build());
   }
 
   /** A request, and why it is refused if its target or host is not acceptable. */

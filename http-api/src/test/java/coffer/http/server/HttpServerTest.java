@@ -2,6 +2,7 @@ package coffer.http.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.auth.Caller;
@@ -14,6 +15,7 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.policy.Principal;
 import java.io.IOException;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -29,7 +31,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.event.Logging;
+import org.apache.pekko.stream.OverflowStrategy;
+import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
@@ -434,6 +441,26 @@ class HttpServerTest {
       assertTrue(answer.startsWith("HTTP/1.1 " + status + " "), answer);
       assertTrue(answer.contains(shown), answer);
     }
+  }
+
+  @Test
+  void refusalWithinABodyBreaksTheConnectionAndLogsNoError() throws Exception {
+    var errors =
+        Source.actorRef(
+                any -> Optional.empty(), any -> Optional.empty(), 8, OverflowStrategy.dropTail())
+            .toMat(Sink.head(), Keep.both())
+            .run(system);
+    system.getEventStream().subscribe(errors.first(), Logging.Error.class);
+    var next = new CompletableFuture<ByteString>();
+    var body = Source.single(ByteString.fromString("a")).concatLazy(Source.completionStage(next));
+    handler = request -> done(new S3Response(200, Map.of(), new S3Response.Chunked(body)));
+    try (var client = new RawClient(server.port())) {
+      client.send("GET /b HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n").readHead();
+      next.completeExceptionally(new S3Exception(S3Error.SlowDown));
+      assertThrows(SocketException.class, client::readAll);
+    }
+    errors.first().tell("none", ActorRef.noSender());
+    assertEquals("none", errors.second().toCompletableFuture().get(10, TimeUnit.SECONDS));
   }
 
   private static CompletionStage<S3Response> done(S3Response response) {
