@@ -122,7 +122,7 @@ public final class PolicyRules {
     }
     int colon = pattern.indexOf(':');
     var service = pattern.substring(0, colon).toLowerCase(Locale.ROOT);
-    if (ofIdentity && AwsServices.has(service)) {
+    if (ofIdentity && AwsServices.has(service) && !hasTableOf(service)) {
       return new Element(pattern, List.of(), true);
     }
     var found = known(one -> matches(pattern, one));
@@ -130,6 +130,10 @@ public final class PolicyRules {
       throw refused("Policy has invalid action", pattern);
     }
     return new Element(pattern, found, false);
+  }
+
+  private boolean hasTableOf(String service) {
+    return services.stream().anyMatch(table -> table.service().equals(service));
   }
 
   private Element allBut(List<String> patterns) {

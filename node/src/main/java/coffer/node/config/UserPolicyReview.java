@@ -2,6 +2,7 @@ package coffer.node.config;
 
 import coffer.http.s3.access.UserPolicies;
 import coffer.kms.stage.Reason;
+import coffer.policy.PolicyDocument;
 import coffer.policy.PolicySyntaxException;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +19,7 @@ import org.slf4j.LoggerFactory;
  * policy that cannot be enforced as written. Data folders that were served with such policies
  * before this check existed are an exception: the policies stay in force, and every start logs
  * them. The file {@code policies-checked} in the folder records that all policies were valid once.
+ * Releases that wrote it took any action of SQS, so mistakes in those are only ever logged.
  */
 public final class UserPolicyReview {
   private static final Logger LOG = LoggerFactory.getLogger(UserPolicyReview.class);
@@ -29,13 +32,13 @@ public final class UserPolicyReview {
    * @throws StartException naming the user and the error
    */
   public static void run(List<Account> accounts, Path folder) {
-    var findings = findings(accounts);
+    var findings = findings(accounts, UserPolicies::checkWithoutSqs);
     var passed = folder.resolve(PASSED);
     boolean before = Files.exists(folder.resolve("chunks")) && !Files.exists(passed);
     if (!findings.isEmpty() && !before) {
       throw new StartException("the configuration file: " + findings.getFirst());
     }
-    for (var finding : findings) {
+    for (var finding : findings(accounts, UserPolicies::check)) {
       LOG.warn(
           "{}. It was accepted by an earlier release and stays in force unchanged; correct it in"
               + " the configuration file",
@@ -50,13 +53,13 @@ public final class UserPolicyReview {
     }
   }
 
-  private static List<String> findings(List<Account> accounts) {
+  private static List<String> findings(List<Account> accounts, Consumer<PolicyDocument> rules) {
     var findings = new ArrayList<String>();
     for (var account : accounts) {
       for (var user : account.users()) {
         for (var policy : user.policies()) {
           try {
-            UserPolicies.check(policy);
+            rules.accept(policy);
           } catch (PolicySyntaxException wrong) {
             findings.add(
                 "a policy of user "

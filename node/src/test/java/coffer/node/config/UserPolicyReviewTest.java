@@ -40,6 +40,13 @@ final class UserPolicyReviewTest {
         refused.getMessage());
   }
 
+  @Test
+  void folderThatPassedBeforeThereWereQueuesStillStarts() throws IOException {
+    Files.createDirectory(folder.resolve("chunks"));
+    UserPolicyReview.run(RIGHT, folder);
+    assertDoesNotThrow(() -> UserPolicyReview.run(accounts("sqs:RecieveMessage"), folder));
+  }
+
   /** Until all of them have passed once. */
   @Test
   void existingFolderAcceptsEarlierPolicies() throws IOException {

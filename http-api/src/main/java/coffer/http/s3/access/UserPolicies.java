@@ -4,13 +4,19 @@ import coffer.kms.key.KmsTable;
 import coffer.policy.PolicyDocument;
 import coffer.policy.PolicyRules;
 import coffer.policy.PolicySyntaxException;
+import coffer.policy.ServiceTable;
+import coffer.store.event.queue.QueuePolicy;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The validation of identity policies. */
 public final class UserPolicies {
+  private static final List<ServiceTable<?>> WITHOUT_SQS =
+      List.of(S3Table.TABLE, S3ExpressTable.TABLE, KmsTable.table(), StsTable.TABLE);
+  private static final PolicyRules RULES_WITHOUT_SQS = PolicyRules.ofIdentity(WITHOUT_SQS);
   private static final PolicyRules RULES =
       PolicyRules.ofIdentity(
-          List.of(S3Table.TABLE, S3ExpressTable.TABLE, KmsTable.table(), StsTable.TABLE));
+          Stream.concat(WITHOUT_SQS.stream(), Stream.of(QueuePolicy.TABLE)).toList());
 
   private UserPolicies() {}
 
@@ -19,5 +25,10 @@ public final class UserPolicies {
    */
   public static void check(PolicyDocument policy) {
     RULES.check(policy);
+  }
+
+  /** Like {@link #check} in the releases without queues, which accepted any action of SQS. */
+  public static void checkWithoutSqs(PolicyDocument policy) {
+    RULES_WITHOUT_SQS.check(policy);
   }
 }

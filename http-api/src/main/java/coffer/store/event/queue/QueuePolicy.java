@@ -21,7 +21,11 @@ import java.util.Optional;
  * either it or an identity policy has to allow. Immutable.
  */
 public final class QueuePolicy {
-  private static final ServiceTable<RequestContext> TABLE =
+  /**
+   * The actions of SQS. Batches have none, but published policies allow them beside those of their
+   * entries; since they apply to no resource, a Deny cannot name them.
+   */
+  public static final ServiceTable<RequestContext> TABLE =
       ServiceTable.<RequestContext>of("sqs")
           .actions(
               ResourceType.of("arn:aws:sqs:*:*:*"),
@@ -32,6 +36,8 @@ public final class QueuePolicy {
               RemovePermission SendMessage SetQueueAttributes StartMessageMoveTask TagQueue
               UntagQueue
               """)
+          .actions(
+              resource -> false, "ChangeMessageVisibilityBatch DeleteMessageBatch SendMessageBatch")
           .build();
 
   private final String account;

@@ -178,6 +178,8 @@ final class PublishedPoliciesTest {
             + "'Condition':{'StringEquals':{'aws:ResourceTag/team':'a'}}",
         "sessions that read | 'Effect':'Allow','Action':'s3express:CreateSession','Resource':'*',"
             + "'Condition':{'StringEquals':{'s3express:SessionMode':'ReadOnly'}}",
+        "a consumer | 'Effect':'Allow','Action':['sqs:Get*','SQS:DeleteMessage',"
+            + "'sqs:DeleteMessageBatch'],'Resource':'arn:aws:sqs:us-east-1:000000000000:a'",
         "a role | 'Effect':'Allow','Action':'sts:AssumeRole','Resource':"
             + "'arn:aws:iam::111122223333:role/a'"
       })
@@ -192,6 +194,10 @@ final class PublishedPoliciesTest {
       value = {
         "Policy has invalid action: s3:PutObjects | "
             + "'Effect':'Deny','Action':'s3:PutObjects','Resource':'*'",
+        "Policy has invalid action: sqs:RecieveMessage | "
+            + "'Effect':'Allow','Action':'sqs:RecieveMessage','Resource':'*'",
+        "Action does not apply to any resource(s) in statement: sqs:DeleteMessageBatch | "
+            + "'Effect':'Deny','Action':'sqs:DeleteMessageBatch','Resource':'*'",
         "Policy has invalid action: s3expres:CreateSession | "
             + "'Effect':'Deny','Action':'s3expres:CreateSession','Resource':'*'",
         "Action does not apply to any resource(s) in statement: s3:GetObject | "
