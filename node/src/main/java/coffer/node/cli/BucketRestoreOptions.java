@@ -67,7 +67,7 @@ final class BucketRestoreOptions {
       lines.add(
           "created the bucket "
               + request.as()
-              + (same ? "" : ", without policy and lifecycle rules"));
+              + (same ? "" : ", without policy and rules for lifecycle, events or replication"));
     }
     lines.add(
         "restored %s of %s from backup %s into %s; %,d already present"

@@ -9,6 +9,7 @@ import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketNames;
+import coffer.store.event.EventDocuments;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -63,9 +64,10 @@ record RestoredBuckets(IndexNode index) {
 
   /**
    * Under another name a bucket has no policy, whose resources are of the old name, and no
-   * lifecycle rules, which would delete again what the operator wants to look at.
+   * lifecycle rules, which would delete again what the operator wants to look at. Nor does it
+   * notify or replicate: its changes would pass for the original's at the other end.
    */
-  private static Bucket made(Bucket saved, OpenBucket call) {
+  static Bucket made(Bucket saved, OpenBucket call) {
     boolean same = call.name().equals(saved.name());
     var bucket =
         new Bucket(
@@ -79,7 +81,13 @@ record RestoredBuckets(IndexNode index) {
             same ? saved.created() : Instant.ofEpochMilli(call.millis()),
             saved.configuration(),
             1);
-    return same ? bucket : bucket.withPolicy(Optional.empty()).withLifecycle(Optional.empty());
+    return same
+        ? bucket
+        : bucket
+            .withPolicy(Optional.empty())
+            .withLifecycle(Optional.empty())
+            .withDocument(EventDocuments.NOTIFICATION, Optional.empty())
+            .withDocument(EventDocuments.REPLICATION, Optional.empty());
   }
 
   /** Whether the cluster has the key of this saved row now. */
