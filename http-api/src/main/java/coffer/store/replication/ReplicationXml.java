@@ -1,6 +1,5 @@
 package coffer.store.replication;
 
-import coffer.store.event.OperatorTarget;
 import static coffer.store.text.XmlSchema.choiceOrNothing;
 import static coffer.store.text.XmlSchema.element;
 import static coffer.store.text.XmlSchema.text;
@@ -9,6 +8,7 @@ import static coffer.store.text.XmlType.STRING;
 
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.event.OperatorTarget;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlSchema;
 import coffer.store.text.XmlType;

@@ -35,8 +35,7 @@ final class Bounds {
         .map(
             row ->
                 parsed.of(
-                    target,
-                    row,
-                    () -> CODEC.decode(KeyRingCodec.decode(key, row).value()).bound()));
+                    target, row, () -> CODEC.decode(KeyRingCodec.decode(key, row).value()).bound()))
+        .map(own -> QueuedBytes.narrowed(view, outbox, own));
   }
 }

@@ -16,6 +16,7 @@ final class OutboxEdit {
   private final String outbox;
   private final Instant now;
   private final boolean isNew;
+  private final long bytesBefore;
   private long head;
   private long entries;
   private long bytes;
@@ -38,7 +39,8 @@ final class OutboxEdit {
     isNew = row.isEmpty();
     head = row.map(OutboxRow::head).orElse(0L);
     entries = backlog.entries();
-    bytes = backlog.bytes();
+    bytesBefore = backlog.bytes();
+    bytes = bytesBefore;
     objectBytes = backlog.objectBytes();
     dropped = backlog.dropped();
     settled = backlog.settled();
@@ -88,6 +90,7 @@ final class OutboxEdit {
       OutboxReads.visit(view, outbox, head, stored -> !becomesHead(stored.entry()));
     }
     changes.put(OutboxRow.key(outbox), new OutboxRow(head, now, backlog()).encode());
+    QueuedBytes.add(view, changes, outbox, bytes - bytesBefore);
   }
 
   private boolean becomesHead(Entry entry) {

@@ -13,6 +13,7 @@ import java.time.Instant;
  * 11 01 | name                            this row
  * 11 02 | name, escaped | 00 00 | u64     an entry, by its sequence
  * 11 02 | name, escaped | 00 00 | ff      the fence; empty
+ * 11 03 | account                         the bytes in the account's queues, if there are any
  * </pre>
  *
  * A cursor passes over deleted rows one by one, and outboxes are full of them. Readers therefore
@@ -27,6 +28,7 @@ public record OutboxRow(long head, Instant changed, Backlog backlog) {
   private static final int VERSION = 1;
   private static final byte[] SUMS = {RowKeys.OUTBOX, 1};
   private static final byte[] ENTRIES = {RowKeys.OUTBOX, 2};
+  private static final byte[] ACCOUNTS = {RowKeys.OUTBOX, 3};
   private static final byte[] FENCE = {(byte) 0xff};
 
   /** The key of the row with the last sequence. */
@@ -40,6 +42,19 @@ public record OutboxRow(long head, Instant changed, Backlog backlog) {
 
   public static long decodeSequence(byte[] row) {
     return new RowReader(row, VERSION).long64();
+  }
+
+  /** The key of the row with the bytes of the entries in all queues of an account. */
+  public static byte[] queuedBytes(String account) {
+    return RowKeys.join(ACCOUNTS, RowKeys.utf8(account));
+  }
+
+  public static byte[] encodeQueuedBytes(long bytes) {
+    return new RowWriter(VERSION, 16).number(bytes).toBytes();
+  }
+
+  public static long decodeQueuedBytes(byte[] row) {
+    return new RowReader(row, VERSION).number();
   }
 
   /** The key of an outbox's row; for the empty name, the prefix of all these. */

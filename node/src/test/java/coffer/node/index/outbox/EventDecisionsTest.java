@@ -9,10 +9,12 @@ import coffer.kms.ring.RowCodec;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.decision.CallDecisions;
+import coffer.node.index.decision.Decision;
 import coffer.node.index.decision.MapView;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.EventCodec;
 import coffer.node.index.row.OutboxRow;
+import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
@@ -76,8 +78,12 @@ final class EventDecisionsTest {
   }
 
   private void target(Bound bound) {
+    target(HOOK, bound);
+  }
+
+  private void target(String id, Bound bound) {
     var row = new RowCodec<>(Bounds.Bounded.class).encode(new Bounds.Bounded(bound));
-    var write = new IndexCall.RingWrite(Target.ROWS + HOOK, 0, Optional.of(row));
+    var write = new IndexCall.RingWrite(Target.ROWS + id, 0, Optional.of(row));
     call(new IndexCall.WriteKeyRing(List.of(write)));
   }
 
@@ -247,6 +253,25 @@ final class EventDecisionsTest {
     assertRefused(Failure.BUSY, this::add);
     assertFalse(trim());
     assertEquals(List.of(1L, 0L), List.of(backlog().entries(), backlog().dropped()));
+  }
+
+  @Test
+  void queuesOfAnAccountShareALimit() {
+    var queues = List.of("queue/1/a", "queue/1/b", "queue/2/a");
+    queues.forEach(queue -> target(queue, Bound.USUAL));
+    var forgotten = new RowChanges();
+    QueuedBytes.add(view, forgotten, "queue/1/c", QueuedBytes.OF_ACCOUNT_MAX - 2L * EVENT_BYTES);
+    view.apply(new Decision<>(forgotten, true));
+    Supplier<List<Long>> room =
+        () -> queues.stream().map(id -> new Bounds().of(view, id).orElseThrow().bytes()).toList();
+    long usual = Bound.USUAL.bytes();
+
+    call(new IndexCall.AddEvent("queue/1/a", EventCodec.encode(event(now))));
+    assertEquals(List.of(usual, usual, usual), room.get());
+    call(new IndexCall.AddEvent("queue/1/b", EventCodec.encode(event(now))));
+    assertEquals(List.of(QueuedBytes.OF_QUEUE_MIN, QueuedBytes.OF_QUEUE_MIN, usual), room.get());
+    call(new IndexCall.PurgeOutbox("queue/1/a", Long.MAX_VALUE));
+    assertEquals(List.of(usual, usual, usual), room.get());
   }
 
   @Test
