@@ -1,5 +1,6 @@
 package coffer.clients;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,8 +62,13 @@ final class MirrorIT {
     }
   }
 
-  private static String status(StartedServer server) throws Exception {
-    return StoredData.coffer("status", "--url", server.endpoint().toString());
+  private static String status(StartedServer server) {
+    return assertDoesNotThrow(
+        () -> StoredData.coffer("status", "--url", server.endpoint().toString()));
+  }
+
+  private static void awaitStatus(StartedServer server, Predicate<String> wished) {
+    HealthPages.await(() -> status(server), wished);
   }
 
   private String[] furtherDrives() {
@@ -127,11 +134,11 @@ final class MirrorIT {
       try (var s3 = server.s3()) {
         put(s3, "from the first mirror");
       }
+      awaitStatus(server, text -> !text.contains("MIRRORS_MISSING"));
       Files.move(drive(2), root.resolve("unmounted"));
-      while (server.output().stream().noneMatch(line -> line.contains("MIRROR " + drive(3)))
-          || !status(server).contains("RUNNING_FROM_MIRROR")) {
-        Thread.sleep(Duration.ofMillis(200));
-      }
+      HealthPages.await(
+          () -> String.join("\n", server.output()), text -> text.contains("MIRROR " + drive(3)));
+      awaitStatus(server, text -> text.contains("RUNNING_FROM_MIRROR"));
       assertAllReadable(server);
       assertFalse(Files.exists(drive(2)));
     }

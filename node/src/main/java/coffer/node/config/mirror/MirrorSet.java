@@ -7,6 +7,7 @@ import coffer.node.config.mirror.Rosters.Seat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -241,6 +242,7 @@ final class MirrorSet {
     return mirrors.values().stream()
         .filter(mirror -> mirror.isStopped() && rosters.isCurrent(mirror.seat()))
         .map(Mirror::seat)
+        .sorted(Comparator.comparing(Seat::path))
         .toList();
   }
 
