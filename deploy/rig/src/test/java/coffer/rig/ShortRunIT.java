@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Half a minute of the most frequent faults in a zone of three nodes. */
+/** Half a minute of the most frequent faults in a zone of three nodes, with events. */
 final class ShortRunIT {
   /** Its schedule has one fault of each kind; the pause is longer than a leader's lease. */
   private static final long SEED = 13;
@@ -26,10 +26,12 @@ final class ShortRunIT {
         RunOptions.ofStarted(
             SEED,
             Duration.ofSeconds(30),
+            0,
             List.of("kill", "pause", "restart", "isolate"),
             new Topology(1, 3),
             8,
-            40,
+            30,
+            true,
             FOLDER);
     try (var cluster = LocalTestBed.start(options);
         var faults = LocalTestBed.faults(cluster, options)) {

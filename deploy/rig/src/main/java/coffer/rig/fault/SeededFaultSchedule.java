@@ -65,6 +65,9 @@ public final class SeededFaultSchedule implements FaultSchedule {
   /** Start of the period in which keys are disabled without other faults; 0 for none. */
   private long disabledFrom;
 
+  /** A fault of keys that was due to end while no node ran; it ends with the healing. */
+  private Optional<Open> stillDisabled = Optional.empty();
+
   private final Thread thread = Thread.ofPlatform().name("rig-faults").unstarted(this::work);
   private final long created = System.nanoTime();
   private volatile boolean stopping;
@@ -273,6 +276,10 @@ public final class SeededFaultSchedule implements FaultSchedule {
       say("end " + ended.fault());
     } catch (IOException failed) {
       say("cannot end " + ended.fault() + ": " + failed.getMessage());
+      if (ended.fault().kind() == FaultKind.KMS_DISABLE && stillDisabled.isEmpty()) {
+        stillDisabled = Optional.of(ended);
+        return;
+      }
     }
     active.decrementAndGet();
   }
@@ -322,6 +329,9 @@ public final class SeededFaultSchedule implements FaultSchedule {
       procedures.startAll();
     } catch (IOException failed) {
       say("cannot start nodes that are down: " + failed.getMessage());
+    }
+    if (stillDisabled.isPresent()) {
+      end(stillDisabled.get());
     }
   }
 
