@@ -61,6 +61,8 @@
     <google-java-format.version>1.35.0</google-java-format.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <!-- The AWS SDK brings the same. -->
+    <httpclient.version>5.6.4</httpclient.version>
     <jackson.version>2.20.1</jackson.version>
     <java.release>25</java.release>
     <jmh.version>1.37</jmh.version>
@@ -177,6 +179,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
       </dependency>
       <dependency>
         <groupId>com.dynatrace.hash4j</groupId>

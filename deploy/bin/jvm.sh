@@ -127,7 +127,7 @@ add_s3_client() {
   done
 }
 
-# What a node needs of them to replicate.
+# What a node needs of them for webhooks and replication.
 add_http_client() {
   local jar
   for jar in "$node_files"/lib/org.apache.httpcomponents.*.jar; do

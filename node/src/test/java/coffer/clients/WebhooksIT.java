@@ -6,15 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.tls.IssuedPem;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -41,13 +44,14 @@ final class WebhooksIT {
   private static final String PATH = "/private-path";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpServer endpoint =
-      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final HttpsServer endpoint =
+      HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final BlockingQueue<JsonNode> taken = new LinkedBlockingQueue<>();
   private final Semaphore refused = new Semaphore(0);
   private volatile boolean down;
 
-  WebhooksIT() throws IOException {
+  WebhooksIT() throws IOException, GeneralSecurityException {
+    endpoint.setHttpsConfigurator(new HttpsConfigurator(IssuedPem.of("127.0.0.1").context()));
     endpoint.createContext(PATH, this::answer);
     endpoint.start();
   }
@@ -76,10 +80,13 @@ final class WebhooksIT {
     var restored = folder.resolve("restored").toString();
     try (var server = StartedServer.start();
         var s3 = s3(server, operator(server))) {
-      var url = "http://127.0.0.1:" + endpoint.getAddress().getPort() + PATH;
+      var url = "https://127.0.0.1:" + endpoint.getAddress().getPort() + PATH;
       var operator = new HashMap<>(operator(server));
       operator.put("COFFER_TARGET_SECRET", TOKEN);
       assertPrints("exit 0", operator, "target add webhook in --auth token --url " + url);
+      assertPrints("its certificate is not trusted", operator, "target test webhook in");
+      var authority = Files.writeString(folder.resolve("ca.pem"), IssuedPem.AUTHORITY);
+      assertPrints("exit 0", operator(server), "target update webhook in --ca " + authority);
       subscribe(s3, "photos");
       assertEquals("s3:TestEvent", next().path("Event").asText());
       tenantIsKeptOut(server);

@@ -4,13 +4,17 @@ import coffer.http.error.S3Errors;
 import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.ProtocolException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.hc.client5.http.ClientProtocolException;
+import org.apache.hc.core5.http.MessageConstraintException;
 
 /** Why an endpoint has not taken an event. It never quotes the answer, which may echo a token. */
 public final class PostException extends IOException {
@@ -41,11 +45,13 @@ public final class PostException extends IOException {
   private static String reason(Throwable failure) {
     return switch (failure) {
       case TimeoutException _ -> "it did not answer in time";
-      case ProtocolException _ -> "its answer is not HTTP";
+      case ClientProtocolException _, MessageConstraintException _ -> "its answer is not HTTP";
       case SSLException _ when isAboutCertificate(failure) ->
           "its certificate is not trusted, has expired, or is for another host";
       case SSLException _ -> "the TLS connection failed";
-      case ConnectException _ -> Reason.of(failure);
+      case ConnectException _ -> "connection refused";
+      case NoRouteToHostException _ -> "its host cannot be reached";
+      case UnknownHostException _ -> "the name of its host is unknown";
       case IOException _ -> "it closed the connection without an answer in HTTP";
       default -> Reason.kind(failure);
     };
@@ -53,7 +59,10 @@ public final class PostException extends IOException {
 
   private static boolean isAboutCertificate(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .anyMatch(CertificateException.class::isInstance);
+        .anyMatch(
+            cause ->
+                cause instanceof CertificateException
+                    || cause instanceof SSLPeerUnverifiedException);
   }
 
   /** A phrase that can follow a colon. */

@@ -111,6 +111,12 @@ final class WebhookClientTest {
   }
 
   @Test
+  void aLongAnswerIsNotAwaited() throws IOException {
+    var head = "HTTP/1.1 200 OK\r\nContent-Length: 999999999\r\n\r\n";
+    assertEquals(TAKEN, outcome(head + "x".repeat(64 << 10), 300));
+  }
+
+  @Test
   void silenceEnds() throws IOException {
     assertEquals("it did not answer in time", outcome("", 2));
   }

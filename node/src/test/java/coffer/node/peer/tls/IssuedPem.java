@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -13,6 +14,8 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /** A certificate with its key, from an authority that is not Coffer's, as an operator has them. */
@@ -69,6 +72,19 @@ public record IssuedPem(KeyPair keys, X509Certificate certificate) {
   /** In PKCS#8. */
   public String key() {
     return block("PRIVATE KEY", keys.getPrivate().getEncoded());
+  }
+
+  /** For a server. */
+  public SSLContext context() throws GeneralSecurityException, IOException {
+    var store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    var password = "unused".toCharArray();
+    store.setKeyEntry("server", keys.getPrivate(), password, new X509Certificate[] {certificate});
+    var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    managers.init(store, password);
+    var context = SSLContext.getInstance("TLS");
+    context.init(managers.getKeyManagers(), null, null);
+    return context;
   }
 
   /** Writes {@code fullchain.pem} and {@code privkey.pem}. */
