@@ -116,9 +116,11 @@ resource "aws_s3_bucket_replication_configuration" "source" {
 data "aws_sqs_queue" "uploads" { name = aws_sqs_queue.uploads.name }
 data "aws_sqs_queues" "all" { depends_on = [aws_sqs_queue.plain, aws_sqs_queue.uploads, aws_sqs_queue.deletions] }
 locals {
+  # Version 6 imports a queue only by a URL of this form. It still calls the configured endpoint.
+  uploads = "https://sqs.us-east-1.amazonaws.com/${data.aws_caller_identity.me.account_id}/tf-uploads"
   imports = {
-    "aws_sqs_queue.uploads"                          = aws_sqs_queue.uploads.id
-    "aws_sqs_queue_policy.uploads"                   = aws_sqs_queue.uploads.id
+    "aws_sqs_queue.uploads"                          = local.uploads
+    "aws_sqs_queue_policy.uploads"                   = local.uploads
     "aws_s3_bucket_notification.source"              = aws_s3_bucket.source.id
     "aws_s3_bucket_replication_configuration.source" = aws_s3_bucket.source.id
   }
