@@ -71,6 +71,7 @@ public final class FeatureCheck implements PeerHandler {
           BUCKET_GUARDS, FeatureLevel.PARTITIONS);
   private static final int NOT_FOUND = 404;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(2);
   private static final byte[] NOTHING = {};
 
   @Override
@@ -96,8 +97,7 @@ public final class FeatureCheck implements PeerHandler {
         .thenApply(answer -> Byte.toUnsignedInt(answer[0]))
         .exceptionallyCompose(
             failure ->
-                StageFailure.cause(failure) instanceof PeerException refused
-                        && refused.status() == NOT_FOUND
+                isUnknown(failure)
                     ? ask(member, calls, BLOB_FILES)
                         .thenApply(has -> FeatureLevel.DOCUMENTS.number())
                     : CompletableFuture.failedStage(failure));
@@ -114,7 +114,9 @@ public final class FeatureCheck implements PeerHandler {
       String feature, ClusterLevel level, List<Member> others, PeerCalls calls, Duration patience) {
     var needed = Objects.requireNonNull(KNOWN.get(feature), feature);
     if (level.reached(needed)) {
-      return CompletableFuture.completedStage(null);
+      return feature.equals(EVENTS)
+          ? requireOfThoseThatAnswer(others, calls, feature)
+          : CompletableFuture.completedStage(null);
     }
     var levels = level.levels();
     var doubtful = others.stream().filter(each -> levels.of(each.nodeId()) < needed.number());
@@ -125,6 +127,35 @@ public final class FeatureCheck implements PeerHandler {
         : asked
             .thenCompose(all -> level.ownReachedWithin(patience))
             .thenAccept(FeatureCheck::requireRisen);
+  }
+
+  /**
+   * Development builds had the level before they had events, and would lose them without a word. A
+   * node that is down stands in nobody's way, as the level promises.
+   */
+  private static CompletionStage<Void> requireOfThoseThatAnswer(
+      List<Member> others, PeerCalls calls, String feature) {
+    return CompletableFuture.allOf(
+        others.stream()
+            .map(
+                member ->
+                    calls
+                        .call(member, PATH + feature, NOTHING, BRIEF_TIMEOUT)
+                        .exceptionally(failure -> unlessUnknown(member, failure))
+                        .toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private static byte[] unlessUnknown(Member member, Throwable failure) {
+    if (isUnknown(failure)) {
+      throw refusal(member, StageFailure.cause(failure));
+    }
+    return NOTHING;
+  }
+
+  private static boolean isUnknown(Throwable failure) {
+    return StageFailure.cause(failure) instanceof PeerException refused
+        && refused.status() == NOT_FOUND;
   }
 
   private static void requireRisen(boolean risen) {

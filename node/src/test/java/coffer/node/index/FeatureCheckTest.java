@@ -103,6 +103,14 @@ final class FeatureCheckTest {
   }
 
   @Test
+  void buildThatHasTheLevelButNoEventsHoldsThemBack() {
+    level.become(new Levels(3, Map.of(DOWN.nodeId(), 3, EARLIER.nodeId(), 3)));
+
+    assertEquals("NotImplemented", outcome(FeatureCheck.EVENTS, DOWN, EARLIER));
+    assertEquals("allowed", outcome(FeatureCheck.EVENTS, DOWN, UPGRADED));
+  }
+
+  @Test
   void featuresOfTheSecondReleaseNeedNoStoredLevel() {
     assertEquals("allowed", outcome(FeatureCheck.ACCESS_POINTS, UPGRADED, SECOND));
     assertEquals("NotImplemented", outcome(FeatureCheck.ACCESS_POINTS, SECOND, EARLIER));
