@@ -19,6 +19,7 @@ SET_UP, WATCH, CREATE, REFILL, DRAIN, MOVE_BACK = re.findall(r"```sh\n(.*?)```",
 KEY, SECRET = os.environ["AWS_ACCESS_KEY_ID"], os.environ["AWS_SECRET_ACCESS_KEY"]
 SECOND = os.environ["AWS_ENDPOINT_URL"]
 BUCKET = "photos"
+LATE = 9
 ODD = 'a "b"\n+%20/../é 雪'
 
 
@@ -90,6 +91,31 @@ class SecondSiteTest(unittest.TestCase):
         large.write_bytes(os.urandom(9 << 20))
         s3.upload_file(str(large), BUCKET, "large")
 
+    def outage(self, first: Any, second: Any) -> None:
+        """Changes are dropped at the bound, the rest loses its rule, and the second site has a newer version."""
+        update = 'coffer target update site other --access-key "$SECOND_KEY" --max-bytes 1KiB'
+        failed = self.follow(f"COFFER_TARGET_SECRET=wrong-secret {update}; coffer target test site other 2>&1", 1)
+        self.assertIn("SignatureDoesNotMatch", failed)
+        for _ in range(LATE):
+            first.put_object(Bucket=BUCKET, Key="late", Body=b"older")
+        second.put_object(Bucket=BUCKET, Key="late", Body=b"newer")
+        rules = first.get_bucket_replication(Bucket=BUCKET)["ReplicationConfiguration"]
+        rules["Rules"][0]["ID"] = "renamed"
+        first.put_bucket_replication(Bucket=BUCKET, ReplicationConfiguration=rules)
+        self.assertEqual("PENDING", first.head_object(Bucket=BUCKET, Key="late")["ReplicationStatus"])
+        test = "coffer target test site other --bucket absent 2>&1"
+        self.assertIn("NoSuchBucket", self.follow(f"COFFER_TARGET_SECRET=$SECOND_SECRET {update}; {test}", 1))
+        self.follow(WATCH)
+        self.assertEqual(LATE + 1, len(second.list_object_versions(Bucket=BUCKET, Prefix="late")["Versions"]))
+        self.assertEqual(b"newer", second.get_object(Bucket=BUCKET, Key="late")["Body"].read())
+
+    def site_is_this_store(self, first: Any) -> None:
+        update = 'coffer target update site other --url "$FIRST_URL" --access-key "$FIRST_KEY"'
+        self.follow(f"COFFER_TARGET_SECRET=$FIRST_SECRET {update}; coffer target test site other")
+        first.put_object(Bucket=BUCKET, Key="alone", Body=b"x")
+        self.assertIn("this same bucket", self.follow(WATCH, status=1))
+        self.assertEqual("FAILED", first.head_object(Bucket=BUCKET, Key="alone")["ReplicationStatus"])
+
     def test_first_site_is_lost_and_refilled(self) -> None:
         second = boto3.client("s3")
         with self.first_site("old") as first:
@@ -104,11 +130,13 @@ class SecondSiteTest(unittest.TestCase):
             first.put_object_tagging(Bucket=BUCKET, Key=ODD, Tagging={"TagSet": [{"Key": "c", "Value": "d"}]})
             self.follow(WATCH)
             self.assertEqual(contents(first), contents(second))
+            self.outage(first, second)
+            self.site_is_this_store(first)
         second.put_object(Bucket=BUCKET, Key=ODD, Body=b"during the disaster")
         with self.first_site("new") as first:
             self.follow(CREATE)
             self.assertNotEqual(contents(first), contents(second))
-            self.assertIn("10 versions compared, 10 differed", self.follow(REFILL))
+            self.assertIn("20 versions compared, 20 differed", self.follow(REFILL))
             second.delete_object(Bucket=BUCKET, Key="existing")
             self.follow(DRAIN)
             self.follow(MOVE_BACK)
@@ -119,7 +147,7 @@ class SecondSiteTest(unittest.TestCase):
             first.put_object(Bucket=BUCKET, Key="own\n", Body=b"x", SSECustomerAlgorithm="AES256", SSECustomerKey="k" * 32)
             self.assertIn("own?: it is encrypted with SSE-C", self.follow(WATCH, status=1))
             rule = json.loads(self.follow("coffer replication resync photos --wait --json", status=1))["rules"][0]
-            self.assertEqual((1, 13, 1), (rule["failed"], rule["resync"]["compared"], rule["resync"]["differed"]))
+            self.assertEqual((1, 23, 1), (rule["failed"], rule["resync"]["compared"], rule["resync"]["differed"]))
 
 
 if __name__ == "__main__":

@@ -21,7 +21,21 @@ public record Event(
     String key,
     Optional<String> versionId,
     Optional<Content> content,
-    Origin origin) {
+    Origin origin,
+    Optional<ReplicationFailure> failure) {
+  /** Any event but that of a failed replication. */
+  public Event(
+      EventType type,
+      Instant time,
+      Source bucket,
+      String rule,
+      String key,
+      Optional<String> versionId,
+      Optional<Content> content,
+      Origin origin) {
+    this(type, time, bucket, rule, key, versionId, content, origin, Optional.empty());
+  }
+
   /** The bucket of an event. */
   public record Source(String name, String id, String account, String region) {
     public static Source of(Bucket bucket) {

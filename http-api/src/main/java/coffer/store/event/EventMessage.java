@@ -113,7 +113,18 @@ public final class EventMessage {
     var object = s3.putObject("object").put("key", key);
     event.content().ifPresent(of -> object.put("size", of.size()).put("eTag", of.etag()));
     event.versionId().ifPresent(id -> object.put("versionId", id));
+    event.failure().ifPresent(failure -> addFailure(record, event, failure));
     return object.put("sequencer", entry.sequencer());
+  }
+
+  private static void addFailure(ObjectNode record, Event event, ReplicationFailure failure) {
+    record
+        .putObject("replicationEventData")
+        .put("replicationRuleId", failure.rule())
+        .put("destinationBucket", "arn:aws:s3:::" + failure.bucket())
+        .put("s3Operation", event.content().isPresent() ? "OBJECT_PUT" : "OBJECT_DELETE")
+        .put("requestTime", TIME.format(failure.written()))
+        .put("failureReason", failure.reason());
   }
 
   private static String version(EventType type) {

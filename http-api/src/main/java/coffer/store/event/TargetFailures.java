@@ -43,9 +43,14 @@ public final class TargetFailures {
    * @param reason a phrase without secrets and keys of objects
    */
   public void failed(String outbox, String reason) {
-    var cut = reason.substring(0, Math.min(reason.length(), REASON_CHARS_MAX));
-    var printable = cut.replaceAll("[^ -~]", "?");
-    unsaved.put(Outboxes.targetOf(outbox), new LastFailure(printable, clock.millis()));
+    unsaved.put(Outboxes.targetOf(outbox), new LastFailure(printable(reason), clock.millis()));
+  }
+
+  /** A reason, which may quote the target, as a short line of ASCII. */
+  public static String printable(String reason) {
+    return reason
+        .substring(0, Math.min(reason.length(), REASON_CHARS_MAX))
+        .replaceAll("[^ -~]", "?");
   }
 
   public Optional<LastFailure> last(String targetId) {

@@ -1,8 +1,10 @@
 package coffer.store.replication;
 
+import coffer.store.event.ReplicationFailure;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.TagSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -11,24 +13,45 @@ import java.util.TreeMap;
  *
  * @param versionId as in the API, so it may be the word {@code null}
  * @param sent the {@link #fingerprint} of the version as it was sent; empty for a delete marker
- * @param status {@code COMPLETED} or {@code FAILED}
+ * @param failure empty if the destination has it
+ * @param named the {@link Destination#name names} of all destinations in the sender's rules
  */
 public record Outcome(
-    String key, String versionId, String sent, Destination destination, ReplicationStatus status) {
+    String key,
+    String versionId,
+    String sent,
+    Destination destination,
+    Optional<ReplicationFailure> failure,
+    List<String> named) {
   public Outcome {
-    if (status != ReplicationStatus.COMPLETED && status != ReplicationStatus.FAILED) {
-      throw new IllegalArgumentException(status + " is no outcome");
-    }
+    named = List.copyOf(named);
   }
 
-  public static Outcome of(ObjectInfo sent, Destination destination, ReplicationStatus status) {
+  public static Outcome of(
+      ObjectInfo sent,
+      Destination destination,
+      Optional<ReplicationFailure> failure,
+      List<String> named) {
     return new Outcome(
-        sent.key(), sent.versionId().orElse("null"), fingerprint(sent), destination, status);
+        sent.key(),
+        sent.versionId().orElse("null"),
+        fingerprint(sent),
+        destination,
+        failure,
+        named);
   }
 
   public static Outcome ofMarker(
-      String key, String versionId, Destination destination, ReplicationStatus status) {
-    return new Outcome(key, versionId, "", destination, status);
+      String key,
+      String versionId,
+      Destination destination,
+      Optional<ReplicationFailure> failure,
+      List<String> named) {
+    return new Outcome(key, versionId, "", destination, failure, named);
+  }
+
+  public ReplicationStatus status() {
+    return failure.isPresent() ? ReplicationStatus.FAILED : ReplicationStatus.COMPLETED;
   }
 
   /**

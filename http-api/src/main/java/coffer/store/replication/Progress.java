@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastRefusal the key and the reason of the latest of them
  * @param resync the latest comparison of both sides that someone has asked for
  * @param catchUp the search for pending versions whose events were dropped, while it runs
+ * @param search the latest search for the pending versions of {@link StrandedBuckets}
  */
 public record Progress(
     String outbox,
@@ -17,12 +18,13 @@ public record Progress(
     long failed,
     String lastRefusal,
     @Nullable Scan resync,
-    @Nullable Scan catchUp) {
+    @Nullable Scan catchUp,
+    @Nullable Scan search) {
   /**
    * A pass over the keys of a rule.
    *
    * @param id of a resync, the milliseconds since 1970 of its request; of a catch-up, the drops
-   *     that it makes up for
+   *     that it makes up for; of a search, see {@link StrandedBuckets#dueSearch}
    * @param after the last key that is done
    * @param sent the versions that the destination lacked, or had with other tags or locks
    */
@@ -39,22 +41,32 @@ public record Progress(
   /** A resync tries all refused versions again, so their count starts anew. */
   public Progress withNewResync(Instant now) {
     long id = Math.max(now.toEpochMilli(), resync == null ? 0 : resync.id() + 1);
-    return new Progress(outbox, bucketId, 0, "", Scan.begin(id), catchUp);
+    return new Progress(outbox, bucketId, 0, "", Scan.begin(id), catchUp, search);
   }
 
   /** Unchanged if another resync has been asked for since. */
   public Progress withResync(Scan advanced) {
     return resync != null && resync.id() == advanced.id()
-        ? new Progress(outbox, bucketId, failed, lastRefusal, advanced, catchUp)
+        ? new Progress(outbox, bucketId, failed, lastRefusal, advanced, catchUp, search)
         : this;
   }
 
   public Progress withCatchUp(Scan advanced) {
     return new Progress(
-        outbox, bucketId, failed, lastRefusal, resync, advanced.finished() ? null : advanced);
+        outbox,
+        bucketId,
+        failed,
+        lastRefusal,
+        resync,
+        advanced.finished() ? null : advanced,
+        search);
+  }
+
+  public Progress withSearch(Scan advanced) {
+    return new Progress(outbox, bucketId, failed, lastRefusal, resync, catchUp, advanced);
   }
 
   public Progress withRefusals(long more, String last) {
-    return new Progress(outbox, bucketId, failed + more, last, resync, catchUp);
+    return new Progress(outbox, bucketId, failed + more, last, resync, catchUp, search);
   }
 }

@@ -35,7 +35,7 @@ public final class ProgressRows {
   private static Progress decoded(Optional<KeyRing.Row> row, Bucket bucket, String outbox) {
     return row.map(found -> CODEC.decode(found.value()))
         .filter(stored -> stored.bucketId().equals(bucket.id()))
-        .orElseGet(() -> new Progress(outbox, bucket.id(), 0, "", null, null));
+        .orElseGet(() -> new Progress(outbox, bucket.id(), 0, "", null, null, null));
   }
 
   /** Changes a row, whatever else changes it meanwhile. */

@@ -40,6 +40,11 @@ public record ReplicationConfiguration(List<ReplicationRule> rules) {
     return rules.stream().filter(rule -> rule.id().equals(id)).findFirst();
   }
 
+  /** The {@link Destination#name names} of the destinations, also those of disabled rules. */
+  public List<String> destinations() {
+    return rules.stream().map(rule -> rule.destination().name()).distinct().toList();
+  }
+
   /**
    * The rules that send a version, at most one for each destination. Where a version has been sent,
    * its changes follow even if its tags no longer match. Whether it is a replica is not considered.

@@ -2,6 +2,7 @@ package coffer.store.replication;
 
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects.ListedVersion;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -84,6 +85,29 @@ public record ReplicationState(String text) {
     }
     var all = statuses();
     all.put(destination.name(), status);
+    return ofStatuses(all);
+  }
+
+  /** Whether it is pending for a destination that is not among those with these names. */
+  public boolean isPendingOutside(List<String> names) {
+    var others = statuses();
+    others.keySet().removeAll(names);
+    return others.containsValue(ReplicationStatus.PENDING);
+  }
+
+  /** Without what is pending or has failed for destinations other than those with these names. */
+  public ReplicationState owingOnly(List<String> names) {
+    var all = statuses();
+    boolean changed =
+        all.entrySet()
+            .removeIf(
+                each ->
+                    each.getValue() != ReplicationStatus.COMPLETED
+                        && !names.contains(each.getKey()));
+    return changed ? ofStatuses(all) : this;
+  }
+
+  private static ReplicationState ofStatuses(Map<String, ReplicationStatus> all) {
     return new ReplicationState(
         all.entrySet().stream()
             .map(each -> each.getKey() + "=" + each.getValue())

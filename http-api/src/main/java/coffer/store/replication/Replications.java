@@ -4,13 +4,26 @@ import coffer.store.bucket.Bucket;
 import coffer.store.event.Backlog;
 import coffer.store.event.Outboxes;
 import coffer.store.event.TargetFailures;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
 
-/** The state of each rule's sender, as any node can tell it, and the requests for a resync. */
+/**
+ * The state of each rule's sender, as any node can tell it, and the requests for a resync.
+ *
+ * @param node the id of this node, by which a sender knows its own store
+ */
 public record Replications(
-    Outboxes outboxes, ProgressRows progress, TargetFailures failures, InstantSource clock) {
+    String node,
+    Outboxes outboxes,
+    ProgressRows progress,
+    StrandedBuckets stranded,
+    TargetFailures failures,
+    InstantSource clock) {
+  /** A search has no time; an outage that holds it up is reported at least this often. */
+  private static final Duration RECENT = Duration.ofMinutes(1);
+
   public CompletionStage<RuleLag> lag(Bucket bucket, ReplicationRule rule) {
     var outbox = rule.outbox(bucket.name());
     return outboxes
@@ -18,13 +31,21 @@ public record Replications(
         .thenApply(
             backlog -> {
               var stored = progress.of(bucket, outbox);
+              boolean searching = rule.enabled() && stranded.dueSearch(bucket, stored).isPresent();
               var outage =
                   failures
                       .last(rule.destination().targetId())
-                      .filter(last -> last.millis() >= waitingSince(backlog, stored))
+                      .filter(
+                          last ->
+                              last.millis()
+                                  >= Math.min(
+                                      waitingSince(backlog, stored),
+                                      searching
+                                          ? clock.millis() - RECENT.toMillis()
+                                          : Long.MAX_VALUE))
                       .map(TargetFailures.LastFailure::reason);
               long seconds = RuleLag.seconds(backlog, clock.instant());
-              return new RuleLag(rule, backlog, seconds, stored, outage);
+              return new RuleLag(rule, backlog, seconds, stored, searching, outage);
             });
   }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 /**
  * How far the destination of a rule is behind.
  *
+ * @param searching whether it has yet to look for versions that an earlier rule left pending
  * @param outage what last went wrong at its site since the oldest waiting change was made
  */
 public record RuleLag(
@@ -15,6 +16,7 @@ public record RuleLag(
     Backlog backlog,
     long seconds,
     Progress progress,
+    boolean searching,
     Optional<String> outage) {
   /** The age of the oldest change that waits. */
   public static long seconds(Backlog backlog, Instant now) {

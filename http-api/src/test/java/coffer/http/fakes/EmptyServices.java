@@ -22,6 +22,7 @@ import coffer.store.event.queue.Messages;
 import coffer.store.event.queue.Queues;
 import coffer.store.replication.ProgressRows;
 import coffer.store.replication.Replications;
+import coffer.store.replication.StrandedBuckets;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -82,8 +83,10 @@ public final class EmptyServices {
   public static Replications replications(Clock clock) {
     var ring = new MemoryKeyRing();
     return new Replications(
+        "node",
         Unreachable.of(Outboxes.class),
         new ProgressRows(ring),
+        new StrandedBuckets(ring),
         new TargetFailures(ring, clock),
         clock);
   }

@@ -37,6 +37,32 @@ final class EventMessageTest {
   }
 
   @Test
+  void failedReplicationNamesRuleDestinationAndReason() throws IOException {
+    var of = entry(EventType.REPLICATION_FAILED, true).event();
+    var failure = new ReplicationFailure("\"all\"", "copy", Instant.EPOCH, "DstKmsKeyNotFound");
+    var event =
+        new Event(
+            of.type(),
+            of.time(),
+            of.bucket(),
+            of.rule(),
+            KEY,
+            of.versionId(),
+            of.content(),
+            of.origin(),
+            Optional.of(failure));
+    var expected =
+        """
+        {"replicationRuleId": "\\"all\\"", "destinationBucket": "arn:aws:s3:::copy",
+         "s3Operation": "OBJECT_PUT", "requestTime": "1970-01-01T00:00:00.000Z",
+         "failureReason": "DstKmsKeyNotFound"}\
+        """;
+    assertEquals(
+        json(expected),
+        json(EventMessage.aws(new Entry(1, event))).at("/Records/0/replicationEventData"));
+  }
+
+  @Test
   void messageOfAws() throws IOException {
     var expected =
         """

@@ -173,7 +173,8 @@ final class ClientServices {
         NodeTargets.start(index, events.outboxes(), events.failures(), rootKey, services, stopWith);
     var listeners = new Listeners(buckets, events.outboxes()::follow, clock);
     var replication =
-        new NodeReplication(index, events.outboxes(), events.failures(), base.time().dates());
+        new NodeReplication(
+            index, folder.nodeId(), events.outboxes(), events.failures(), base.time().dates());
     replication.start(
         buckets, objects, rootKey, Materializer.matFromSystem(system), metrics, stopWith);
     var queues = events.queues();

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The same objects of 16 MiB from one node to another, by replication and by {@code mc mirror}. The
@@ -17,31 +18,45 @@ public record ReplicationSpeed(int objects, int turns, PrintStream out) {
   private static final int MEBIBYTES = 16;
   private static final Duration ARRIVAL_MAX = Duration.ofMinutes(5);
 
+  /**
+   * @param cpuMillis of both nodes for each object, without those of {@code mc}
+   */
+  private record Turn(double rate, double cpuMillis) {}
+
   /** Prints both rates. A first round warms up. */
   public void run(Servers servers) throws IOException, InterruptedException {
     var first = servers.coffer("first", "");
     var second = servers.coffer("second", "");
     first.createSite(second);
-    var replicated = new ArrayList<Double>();
-    var mirrored = new ArrayList<Double>();
+    var replicated = new ArrayList<Turn>();
+    var mirrored = new ArrayList<Turn>();
     var ratios = new ArrayList<Double>();
     for (int round = 0; round <= turns; round++) {
-      double own = replicate(first, second, "round-" + round);
-      double other = mirror(servers, first, second, "round-" + round);
+      var own = replicate(first, second, "round-" + round);
+      var other = mirror(servers, first, second, "round-" + round);
       if (round > 0) {
         replicated.add(own);
         mirrored.add(other);
-        ratios.add(own / other);
+        ratios.add(own.rate() / other.rate());
       }
     }
     out.printf(
         "replication %s MiB/s, mc mirror %s MiB/s, x %s%n",
-        Puts.spread("%.0f", replicated),
-        Puts.spread("%.0f", mirrored),
-        Puts.spread("%.2f", ratios));
+        spread(replicated, Turn::rate), spread(mirrored, Turn::rate), Puts.spread("%.2f", ratios));
+    out.printf(
+        "CPU of both nodes for an object: replication %s ms, mc mirror %s ms and its own%n",
+        spread(replicated, Turn::cpuMillis), spread(mirrored, Turn::cpuMillis));
   }
 
-  private double replicate(Server first, Server second, String bucket)
+  private static String spread(List<Turn> turns, Function<Turn, Double> figure) {
+    return Puts.spread("%.0f", turns.stream().map(figure).toList());
+  }
+
+  private Turn turn(double rate, long cpuMicros) {
+    return new Turn(rate, cpuMicros / 1e3 / objects);
+  }
+
+  private Turn replicate(Server first, Server second, String bucket)
       throws IOException, InterruptedException {
     first.createVersionedBucket(bucket);
     second.createVersionedBucket(bucket);
@@ -53,12 +68,14 @@ public record ReplicationSpeed(int objects, int turns, PrintStream out) {
         client.put("object-" + number, body);
       }
     }
+    long cpu = first.cpuMicros() + second.cpuMicros();
     long start = System.nanoTime();
     signal("-CONT", second);
-    return rateOnArrival(second, bucket, start);
+    double rate = rateOnArrival(second, bucket, start);
+    return turn(rate, first.cpuMicros() + second.cpuMicros() - cpu);
   }
 
-  private double mirror(Servers servers, Server first, Server second, String bucket)
+  private Turn mirror(Servers servers, Server first, Server second, String bucket)
       throws IOException, InterruptedException {
     var copy = bucket + "-mirror";
     second.createVersionedBucket(copy);
@@ -67,9 +84,11 @@ public record ReplicationSpeed(int objects, int turns, PrintStream out) {
             "MC_HOST_first", withKeys(first),
             "MC_HOST_second", withKeys(second),
             "MC_CONFIG_DIR", servers.folder().resolve("mc").toString());
+    long cpu = first.cpuMicros() + second.cpuMicros();
     long start = System.nanoTime();
     execute(variables, List.of("mc", "mirror", "--quiet", "first/" + bucket, "second/" + copy));
-    return rateOnArrival(second, copy, start);
+    double rate = rateOnArrival(second, copy, start);
+    return turn(rate, first.cpuMicros() + second.cpuMicros() - cpu);
   }
 
   private double rateOnArrival(Server server, String bucket, long start)

@@ -25,11 +25,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The operations on webhooks and sites.
  *
+ * @param trial tries a site, or a bucket there, and completes with the reason if it cannot be used
  * @param support completes if all nodes know targets
  */
 public record TargetOperations(
@@ -39,10 +41,13 @@ public record TargetOperations(
     Outboxes outboxes,
     TargetFailures failures,
     Webhooks webhooks,
+    BiFunction<Site, Optional<String>, CompletionStage<Optional<String>>> trial,
     Supplier<CompletionStage<Void>> support)
     implements EventTargetHost {
   /** Of each kind. A webhook has two threads. */
   static final int TARGETS_MAX = 100;
+
+  private static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][\\w.-]*");
 
   /** The targets of one kind, and how a call defines one. */
   private record Kind<T extends OperatorTarget>(
@@ -125,29 +130,39 @@ public record TargetOperations(
   }
 
   private CompletionStage<Fields> test(OperatorTarget target, IamCall call) {
-    return webhooks
-        .test(webhook(target, "tested"), call.origin().requestId())
-        .handle(
-            (done, failure) ->
-                new Fields()
-                    .with("Delivered", failure == null)
-                    .with("Reason", failure == null ? null : PostException.of(failure).reason()));
+    var bucket = call.parameters().optional("Bucket", 255);
+    if (bucket
+        .filter(name -> target instanceof Webhook || !BUCKET.matcher(name).matches())
+        .isPresent()) {
+      throw new IamException(Code.InvalidInput, "Bucket must be the name of a bucket at a site.");
+    }
+    var fault =
+        target instanceof Site site ? trial.apply(site, bucket) : post((Webhook) target, call);
+    return fault.thenApply(
+        reason ->
+            new Fields()
+                .with("Delivered", reason.isEmpty())
+                .with("Reason", reason.map(TargetFailures::printable).orElse(null)));
   }
 
-  private CompletionStage<Fields> purge(OperatorTarget target, Description shown) {
-    return outboxes
-        .purge(webhook(target, "purged").id())
-        .thenApply(done -> new Fields().with("Events", shown.waiting(target.id())));
+  private CompletionStage<Optional<String>> post(Webhook webhook, IamCall call) {
+    return webhooks
+        .test(webhook, call.origin().requestId())
+        .handle(
+            (done, failure) ->
+                Optional.ofNullable(failure).map(of -> PostException.of(of).reason()));
   }
 
   /** The versions behind a site's events would stay pending for ever. */
-  private static Webhook webhook(OperatorTarget target, String done) {
-    if (target instanceof Webhook webhook) {
-      return webhook;
+  private CompletionStage<Fields> purge(OperatorTarget target, Description shown) {
+    if (target instanceof Site) {
+      throw new IamException(
+          Code.InvalidInput,
+          "Only webhooks can be purged. For a site, see coffer replication --help.");
     }
-    throw new IamException(
-        Code.InvalidInput,
-        "Only webhooks can be " + done + ". For a site, see coffer replication --help.");
+    return outboxes
+        .purge(target.id())
+        .thenApply(done -> new Fields().with("Events", shown.waiting(target.id())));
   }
 
   private CompletionStage<Fields> delete(Kind<?> kind, IamParameters given, Description shown) {

@@ -203,7 +203,7 @@ public final class S3Operations {
             "ListImportedVersions",
             "GET ?import",
             "ListBucketVersions, ImportObject",
-            new ListObjectVersions(access, of.objects()));
+            new ListObjectVersions(access, of.objects(), of.replications().node()));
     var recorded = new RouteSection(routes, OBJECT, Kinds.GENERAL_PURPOSE, DATA);
     recorded.add(
         "ImportObject",

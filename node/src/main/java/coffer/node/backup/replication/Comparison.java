@@ -26,10 +26,10 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
             .contains(rule);
   }
 
-  /** After events were dropped. */
+  /** After events were dropped or discarded. */
   List<Task> pending(List<ListedVersion> here) {
     return here.stream()
-        .filter(version -> is(version, ReplicationStatus.PENDING))
+        .filter(version -> is(version, ReplicationStatus.PENDING) || isInherited(version))
         .map(version -> Task.of(Task.Need.CREATED, version))
         .toList();
   }
@@ -111,6 +111,14 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
         || wanted.lock().isHeld() != found.lock().isHeld()
         || wanted.lock().retention().isPresent()
             && !wanted.lock().retention().equals(found.lock().retention());
+  }
+
+  /** Whether it still waits for a destination that the rules no longer have. */
+  private boolean isInherited(ListedVersion version) {
+    var state = ReplicationState.of(version);
+    return state.at(rule.destination()).isEmpty()
+        && state.isUnfinished()
+        && state.isPendingOutside(configuration.destinations());
   }
 
   private boolean isOwed(ListedVersion version) {

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -51,8 +52,10 @@ final class Lane implements Sender.Listener {
   private final Queue<Long> delivered = new ConcurrentLinkedQueue<>();
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicLong refusals = new AtomicLong();
+  private final AtomicBoolean stranded = new AtomicBoolean();
   private volatile String lastRefusal = "";
   private volatile int windowSize = 1;
+  private boolean marked;
 
   Lane(
       Replicator.Parts parts,
@@ -168,7 +171,7 @@ final class Lane implements Sender.Listener {
     }
   }
 
-  /** Refusals are stored first, so that an empty outbox never hides one. */
+  /** Refusals and discards are stored first, so that an empty outbox never hides one. */
   private void removeDelivered() {
     while (!delivered.isEmpty()) {
       var sequences = new ArrayList<Long>();
@@ -178,10 +181,20 @@ final class Lane implements Sender.Listener {
       if (refusals.get() > 0) {
         save(UnaryOperator.identity());
       }
+      if (stranded.getAndSet(false)) {
+        markStranded();
+      }
       Waits.of(parts.outboxes().remove(outbox, sequences));
       if (sequences.size() < Outboxes.BATCH_MAX) {
         return;
       }
+    }
+  }
+
+  /** Once is enough: a search finds all that the lane will discard. */
+  private synchronized void markStranded() {
+    while (!marked) {
+      marked = Waits.of(parts.stranded().mark(bucket()));
     }
   }
 
@@ -203,11 +216,23 @@ final class Lane implements Sender.Listener {
       var from = Optional.ofNullable(progress.catchUp()).orElse(Scan.begin(backlog.dropped()));
       if (comparison.isPresent()) {
         scanner(false).run(from, at -> !save(stored -> stored.withCatchUp(at)).isResyncing());
+      } else {
+        markStranded();
       }
       if (comparison.isEmpty() || parts.progress().of(bucket(), outbox).catchUp() == null) {
         Waits.of(parts.outboxes().settle(outbox, from.id()));
       }
+    } else if (comparison.isPresent()) {
+      parts.stranded().dueSearch(bucket(), progress).ifPresent(id -> search(id, progress));
     }
+  }
+
+  private void search(long id, Progress progress) {
+    var from = Optional.ofNullable(progress.search()).filter(begun -> begun.id() == id);
+    scanner(false)
+        .run(
+            from.orElse(Scan.begin(id)),
+            at -> !save(stored -> stored.withSearch(at)).isResyncing());
   }
 
   private Scanner scanner(boolean comparesBoth) {
@@ -217,6 +242,11 @@ final class Lane implements Sender.Listener {
   @Override
   public void ended(Outcome outcome) {
     Waits.of(parts.outcomes().apply(bucket(), outcome));
+  }
+
+  @Override
+  public void discarded() {
+    stranded.set(true);
   }
 
   @Override

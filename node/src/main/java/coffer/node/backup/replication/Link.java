@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.TrustManager;
 
@@ -32,6 +33,9 @@ final class Link implements AutoCloseable {
   /** Under a rate limit fewer bodies are sent at once, or each would look dead to the site. */
   private static final long RATE_OF_UNIT = 64 << 10;
 
+  /** Without it, each wait for the disk or for an answer would be lost to the rate. */
+  private static final Duration RATE_CREDIT = Duration.ofMillis(250);
+
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
@@ -39,6 +43,7 @@ final class Link implements AutoCloseable {
   static final Duration STALL = Duration.ofMinutes(1);
 
   private final Site site;
+  private final Predicate<String> ownNodes;
   private final SignedClient client;
   private final Optional<RateLimit> rate;
   private final int units;
@@ -46,7 +51,11 @@ final class Link implements AutoCloseable {
   private final Map<String, CompletableFuture<Void>> turns = new ConcurrentHashMap<>();
   private final Map<Thread, Long> writingSince = new ConcurrentHashMap<>();
 
-  Link(Site site, String secret) {
+  /**
+   * @param ownNodes whether an id is that of a node of this store
+   */
+  Link(Site site, String secret, Predicate<String> ownNodes) {
+    this.ownNodes = ownNodes;
     this.site = site;
     var keys = new SignedClient.Keys(site.accessKeyId(), secret, Optional.empty());
     var trust = Optional.ofNullable(site.authorities()).map(Link::trust);
@@ -55,16 +64,15 @@ final class Link implements AutoCloseable {
     rate =
         limit == 0
             ? Optional.empty()
-            : Optional.of(new RateLimit(limit, System::nanoTime, RateLimit.Sleeper.THREAD));
+            : Optional.of(
+                new RateLimit(limit, RATE_CREDIT, System::nanoTime, RateLimit.Sleeper.THREAD));
     units = limit == 0 ? UNITS : Math.clamp(limit / RATE_OF_UNIT, 1, UNITS);
     free = new Semaphore(units, true);
   }
 
   private static TrustManager[] trust(String pem) {
     try {
-      return new TrustManager[] {
-        TlsContexts.trustBesideDefault(pem.getBytes(StandardCharsets.UTF_8))
-      };
+      return new TrustManager[] {TlsContexts.trustOnly(pem.getBytes(StandardCharsets.UTF_8))};
     } catch (CertificateException malformed) {
       throw new IllegalStateException("its certificate authorities are unreadable", malformed);
     }
@@ -72,6 +80,10 @@ final class Link implements AutoCloseable {
 
   Site site() {
     return site;
+  }
+
+  boolean isOwnNode(String id) {
+    return ownNodes.test(id);
   }
 
   /** The client for one request. */

@@ -10,9 +10,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The destination of a rule. All calls block, and fail with {@link RemoteFailure}. */
-sealed interface Receiver permits CofferReceiver, PlainReceiver {
-  /** Finds out what kind of store the destination is, and fails unless it keeps versions. */
-  static Receiver at(Link link, String bucket) {
+sealed interface Receiver permits CofferReceiver, PlainReceiver, SourceItself {
+  /**
+   * Finds out what kind of store the destination is, and fails unless it keeps versions.
+   *
+   * @param source the name of the bucket that is sent
+   */
+  static Receiver at(Link link, String bucket, String source) {
     var path = "/" + bucket;
     var versioning = link.client().send("GET", path, Map.of("versioning", ""));
     if (!versioning
@@ -24,6 +28,11 @@ sealed interface Receiver permits CofferReceiver, PlainReceiver {
     }
     // Other stores take this for an ordinary listing of versions.
     var listing = link.client().send("GET", path, Map.of("import", "", "max-keys", "1"));
+    // A store that was restored from a backup has the ids of store and bucket, but not of a node.
+    if (bucket.equals(source)
+        && listing.header("x-coffer-node").filter(link::isOwnNode).isPresent()) {
+      return new SourceItself();
+    }
     return listing.header("x-coffer-replicas").isPresent()
         ? new CofferReceiver(link, path)
         : new PlainReceiver(link, path);

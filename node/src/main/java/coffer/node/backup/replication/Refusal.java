@@ -3,9 +3,14 @@ package coffer.node.backup.replication;
 import coffer.kms.key.KmsException;
 import coffer.node.config.remote.RemoteFailure;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** A version that cannot be sent as things are. It is marked as failed, and waits for a resync. */
 final class Refusal extends RuntimeException {
+  static final String NOT_ELIGIBLE = "SrcObjectNotEligible";
+
+  private static final Pattern CODE = Pattern.compile("[\\w.]{1,64}");
+
   /** These would meet every version alike, and end when an operator acts. */
   private static final Set<String> OF_THE_DESTINATION =
       Set.of(
@@ -23,8 +28,34 @@ final class Refusal extends RuntimeException {
   private static final Set<String> OF_THE_ATTEMPT =
       Set.of("IncompleteBody", "NoSuchUpload", "OperationAborted");
 
-  Refusal(String reason) {
+  private final String code;
+
+  /**
+   * @param code for the event
+   */
+  Refusal(String code, String reason) {
     super(reason, null, false, false);
+    this.code = code;
+  }
+
+  /** The reason of a refusal in its event: AWS's code where it has one, else the destination's. */
+  static String codeOf(RuntimeException refusal, boolean ofMarker) {
+    return switch (refusal) {
+      case Refusal own -> own.code;
+      case KmsException key when key.code() == KmsException.Code.NotFoundException ->
+          "SrcKmsKeyNotFound";
+      case KmsException key when key.code() == KmsException.Code.AccessDeniedException ->
+          "SrcGetObjectNotPermitted";
+      case KmsException _ -> "SrcKmsKeyInvalidState";
+      case RemoteFailure remote ->
+          switch (remote.code()) {
+            case "AccessDenied" -> ofMarker ? "DstDelObjNotPermitted" : "DstPutObjectNotPermitted";
+            case "KMS.NotFoundException" -> "DstKmsKeyNotFound";
+            case "KMS.DisabledException", "KMS.KMSInvalidStateException" -> "DstKmsKeyInvalidState";
+            default -> CODE.matcher(remote.code()).matches() ? remote.code() : "DstRefused";
+          };
+      default -> throw new IllegalArgumentException("no refusal", refusal);
+    };
   }
 
   /** Whether sending again is of no use. Anything else is an outage, and the version waits. */

@@ -44,7 +44,8 @@ final class ReplicaHeaders {
   static Map<String, String> of(ObjectInfo version, ReplicationRule rule) {
     var algorithm = version.encryption().algorithm();
     if (algorithm == SseAlgorithm.CUSTOMER) {
-      throw new Refusal("it is encrypted with SSE-C, and only its owner has the key");
+      throw new Refusal(
+          Refusal.NOT_ELIGIBLE, "it is encrypted with SSE-C, and only its owner has the key");
     }
     var headers = state(version);
     version

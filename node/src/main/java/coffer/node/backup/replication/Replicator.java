@@ -15,6 +15,7 @@ import coffer.store.replication.Progress;
 import coffer.store.replication.ProgressRows;
 import coffer.store.replication.ReplicationConfiguration;
 import coffer.store.replication.ReplicationRule;
+import coffer.store.replication.StrandedBuckets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.pekko.stream.Materializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +40,7 @@ public final class Replicator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final Duration STOP = Duration.ofSeconds(2);
+  private static final int REVIEWS_PER_SEARCH = 6;
   private static final int REVIEWS_PER_CLEANUP = 120;
 
   /** The entries in memory: for one lane, and for all together unless there are very many. */
@@ -48,6 +52,7 @@ public final class Replicator implements AutoCloseable {
    * What replication uses of its node.
    *
    * @param secrets opens the secret access key of a site
+   * @param isOwnNode whether an id is that of a node of this store
    * @param outages takes an outbox and the reason why it is held up; must not block
    */
   public record Parts(
@@ -58,6 +63,8 @@ public final class Replicator implements AutoCloseable {
       Objects objects,
       BiFunction<Bucket, Outcome, CompletionStage<?>> outcomes,
       ProgressRows progress,
+      StrandedBuckets stranded,
+      Predicate<String> isOwnNode,
       BiConsumer<String, String> outages,
       Materializer streams) {}
 
@@ -82,9 +89,10 @@ public final class Replicator implements AutoCloseable {
     for (long round = 1; !Thread.currentThread().isInterrupted(); round++) {
       try {
         Waits.pause(INTERVAL);
-        review();
+        review(round % REVIEWS_PER_SEARCH == 0);
         if (round % REVIEWS_PER_CLEANUP == 0 && parts.outboxes().leads()) {
           forgetDeletedRules();
+          forgetDeletedBuckets();
         }
       } catch (RuntimeException failure) {
         LOG.debug("replication was not reviewed: {}", Reason.of(failure));
@@ -92,7 +100,7 @@ public final class Replicator implements AutoCloseable {
     }
   }
 
-  private void review() {
+  private void review(boolean searches) {
     boolean leads = parts.outboxes().leads();
     lanes.values().removeIf(Lane::hasEnded);
     for (var target : List.copyOf(links.keySet())) {
@@ -110,6 +118,9 @@ public final class Replicator implements AutoCloseable {
     parts.progress().all().stream()
         .filter(Progress::isResyncing)
         .forEach(of -> due.add(of.outbox()));
+    if (searches) {
+      parts.stranded().names().stream().flatMap(this::dueToSearch).forEach(due::add);
+    }
     for (var outbox : due) {
       try {
         reviewLane(outbox, Math.clamp(WINDOWS_MAX / due.size(), 2, WINDOW_MAX));
@@ -117,6 +128,18 @@ public final class Replicator implements AutoCloseable {
         parts.outages().accept(outbox, Reason.of(failure));
       }
     }
+  }
+
+  /** The outboxes of a bucket's rules that have yet to search it. */
+  private Stream<String> dueToSearch(String name) {
+    return Waits.of(parts.buckets().find(name)).stream()
+        .flatMap(
+            bucket ->
+                ReplicationConfiguration.of(bucket).stream()
+                    .flatMap(configuration -> configuration.rules().stream())
+                    .map(rule -> parts.progress().of(bucket, rule.outbox(name)))
+                    .filter(progress -> parts.stranded().dueSearch(bucket, progress).isPresent()))
+        .map(Progress::outbox);
   }
 
   private void reviewLink(String target, boolean leads) {
@@ -180,7 +203,9 @@ public final class Replicator implements AutoCloseable {
   private void discard(String outbox) {
     var backlog = Waits.of(parts.outboxes().backlog(outbox));
     var entries = Waits.of(parts.outboxes().read(outbox, 0, Outboxes.BATCH_MAX));
-    if (bucketOf(outbox).flatMap(ReplicationConfiguration::of).isEmpty()) {
+    var bucket = bucketOf(outbox);
+    if (bucket.flatMap(ReplicationConfiguration::of).isEmpty()
+        && bucket.map(found -> Waits.of(parts.stranded().mark(found))).orElse(true)) {
       Waits.of(parts.outboxes().remove(outbox, entries.stream().map(Entry::sequence).toList()));
       Waits.of(parts.outboxes().settle(outbox, backlog.dropped()));
       forgetDeletedRules();
@@ -192,7 +217,10 @@ public final class Replicator implements AutoCloseable {
     return links
         .computeIfAbsent(
             target.id(),
-            id -> new OpenLink(site.version(), new Link(target, parts.secrets().apply(target))))
+            id ->
+                new OpenLink(
+                    site.version(),
+                    new Link(target, parts.secrets().apply(target), parts.isOwnNode())))
         .link();
   }
 
@@ -204,6 +232,12 @@ public final class Replicator implements AutoCloseable {
           .isEmpty()) {
         Waits.of(parts.progress().delete(progress));
       }
+    }
+  }
+
+  private void forgetDeletedBuckets() {
+    for (var name : parts.stranded().names()) {
+      Waits.of(parts.stranded().forgetUnlessOf(name, Waits.of(parts.buckets().find(name))));
     }
   }
 

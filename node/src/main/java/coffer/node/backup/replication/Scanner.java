@@ -106,7 +106,7 @@ final class Scanner {
           var receiver = sender.receiver(comparison.rule().destination());
           var versions = versionsThere(receiver, key, done);
           return switch (receiver) {
-            case CofferReceiver _ -> comparison.withCoffer(here, versions);
+            case CofferReceiver _, SourceItself _ -> comparison.withCoffer(here, versions);
             case PlainReceiver _ -> comparison.withPlainStore(here, hasLatest, versions);
           };
         });

@@ -2,6 +2,7 @@ package coffer.node.backup.replication;
 
 import coffer.kms.stage.Reason;
 import coffer.node.config.remote.RemoteFailure;
+import coffer.store.event.ReplicationFailure;
 import coffer.store.object.Objects;
 import coffer.store.object.Objects.ListedVersion;
 import coffer.store.replication.Destination;
@@ -26,6 +27,7 @@ final class Sender {
   private final Link link;
   private final LocalBucket source;
   private final ReplicationConfiguration configuration;
+  private final List<String> destinations;
   private final Optional<ReplicationRule> own;
   private final Listener listener;
   private final Map<Destination, Receiver> receivers = new ConcurrentHashMap<>();
@@ -34,6 +36,9 @@ final class Sender {
   interface Listener {
     /** Stores an outcome, and blocks until it is durable. */
     void ended(Outcome outcome);
+
+    /** No rule sends the version of a task now. */
+    void discarded();
 
     void refused(String key, String reason);
 
@@ -53,6 +58,7 @@ final class Sender {
     this.link = link;
     this.source = source;
     this.configuration = configuration;
+    destinations = configuration.destinations();
     this.own = own;
     this.listener = listener;
   }
@@ -85,7 +91,7 @@ final class Sender {
   Receiver receiver(Destination destination) {
     var known = receivers.get(destination);
     if (known == null) {
-      known = asOutage(() -> Receiver.at(link, destination.bucket()));
+      known = asOutage(() -> Receiver.at(link, destination.bucket(), source.bucket().name()));
       receivers.put(destination, known);
     }
     return known;
@@ -114,12 +120,17 @@ final class Sender {
   }
 
   private List<ReplicationRule> ours(List<ReplicationRule> rules) {
-    return rules.stream()
-        .filter(
-            rule ->
-                own.map(known -> known.destination().equals(rule.destination()))
-                    .orElse(rule.destination().site().equals(link.site().name())))
-        .toList();
+    var found =
+        rules.stream()
+            .filter(
+                rule ->
+                    own.map(known -> known.destination().equals(rule.destination()))
+                        .orElse(rule.destination().site().equals(link.site().name())))
+            .toList();
+    if (found.isEmpty()) {
+      listener.discarded();
+    }
+    return found;
   }
 
   private static boolean isCompleted(Objects.Handle version, ReplicationRule rule) {
@@ -130,46 +141,54 @@ final class Sender {
 
   private Outcome sendMarker(Task task, Instant time, ReplicationRule rule) {
     var receiver = receiver(rule.destination());
-    var status =
-        statusOf(
+    var failure =
+        failureOf(
             task,
+            rule,
+            time,
             () -> {
               receiver.putMarker(task.key(), task.versionId(), time);
               keepNewestOnTop(task, receiver, rule);
             });
-    return Outcome.ofMarker(task.key(), task.versionId(), rule.destination(), status);
+    return Outcome.ofMarker(
+        task.key(), task.versionId(), rule.destination(), failure, destinations);
   }
 
   private Outcome sendVersion(
       Task task, Objects.Handle version, ReplicationRule rule, Map<Destination, Upload> uploads) {
     var receiver = receiver(rule.destination());
     var upload = uploads.computeIfAbsent(rule.destination(), to -> upload(to, task.key()));
-    var status =
-        statusOf(
+    var failure =
+        failureOf(
             task,
+            rule,
+            version.info().lastModified(),
             () -> {
               if (!task.isAboutState() || !receiver.update(version.info())) {
                 receiver.put(version, rule, upload);
                 keepNewestOnTop(task, receiver, rule);
               }
             });
-    return Outcome.of(version.info(), rule.destination(), status);
+    return Outcome.of(version.info(), rule.destination(), failure, destinations);
   }
 
   private Upload upload(Destination to, String key) {
     return new Upload(link, source, "/" + to.bucket() + "/" + key);
   }
 
-  private ReplicationStatus statusOf(Task task, Runnable sending) {
+  private Optional<ReplicationFailure> failureOf(
+      Task task, ReplicationRule rule, Instant written, Runnable sending) {
     try {
       sending.run();
-      return ReplicationStatus.COMPLETED;
+      return Optional.empty();
     } catch (RuntimeException failure) {
       if (!Refusal.is(failure)) {
         throw failure;
       }
       listener.refused(task.key(), Reason.of(failure));
-      return ReplicationStatus.FAILED;
+      var code = Refusal.codeOf(failure, task.isMarker());
+      return Optional.of(
+          new ReplicationFailure(rule.id(), rule.destination().bucket(), written, code));
     }
   }
 
@@ -199,7 +218,10 @@ final class Sender {
                       .filter(any -> any.destination().equals(rule.destination()))
                       .findFirst()
                       .orElseThrow(
-                          () -> new Refusal("it hides a newer version that no rule sends"));
+                          () ->
+                              new Refusal(
+                                  Refusal.NOT_ELIGIBLE,
+                                  "it hides a newer version that no rule sends"));
               receiver.put(version, by, upload(rule.destination(), sent.key()));
             });
   }

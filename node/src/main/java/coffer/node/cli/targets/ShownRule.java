@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a replication rule, as {@code coffer replication} prints it.
  *
  * @param dropped changes that exceeded the site's limit, and that a scan has yet to find
+ * @param searching whether a scan has yet to find what an earlier rule left pending
  */
 record ShownRule(
     String id,
@@ -18,6 +19,7 @@ record ShownRule(
     long lagBytes,
     long lagSeconds,
     long dropped,
+    boolean searching,
     long failed,
     @Nullable String lastRefusal,
     @Nullable String lastOutage,
@@ -41,6 +43,7 @@ record ShownRule(
         number(rule, "LagBytes"),
         number(rule, "LagSeconds"),
         number(rule, "Dropped"),
+        rule.childText("Searching").filter("true"::equals).isPresent(),
         number(rule, "Failed"),
         rule.childText("LastRefusal").orElse(null),
         rule.childText("LastOutage").orElse(null),
@@ -53,7 +56,8 @@ record ShownRule(
 
   /** Whether an enabled rule still has something to send or to compare. */
   boolean busy() {
-    return enabled && (waiting > 0 || dropped > 0 || resync != null && !resync.finished());
+    return enabled
+        && (waiting > 0 || dropped > 0 || searching || resync != null && !resync.finished());
   }
 
   String text() {
@@ -66,6 +70,9 @@ record ShownRule(
     }
     if (dropped > 0) {
       lines.add("  dropped  %d changes, which a scan will find".formatted(dropped));
+    }
+    if (searching) {
+      lines.add("  scanning for versions that earlier rules left pending");
     }
     if (failed > 0) {
       lines.add("  failed   %d versions, last %s".formatted(failed, lastRefusal));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
       "  add      defines a target",
       "  update   changes the settings that are given, and keeps the backlog",
       "  show     shows one target",
-      "  test     posts a test event to a webhook",
+      "  test     posts a test event to a webhook, or tries a site's address, certificate and key",
       "  purge    discards the backlog of a webhook",
       "  remove   deletes a target",
       "The server and the operator's credentials are named as for the AWS CLI."
@@ -49,6 +50,12 @@ public final class TargetCommand implements Runnable {
   private List<String> words = new ArrayList<>();
 
   @Mixin private TargetOptions options = new TargetOptions();
+
+  @Option(
+      names = "--bucket",
+      paramLabel = "NAME",
+      description = "test: a bucket at the site, which must have versioning")
+  private @Nullable String bucket;
 
   @Option(names = "--force", description = "remove: even if events wait, which are dropped")
   private boolean force;
@@ -81,6 +88,7 @@ public final class TargetCommand implements Runnable {
   private Map<String, String> parameters(String action) {
     var parameters = options.parameters();
     require(defines(action) || parameters.isEmpty(), "takes no settings: add and update do");
+    require(bucket == null || action.equals("test"), "does not take --bucket");
     require(!force || action.equals("remove"), "does not take --force");
     require(!json || !List.of("test", "purge", "remove").contains(action), "does not take --json");
     if (action.equals("list")) {
@@ -94,6 +102,9 @@ public final class TargetCommand implements Runnable {
     require(!action.equals("update") || !parameters.isEmpty(), "needs a setting: try --help");
     parameters.put("Kind", words.get(1));
     parameters.put("Name", words.get(2));
+    if (bucket != null) {
+      parameters.put("Bucket", bucket);
+    }
     if (force) {
       parameters.put("Force", "true");
     }
@@ -113,10 +124,14 @@ public final class TargetCommand implements Runnable {
       }
       case "test" -> {
         var reason = answer.childText("Reason");
+        boolean isSite = words.get(1).equals("site");
         if (reason.isPresent()) {
-          throw new StartException(named + " has not taken the test event: " + reason.get());
+          var failed = isSite ? " cannot be used: " : " has not taken the test event: ";
+          throw new StartException(named + failed + reason.get());
         }
-        yield "coffer: " + named + " has taken the test event\n";
+        yield "coffer: "
+            + named
+            + (isSite ? " answers and accepts the key\n" : " has taken the test event\n");
       }
       case "purge" -> "coffer: " + named + " is purged (" + events + " discarded)\n";
       case "remove" ->

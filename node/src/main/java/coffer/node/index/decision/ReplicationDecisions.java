@@ -34,7 +34,10 @@ final class ReplicationDecisions {
     if (found.isEmpty()) {
       return BucketDecisions.done(changes);
     }
-    var state = found.get().replication().with(outcome.destination(), outcome.status());
+    var noted = found.get().replication().with(outcome.destination(), outcome.status());
+    // What a rule's earlier destination was owed would keep the version pending or failed for ever.
+    var pruned = noted.owingOnly(outcome.named());
+    var state = !pruned.equals(noted) && hasPresentRules(view, bucket) ? pruned : noted;
     if (state.equals(found.get().replication())) {
       return BucketDecisions.done(changes);
     }
@@ -45,6 +48,12 @@ final class ReplicationDecisions {
     var id = Optional.of(outcome.versionId());
     return BucketDecisions.done(
         VersionDecisions.change(view, bucket, outcome.key(), id, row -> row.with(state)).changes());
+  }
+
+  private static boolean hasPresentRules(IndexView view, Bucket bucket) {
+    return BucketDecisions.find(view, bucket.name())
+        .flatMap(stored -> stored.document(EventDocuments.REPLICATION))
+        .equals(bucket.document(EventDocuments.REPLICATION));
   }
 
   /**

@@ -10,8 +10,8 @@ import coffer.store.bucket.Bucket;
 import coffer.store.event.Event;
 import coffer.store.event.EventType;
 import coffer.store.event.Origin;
+import coffer.store.event.ReplicationFailure;
 import coffer.store.object.ObjectInfo;
-import coffer.store.replication.ReplicationStatus;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Optional;
@@ -32,7 +32,8 @@ record Change(
     Optional<WrittenVersion> written,
     Origin origin,
     Instant time,
-    RowChanges changes) {
+    RowChanges changes,
+    Optional<ReplicationFailure> failure) {
   /** Empty if the write is none that causes an event. */
   static Optional<Change> of(
       IndexView view,
@@ -73,13 +74,13 @@ record Change(
               EventType.DELETE_MARKER,
               key,
               marker.isNull() ? Optional.empty() : Optional.of(marker.position()));
-      case IndexCall.NoteReplication(var _, var outcome)
-          when outcome.status() == ReplicationStatus.FAILED ->
+      case IndexCall.NoteReplication(var _, var outcome) when outcome.failure().isPresent() ->
           of.written(EventType.REPLICATION_FAILED, outcome.key(), given(outcome.versionId()))
               .or(
                   () ->
                       of.removed(
-                          EventType.REPLICATION_FAILED, outcome.key(), given(outcome.versionId())));
+                          EventType.REPLICATION_FAILED, outcome.key(), given(outcome.versionId())))
+              .map(change -> change.with(outcome.failure()));
       case IndexCall.UpdateReplica(var _, var update) ->
           of.written(EventType.PUT_TAGS, update.key(), given(update.version().versionId()))
               .map(change -> change.as(change.written().orElseThrow().changeFrom(view)));
@@ -92,7 +93,11 @@ record Change(
   }
 
   private Change as(EventType other) {
-    return new Change(bucket, other, key, versionId, written, origin, time, changes);
+    return new Change(bucket, other, key, versionId, written, origin, time, changes, failure);
+  }
+
+  private Change with(Optional<ReplicationFailure> other) {
+    return new Change(bucket, type, key, versionId, written, origin, time, changes, other);
   }
 
   private static EventType creation(Origin origin) {
@@ -113,7 +118,8 @@ record Change(
   /** The event for a rule that matches. */
   Event event(String rule) {
     var content = written.map(version -> content(version.row().info()));
-    return new Event(type, time, Event.Source.of(bucket), rule, key, versionId, content, origin);
+    return new Event(
+        type, time, Event.Source.of(bucket), rule, key, versionId, content, origin, failure);
   }
 
   private static Event.Content content(ObjectInfo object) {
@@ -141,13 +147,22 @@ record Change(
                       Optional.of(row),
                       origin,
                       now,
-                      decision.changes()));
+                      decision.changes(),
+                      Optional.empty()));
     }
 
     Optional<Change> removed(EventType type, String key, Optional<String> versionId) {
       return Optional.of(
           new Change(
-              bucket, type, key, versionId, Optional.empty(), origin, now, decision.changes()));
+              bucket,
+              type,
+              key,
+              versionId,
+              Optional.empty(),
+              origin,
+              now,
+              decision.changes(),
+              Optional.empty()));
     }
 
     Optional<String> versionId() {

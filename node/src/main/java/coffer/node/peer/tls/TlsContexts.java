@@ -22,7 +22,12 @@ public final class TlsContexts {
    * @throws CertificateException if it has none, or a malformed one
    */
   public static SSLContext trustingOnly(byte[] pem) throws CertificateException {
-    return trusting(EndpointTrust.ofAuthorities(authoritiesIn(pem)));
+    return trusting(trustOnly(pem));
+  }
+
+  /** As {@link #trustingOnly}, for a client that makes its own context. */
+  public static TrustManager trustOnly(byte[] pem) throws CertificateException {
+    return EndpointTrust.ofAuthorities(authoritiesIn(pem));
   }
 
   /**

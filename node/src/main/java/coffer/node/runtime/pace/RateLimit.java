@@ -1,11 +1,13 @@
 package coffer.node.runtime.pace;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** A rate limit in bytes per second, shared by all callers, which it delays. */
 public final class RateLimit implements Throttle {
   private final long bytesPerSecond;
+  private final long creditNanos;
   private final LongSupplier nanoTime;
   private final Sleeper sleeper;
   private long freeAt;
@@ -19,6 +21,14 @@ public final class RateLimit implements Throttle {
   }
 
   public RateLimit(long bytesPerSecond, LongSupplier nanoTime, Sleeper sleeper) {
+    this(bytesPerSecond, Duration.ZERO, nanoTime, sleeper);
+  }
+
+  /**
+   * @param credit how much time that callers have left unused they may make up for later
+   */
+  public RateLimit(long bytesPerSecond, Duration credit, LongSupplier nanoTime, Sleeper sleeper) {
+    this.creditNanos = credit.toNanos();
     this.bytesPerSecond = bytesPerSecond;
     this.nanoTime = nanoTime;
     this.sleeper = sleeper;
@@ -31,7 +41,7 @@ public final class RateLimit implements Throttle {
     long wait;
     synchronized (this) {
       long now = nanoTime.getAsLong();
-      long from = Math.max(now, freeAt);
+      long from = Math.max(now - creditNanos, freeAt);
       freeAt = from + TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond;
       wait = from - now;
     }

@@ -17,6 +17,7 @@ import coffer.store.replication.Progress;
 import coffer.store.replication.ProgressRows;
 import coffer.store.replication.Replications;
 import coffer.store.replication.RuleLag;
+import coffer.store.replication.StrandedBuckets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -40,9 +41,16 @@ public final class NodeReplication {
   private volatile List<Backlog> backlogs = List.of();
 
   public NodeReplication(
-      IndexNode index, Outboxes outboxes, TargetFailures failures, InstantSource clock) {
+      IndexNode index,
+      String node,
+      Outboxes outboxes,
+      TargetFailures failures,
+      InstantSource clock) {
     this.index = index;
-    replications = new Replications(outboxes, new ProgressRows(index.keyRing()), failures, clock);
+    var ring = index.keyRing();
+    replications =
+        new Replications(
+            node, outboxes, new ProgressRows(ring), new StrandedBuckets(ring), failures, clock);
   }
 
   public Replications replications() {
@@ -68,6 +76,8 @@ public final class NodeReplication {
             objects,
             index.index()::noteReplication,
             replications.progress(),
+            replications.stranded(),
+            this::isOwnNode,
             replications.failures()::failed,
             streams);
     stopWith.accept("replication", new Replicator(parts));
@@ -75,6 +85,11 @@ public final class NodeReplication {
     tasks.every(METRICS_INTERVAL, "lag of replication", this::measure);
     stopWith.accept("lag of replication", tasks);
     register(metrics);
+  }
+
+  private boolean isOwnNode(String id) {
+    return id.equals(replications.node())
+        || index.members().flatMap(all -> all.byId(id)).isPresent();
   }
 
   private void measure() {

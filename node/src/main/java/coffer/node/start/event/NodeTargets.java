@@ -5,6 +5,7 @@ import coffer.http.observe.targets.TargetOperations;
 import coffer.http.observe.webhook.WebhookAccess;
 import coffer.http.observe.webhook.Webhooks;
 import coffer.kms.rootkey.RootKey;
+import coffer.node.backup.replication.SiteTrial;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.object.lifecycle.Housekeeping;
@@ -52,6 +53,7 @@ public final class NodeTargets {
             outboxes,
             failures,
             webhooks,
+            new SiteTrial(secrets::open)::run,
             () -> index.require(FeatureCheck.EVENTS)));
     return new WebhookAccess(stored, outboxes);
   }

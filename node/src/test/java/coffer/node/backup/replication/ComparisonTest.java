@@ -98,7 +98,21 @@ final class ComparisonTest {
             here("2", "other/copy=PENDING"),
             here("3", "third/copy=PENDING"),
             here("4", "REPLICA"));
-    assertEquals(List.of("CREATED 2"), shown(comparison.pending(here)));
+    var third =
+        new ReplicationRule(
+            "third",
+            false,
+            2,
+            "",
+            Map.of(),
+            true,
+            new Destination("third", "copy"),
+            Optional.empty(),
+            Optional.empty());
+    var besideThird = new Comparison(new ReplicationConfiguration(List.of(RULE, third)), RULE);
+    assertEquals(List.of("CREATED 2"), shown(besideThird.pending(here)));
+    assertEquals(
+        List.of("CREATED 2", "CREATED 3"), shown(comparison.pending(here)), "its rule is gone");
   }
 
   @Test

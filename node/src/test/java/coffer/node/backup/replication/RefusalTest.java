@@ -26,4 +26,17 @@ final class RefusalTest {
     assertEquals(
         isFinal, Refusal.is(RemoteFailure.refused(status, body.getBytes(StandardCharsets.UTF_8))));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AccessDenied, false, DstPutObjectNotPermitted",
+    "AccessDenied, true, DstDelObjNotPermitted",
+    "KMS.NotFoundException, false, DstKmsKeyNotFound",
+    "XMinioInvalidObjectName, false, XMinioInvalidObjectName",
+    "no code at all, false, DstRefused"
+  })
+  void eventHasTheCodeOfAwsOrOfTheDestination(String code, boolean ofMarker, String reason) {
+    var body = ("<Error><Code>" + code + "</Code></Error>").getBytes(StandardCharsets.UTF_8);
+    assertEquals(reason, Refusal.codeOf(RemoteFailure.refused(400, body), ofMarker));
+  }
 }

@@ -68,7 +68,7 @@ final class UploadTest {
     var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     var site =
         new Site("far", url, "us-east-1", "AKID", new byte[0], null, 0, List.of(), Bound.USUAL);
-    var link = new Link(site, "secret");
+    var link = new Link(site, "secret", node -> false);
     try {
       var upload =
           new Upload(link, new LocalBucket(Samples.bucket("general", 1), null, null), "/b/k");

@@ -23,6 +23,7 @@ import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.event.Origin;
+import coffer.store.event.ReplicationFailure;
 import coffer.store.lock.LockChange;
 import coffer.store.lock.ObjectLock;
 import coffer.store.lock.Retention;
@@ -34,7 +35,6 @@ import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
 import coffer.store.replication.Destination;
 import coffer.store.replication.Outcome;
-import coffer.store.replication.ReplicationStatus;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
@@ -99,7 +99,12 @@ final class IndexCodecTest {
             bucket, "k", new Provenance("1".repeat(32), true, Instant.EPOCH, "", "null")),
         new IndexCall.NoteReplication(
             bucket,
-            Outcome.ofMarker("k", "v", new Destination("s", "b"), ReplicationStatus.FAILED)),
+            Outcome.ofMarker(
+                "k",
+                "v",
+                new Destination("s", "b"),
+                Optional.of(new ReplicationFailure("r", "b", Samples.NOW, "Why")),
+                List.of("s/b"))),
         new IndexCall.UpdateReplica(
             bucket,
             new ReplicaUpdate(

@@ -22,6 +22,7 @@ import coffer.store.event.EventDocuments;
 import coffer.store.event.EventType;
 import coffer.store.event.Origin;
 import coffer.store.event.Outboxes;
+import coffer.store.event.ReplicationFailure;
 import coffer.store.event.Target;
 import coffer.store.lock.ObjectLock;
 import coffer.store.lock.Retention;
@@ -57,6 +58,8 @@ final class ReplicationSubscriberTest {
           .withVersioning(Versioning.ENABLED)
           .withDocument(EventDocuments.REPLICATION, Optional.of(RULES))
           .withDocument(EventDocuments.LISTENERS, Optional.of(Instant.MAX.toString()));
+  private static final ReplicationFailure FAILURE =
+      new ReplicationFailure("all", "copy", Samples.NOW, "Why");
   private static final String OUTBOX = Outboxes.lane("site/far", BUCKET.name() + "/all");
   private static final Supplier<Optional<Instant>> TRUSTED = () -> Optional.of(Samples.NOW);
 
@@ -113,7 +116,9 @@ final class ReplicationSubscriberTest {
   }
 
   private void note(ObjectInfo sent, ReplicationStatus status) {
-    call(new IndexCall.NoteReplication(BUCKET, Outcome.of(sent, FAR, status)));
+    var failure = Optional.of(FAILURE).filter(any -> status == FAILED);
+    call(
+        new IndexCall.NoteReplication(BUCKET, Outcome.of(sent, FAR, failure, List.of(FAR.name()))));
   }
 
   private void update(Provenance version, String tags, ObjectLock lock) {
@@ -197,7 +202,21 @@ final class ReplicationSubscriberTest {
     assertEquals(
         List.of(EventType.PUT, EventType.REPLICATION_FAILED),
         events(Outboxes.listening(BUCKET.id())));
+    var last = OutboxReads.entries(view, Outboxes.listening(BUCKET.id()), 0, 100).getLast();
+    assertEquals(Optional.of(FAILURE), last.event().failure());
     assertEquals(List.of(EventType.PUT), events(OUTBOX));
+  }
+
+  @Test
+  void outcomeEndsTheWaitForDestinationsThatAreGoneUnlessTheSendersRulesAreOld() {
+    put(Map.of());
+    var near = new Destination("near", "copy");
+    var outcome = Outcome.of(latest(), near, Optional.empty(), List.of(near.name()));
+    var old = BUCKET.withDocument(EventDocuments.REPLICATION, Optional.of("<old/>"));
+    call(new IndexCall.NoteReplication(old, outcome));
+    assertEquals(List.of("PENDING near/copy=COMPLETED"), states());
+    call(new IndexCall.NoteReplication(BUCKET, outcome));
+    assertEquals(List.of("near/copy=COMPLETED"), states());
   }
 
   @Test
@@ -215,7 +234,9 @@ final class ReplicationSubscriberTest {
     delete(Optional.empty(), Optional.empty());
     assertRefused(Failure.CONDITION_FAILED, this::expire);
     var id = versions().getFirst().versionId();
-    call(new IndexCall.NoteReplication(BUCKET, Outcome.ofMarker("k", id, FAR, COMPLETED)));
+    call(
+        new IndexCall.NoteReplication(
+            BUCKET, Outcome.ofMarker("k", id, FAR, Optional.empty(), List.of(FAR.name()))));
     expire();
     assertEquals(List.of(), states());
   }

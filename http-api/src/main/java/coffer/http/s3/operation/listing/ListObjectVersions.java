@@ -26,13 +26,24 @@ import java.util.concurrent.CompletionStage;
  * ListImportedVersions, which also shows each version's origin, tags and lock.
  */
 public final class ListObjectVersions implements S3Operation {
-  /** By this another site learns that versions keep their ids here, and can become replicas. */
-  private static final Map<String, String> TAKES_REPLICAS = Map.of("x-coffer-replicas", "accepted");
-
   private final Access access;
   private final Objects objects;
+  private final Map<String, String> forSites;
 
   public ListObjectVersions(Access access, Objects objects) {
+    this(access, objects, Map.of());
+  }
+
+  /**
+   * With {@code ?import}, it tells a sender that versions keep their ids here and can become
+   * replicas, and which node it has reached.
+   */
+  public ListObjectVersions(Access access, Objects objects, String node) {
+    this(access, objects, Map.of("x-coffer-replicas", "accepted", "x-coffer-node", node));
+  }
+
+  private ListObjectVersions(Access access, Objects objects, Map<String, String> forSites) {
+    this.forSites = forSites;
     this.access = access;
     this.objects = objects;
   }
@@ -52,7 +63,7 @@ public final class ListObjectVersions implements S3Operation {
                   .thenApply(
                       page ->
                           S3Response.xml(200, VersionsXml.of(bucket, query, page, asked.limit()))
-                              .withAll(RequestProvenance.isIn(call) ? TAKES_REPLICAS : Map.of()));
+                              .withAll(RequestProvenance.isIn(call) ? forSites : Map.of()));
             });
   }
 

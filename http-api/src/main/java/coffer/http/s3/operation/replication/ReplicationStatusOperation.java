@@ -76,6 +76,7 @@ public record ReplicationStatusOperation(
         .text("LagBytes", Long.toString(lag.backlog().objectBytes()))
         .text("LagSeconds", Long.toString(lag.seconds()))
         .text("Dropped", Long.toString(lag.backlog().dropped() - lag.backlog().settled()))
+        .text("Searching", Boolean.toString(lag.searching()))
         .text("Failed", Long.toString(progress.failed()))
         .text("LastRefusal", Optional.of(progress.lastRefusal()).filter(text -> !text.isEmpty()))
         .text("LastOutage", lag.outage());

@@ -1,0 +1,72 @@
+package coffer.node.backup.replication;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import coffer.store.event.Bound;
+import coffer.store.event.Site;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A store that is no Coffer, with one key. The last write is its latest version. */
+final class PlainStore implements AutoCloseable {
+  static final String MARKER = "marker";
+
+  /** The bodies of the versions, oldest first. */
+  final List<String> versions = new CopyOnWriteArrayList<>();
+
+  /** The status and the code, with a space between, of the next writes, which fail. */
+  final Queue<String> errors = new ConcurrentLinkedQueue<>();
+
+  private final HttpServer server;
+
+  PlainStore() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::handle);
+    server.start();
+  }
+
+  Site site() {
+    var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    return new Site("far", url, "us-east-1", "AKID", new byte[0], null, 0, List.of(), Bound.USUAL);
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      if (exchange.getRequestMethod().equals("GET")) {
+        var versioning =
+            "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>";
+        answer(exchange, 200, versioning);
+      } else if (!errors.isEmpty()) {
+        var error = errors.remove().split(" ", -1);
+        answer(
+            exchange, Integer.parseInt(error[0]), "<Error><Code>" + error[1] + "</Code></Error>");
+      } else if (exchange.getRequestMethod().equals("PUT")) {
+        versions.add(body);
+        exchange.getResponseHeaders().add("ETag", "e");
+        exchange.sendResponseHeaders(200, -1);
+      } else {
+        versions.add(MARKER);
+        exchange.sendResponseHeaders(204, -1);
+      }
+    }
+  }
+
+  private static void answer(HttpExchange exchange, int status, String xml) throws IOException {
+    exchange.sendResponseHeaders(status, xml.length());
+    exchange.getResponseBody().write(xml.getBytes(UTF_8));
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

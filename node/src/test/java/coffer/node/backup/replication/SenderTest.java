@@ -1,0 +1,184 @@
+package coffer.node.backup.replication;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import coffer.node.index.record.Samples;
+import coffer.store.encryption.ObjectEncryption;
+import coffer.store.event.ReplicationFailure;
+import coffer.store.object.ObjectInfo;
+import coffer.store.object.Objects;
+import coffer.store.object.Objects.ListedVersion;
+import coffer.store.object.Plaintext;
+import coffer.store.object.Requester;
+import coffer.store.replication.Destination;
+import coffer.store.replication.Outcome;
+import coffer.store.replication.ReplicationConfiguration;
+import coffer.store.replication.ReplicationRule;
+import coffer.store.replication.ReplicationState;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The versions of one key on their way to a store that is no Coffer. */
+final class SenderTest implements Sender.Listener {
+  private static final Destination TO = new Destination("far", "copy");
+
+  private final PlainStore store = new PlainStore();
+  private final Link link = new Link(store.site(), "secret", node -> false);
+  private final List<String> heard = new ArrayList<>();
+
+  /** The status of each version here, newest first. A version's body is its id. */
+  private final SequencedMap<String, String> here = new LinkedHashMap<>();
+
+  private record Stored(ObjectInfo info) implements Objects.Handle {
+    @Override
+    public CompletionStage<Plaintext> read(long from, long length, Requester requester) {
+      return completedStage(
+          new Plaintext.Whole(ByteString.fromString(info.versionId().orElseThrow())));
+    }
+  }
+
+  SenderTest() throws IOException {}
+
+  @AfterEach
+  void close() {
+    link.close();
+    store.close();
+  }
+
+  @Test
+  void versionWaitsThroughAnOutage() {
+    here.putFirst("1", "PENDING");
+    store.errors.addAll(List.of("503 SlowDown", "404 NoSuchBucket"));
+    send("1", "");
+    assertEquals(List.of("outage", "outage", "1 COMPLETED"), heard);
+    assertEquals(List.of("1"), store.versions);
+  }
+
+  @Test
+  void refusedVersionFailsWithItsReason() {
+    here.putFirst("1", "PENDING");
+    store.errors.add("403 AccessDenied");
+    send("1", "");
+    assertEquals(List.of("refused k", "1 DstPutObjectNotPermitted"), heard);
+    assertEquals(List.of(), store.versions);
+  }
+
+  @Test
+  void versionsInOrderAreSentOnce() {
+    here.putFirst("1", "PENDING");
+    here.putFirst("2", "PENDING");
+    List.of("1", "2", "1", "2").forEach(id -> send(id, ""));
+    assertEquals(List.of("1", "2"), store.versions);
+  }
+
+  @Test
+  void lateVersionDoesNotHideANewerOne() {
+    here.putFirst("1", "PENDING");
+    here.putFirst("2", "PENDING");
+    List.of("2", "1").forEach(id -> send(id, ""));
+    assertEquals(List.of("2", "1", "2"), store.versions);
+  }
+
+  @Test
+  void lateVersionDoesNotUndoADeletion() {
+    here.putFirst("1", "PENDING");
+    here.putFirst(PlainStore.MARKER, "COMPLETED");
+    send("1", "");
+    assertEquals(List.of("1", PlainStore.MARKER), store.versions);
+  }
+
+  @Test
+  void changeThatNoRuleSendsIsReportedAsDiscarded() {
+    here.putFirst("1", "PENDING");
+    send("1", "other/");
+    assertEquals(List.of("discarded"), heard);
+    assertEquals(List.of(), store.versions);
+  }
+
+  @SuppressWarnings("NullAway") // Whole plaintext needs no streams.
+  private void send(String id, String prefix) {
+    var rule =
+        new ReplicationRule(
+            "all", true, 1, prefix, Map.of(), true, TO, Optional.empty(), Optional.empty());
+    var source = new LocalBucket(Samples.bucket("general", 1), objects(), null);
+    new Sender(link, source, new ReplicationConfiguration(List.of(rule)), Optional.of(rule), this)
+        .run(Task.of(Task.Need.CREATED, listed(id)));
+  }
+
+  private Objects objects() {
+    return (Objects)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Objects.class},
+            (proxy, method, arguments) ->
+                switch (method.getName()) {
+                  case "find" ->
+                      completedStage(
+                          ((Optional<?>) arguments[2])
+                              .flatMap(id -> listed((String) id).object())
+                              .map(Stored::new));
+                  case "listVersions" ->
+                      completedStage(
+                          new Objects.VersionListing(
+                              here.keySet().stream().map(this::listed).toList(),
+                              List.of(),
+                              Optional.empty(),
+                              Optional.empty()));
+                  default -> throw new UnsupportedOperationException(method.getName());
+                });
+  }
+
+  private ListedVersion listed(String id) {
+    var state = TO.name() + "=" + here.get(id);
+    if (id.equals(PlainStore.MARKER)) {
+      return new ListedVersion("k", id, false, Samples.NOW, Optional.empty(), Optional.of(state));
+    }
+    var info =
+        new ObjectInfo(
+            "k",
+            1,
+            "e",
+            Samples.NOW,
+            Map.of(ReplicationState.HEADER, state),
+            ObjectEncryption.SSE_S3,
+            Optional.empty(),
+            Optional.of(id),
+            List.of());
+    return new ListedVersion("k", id, false, Samples.NOW, Optional.of(info));
+  }
+
+  @Override
+  public void ended(Outcome outcome) {
+    here.put(outcome.versionId(), outcome.status().name());
+    heard.add(
+        outcome.versionId()
+            + " "
+            + outcome.failure().map(ReplicationFailure::reason).orElse("COMPLETED"));
+  }
+
+  @Override
+  public void discarded() {
+    heard.add("discarded");
+  }
+
+  @Override
+  public void refused(String key, String reason) {
+    heard.add("refused " + key);
+  }
+
+  @Override
+  public void interrupted(String reason) {
+    heard.add("outage");
+  }
+}
