@@ -82,7 +82,8 @@ function writeRule({id, target, events, prefix, suffix, spellings}) {
 /** @param {Rule} rule */
 function sentence({target, events, prefix, suffix}) {
   return html`${events.map((event) => FAMILIES.get(event) ?? event).join(', ')}:
-  ${prefix || suffix ? html`keys ${verbatim(`${prefix}…${suffix}`)}` : 'all keys'}, to ${verbatim(target)}`;
+  ${prefix ? html`keys below ${verbatim(prefix)}` : 'all keys'}${suffix ? html` that end in ${verbatim(suffix)}` : ''}, to
+  ${verbatim(target)}`;
 }
 
 /** @param {Rule} rule @param {() => void} remove */
@@ -107,7 +108,7 @@ function fields(rule, remove) {
             ${FAMILIES.get(name) ?? name}
           </label>`,
       )}
-      <button type="button" class="quiet" @click=${remove}>Remove rule</button>
     </div>
+    <div class="actions"><button type="button" class="quiet" @click=${remove}>Remove rule</button></div>
   </fieldset>`;
 }
