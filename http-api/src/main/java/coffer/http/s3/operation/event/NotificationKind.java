@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The {@code NotificationConfiguration} of a bucket. A PUT stores it only if each target admits the
- * bucket, which no header can skip: the index asks nobody when it makes an event.
+ * bucket, which no header can skip.
  */
 public final class NotificationKind implements ConfigurationKind {
   private static final String SKIP_TEST = "x-amz-skip-destination-validation";
