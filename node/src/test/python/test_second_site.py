@@ -111,7 +111,7 @@ class SecondSiteTest(unittest.TestCase):
 
     def site_is_this_store(self, first: Any) -> None:
         update = 'coffer target update site other --url "$FIRST_URL" --access-key "$FIRST_KEY"'
-        self.follow(f"COFFER_TARGET_SECRET=$FIRST_SECRET {update}; coffer target test site other")
+        self.follow(f"COFFER_TARGET_SECRET=$FIRST_SECRET {update}")
         first.put_object(Bucket=BUCKET, Key="alone", Body=b"x")
         self.assertIn("this same bucket", self.follow(WATCH, status=1))
         self.assertEqual("FAILED", first.head_object(Bucket=BUCKET, Key="alone")["ReplicationStatus"])
