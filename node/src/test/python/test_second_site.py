@@ -116,6 +116,15 @@ class SecondSiteTest(unittest.TestCase):
         self.assertIn("this same bucket", self.follow(WATCH, status=1))
         self.assertEqual("FAILED", first.head_object(Bucket=BUCKET, Key="alone")["ReplicationStatus"])
 
+        # The sender that is running must not take a change that was made under the next rule.
+        first.create_bucket(Bucket="beside")
+        first.put_bucket_versioning(Bucket="beside", VersioningConfiguration={"Status": "Enabled"})
+        rules = first.get_bucket_replication(Bucket=BUCKET)["ReplicationConfiguration"]
+        rules["Rules"][0]["Destination"]["Bucket"] = "arn:aws:s3:::beside"
+        first.put_bucket_replication(Bucket=BUCKET, ReplicationConfiguration=rules)
+        first.put_object(Bucket=BUCKET, Key="next", Body=b"x")
+        first.get_waiter("object_exists").wait(Bucket="beside", Key="next", WaiterConfig={"Delay": 0.2, "MaxAttempts": 300})
+
     def test_first_site_is_lost_and_refilled(self) -> None:
         second = boto3.client("s3")
         with self.first_site("old") as first:

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +47,7 @@ final class Lane implements Sender.Listener {
   private final LocalBucket source;
   private final Optional<Comparison> comparison;
   private final Sender sender;
+  private final BooleanSupplier isCurrent;
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("replication").factory());
   private final Semaphore wakes = new Semaphore(0);
@@ -57,13 +59,18 @@ final class Lane implements Sender.Listener {
   private volatile int windowSize = 1;
   private boolean marked;
 
+  /**
+   * @param isCurrent whether the site and the rules are still those that it was given; blocks
+   */
   Lane(
       Replicator.Parts parts,
       Link link,
       String outbox,
       Bucket bucket,
       ReplicationConfiguration configuration,
-      Optional<ReplicationRule> rule) {
+      Optional<ReplicationRule> rule,
+      BooleanSupplier isCurrent) {
+    this.isCurrent = isCurrent;
     this.parts = parts;
     this.outbox = outbox;
     source = new LocalBucket(bucket, parts.objects(), parts.streams());
@@ -119,7 +126,12 @@ final class Lane implements Sender.Listener {
     while (System.nanoTime() - busy < IDLE.toNanos()) {
       wakes.drainPermits();
       int room = windowSize - open.get();
-      for (var entry : room > 0 ? read(after, room) : List.<Entry>of()) {
+      var entries = room > 0 ? read(after, room) : List.<Entry>of();
+      // Asked after the read, so that no change goes by settings that had ended before it was made.
+      if (!entries.isEmpty() && !isCurrent.getAsBoolean()) {
+        return;
+      }
+      for (var entry : entries) {
         after = entry.sequence();
         open.incrementAndGet();
         watch(window.add(entry.event().key(), () -> deliver(entry)));

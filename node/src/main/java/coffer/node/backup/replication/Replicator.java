@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -144,9 +145,7 @@ public final class Replicator implements AutoCloseable {
 
   private void reviewLink(String target, boolean leads) {
     var open = links.get(target);
-    var current = parts.sites().find(target).map(Targets.Versioned::version);
-    if (open == null
-        || leads && current.equals(Optional.of(open.version())) && !open.link().isStalled()) {
+    if (open == null || leads && isCurrent(open) && !open.link().isStalled()) {
       return;
     }
     boolean stalled = open.link().isStalled();
@@ -186,7 +185,13 @@ public final class Replicator implements AutoCloseable {
     if (!site.get().target().admits(bucket.get().account())) {
       parts.outages().accept(outbox, "the bucket's account may no longer use this site");
     } else if (rule.filter(own -> !own.enabled()).isEmpty()) {
-      var lane = new Lane(parts, link(site.get()), outbox, bucket.get(), configuration.get(), rule);
+      var open = link(site.get());
+      BooleanSupplier isCurrent =
+          () ->
+              isCurrent(open)
+                  && bucketOf(outbox).filter(now -> hasSameRules(now, bucket.get())).isPresent();
+      var lane =
+          new Lane(parts, open.link(), outbox, bucket.get(), configuration.get(), rule, isCurrent);
       lane.resize(window);
       lanes.put(outbox, lane);
       lane.start();
@@ -212,16 +217,22 @@ public final class Replicator implements AutoCloseable {
     }
   }
 
-  private Link link(Targets.Versioned<Site> site) {
+  private boolean isCurrent(OpenLink open) {
+    return parts
+        .sites()
+        .find(open.link().site().id())
+        .filter(site -> site.version() == open.version())
+        .isPresent();
+  }
+
+  private OpenLink link(Targets.Versioned<Site> site) {
     var target = site.target();
-    return links
-        .computeIfAbsent(
-            target.id(),
-            id ->
-                new OpenLink(
-                    site.version(),
-                    new Link(target, parts.secrets().apply(target), parts.isOwnNode())))
-        .link();
+    return links.computeIfAbsent(
+        target.id(),
+        id ->
+            new OpenLink(
+                site.version(),
+                new Link(target, parts.secrets().apply(target), parts.isOwnNode())));
   }
 
   private void forgetDeletedRules() {
