@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -14,7 +13,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
@@ -75,15 +74,10 @@ public record IssuedPem(KeyPair keys, X509Certificate certificate) {
   }
 
   /** For a server. */
-  public SSLContext context() throws GeneralSecurityException, IOException {
-    var store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    var password = "unused".toCharArray();
-    store.setKeyEntry("server", keys.getPrivate(), password, new X509Certificate[] {certificate});
-    var managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    managers.init(store, password);
+  public SSLContext context() throws GeneralSecurityException {
+    var key = new ReloadingKeyManager(new TlsIdentity(keys.getPrivate(), List.of(certificate)));
     var context = SSLContext.getInstance("TLS");
-    context.init(managers.getKeyManagers(), null, null);
+    context.init(new KeyManager[] {key}, null, null);
     return context;
   }
 
