@@ -28,9 +28,8 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * The connections to one webhook. Each request in progress has a thread, which takes less CPU than
- * the JDK's asynchronous client; the caller limits their number. No redirect is followed, and no
- * request is repeated.
+ * The connections to one webhook. Each request in progress has a thread; the caller limits their
+ * number. No redirect is followed, and no request is repeated.
  */
 final class ConnectionPool implements AutoCloseable {
   /** A longer answer costs its connection. */
