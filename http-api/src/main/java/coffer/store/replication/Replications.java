@@ -35,26 +35,20 @@ public record Replications(
               var outage =
                   failures
                       .last(rule.destination().targetId())
-                      .filter(
-                          last ->
-                              last.millis()
-                                  >= Math.min(
-                                      waitingSince(backlog, stored),
-                                      searching
-                                          ? clock.millis() - RECENT.toMillis()
-                                          : Long.MAX_VALUE))
+                      .filter(last -> last.millis() >= waitingSince(backlog, stored, searching))
                       .map(TargetFailures.LastFailure::reason);
               long seconds = RuleLag.seconds(backlog, clock.instant());
               return new RuleLag(rule, backlog, seconds, stored, searching, outage);
             });
   }
 
-  private static long waitingSince(Backlog backlog, Progress stored) {
+  private long waitingSince(Backlog backlog, Progress stored, boolean searching) {
     var resync = stored.resync();
     var waiting = backlog.dropped() > backlog.settled() ? backlog.lastDrop() : backlog.oldest();
-    return Math.min(
-        waiting.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE),
-        resync == null || resync.finished() ? Long.MAX_VALUE : resync.id());
+    long ofBacklog = waiting.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
+    long ofResync = resync == null || resync.finished() ? Long.MAX_VALUE : resync.id();
+    long ofSearch = searching ? clock.millis() - RECENT.toMillis() : Long.MAX_VALUE;
+    return Math.min(ofBacklog, Math.min(ofResync, ofSearch));
   }
 
   /** Has the leader compare both sides from the first key, in place of a resync that is running. */

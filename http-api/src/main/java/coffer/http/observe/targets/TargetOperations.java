@@ -137,7 +137,10 @@ public record TargetOperations(
       throw new IamException(Code.InvalidInput, "Bucket must be the name of a bucket at a site.");
     }
     var fault =
-        target instanceof Site site ? trial.apply(site, bucket) : post((Webhook) target, call);
+        switch (target) {
+          case Site site -> trial.apply(site, bucket);
+          case Webhook webhook -> post(webhook, call);
+        };
     return fault.thenApply(
         reason ->
             new Fields()
