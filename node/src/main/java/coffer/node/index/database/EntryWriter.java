@@ -16,19 +16,19 @@ import org.rocksdb.WriteOptions;
 final class EntryWriter {
   private final WriteOptions write;
   private final RowGuard guard;
-  private final BucketRows buckets;
+  private final ConfigurationRows configuration;
   private final BucketCounters counters;
   private final BlobListWriter list;
 
   EntryWriter(
       WriteOptions write,
       RowGuard guard,
-      BucketRows buckets,
+      ConfigurationRows configuration,
       BucketCounters counters,
       BlobListWriter list) {
     this.write = write;
     this.guard = guard;
-    this.buckets = buckets;
+    this.configuration = configuration;
     this.counters = counters;
     this.list = list;
   }
@@ -46,13 +46,13 @@ final class EntryWriter {
       var counts = counters.change(rocks, batch, changes, at);
       var uploads = counters.uploads().change(rocks, batch, changes);
       var listed = list.change(rocks, batch, changes, at);
-      boolean ofBucket = changes.touches(RowKeys.BUCKET);
-      if (ofBucket) {
-        buckets.changing();
+      boolean cached = ConfigurationRows.areIn(changes);
+      if (cached) {
+        configuration.changing();
       }
       rocks.write(write, batch);
-      if (ofBucket) {
-        buckets.changed(rocks.getLatestSequenceNumber());
+      if (cached) {
+        configuration.changed(rocks.getLatestSequenceNumber());
       }
       counters.written(counts, changes);
       uploads.run();

@@ -46,7 +46,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private final RowGuard guard;
   private final RowHealth health = new RowHealth();
   private final RowWrites writes;
-  private final BucketRows buckets = new BucketRows();
+  private final ConfigurationRows configuration = new ConfigurationRows();
   private final BucketCounters counters;
   private final BlobListWriter list;
   private final GroupBlobs blobs;
@@ -84,7 +84,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     streams = new RowInstallation(guard);
     counters = new BucketCounters(guard, write);
     list = new BlobListWriter(guard, write, health);
-    entries = new EntryWriter(write, guard, buckets, counters, list);
+    entries = new EntryWriter(write, guard, configuration, counters, list);
     ownCache = ownsCache ? Optional.of(cache) : Optional.empty();
     try {
       DurableFile.createFolders(directory);
@@ -101,7 +101,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     applied = durable;
     writes = new RowWrites(database, health);
     blobs = new GroupBlobs(database, writes, list, guard, health, this::persist);
-    reads = new RowReads(database, cache.turn, buckets, health, guard);
+    reads = new RowReads(database, cache.turn, configuration, health, guard);
   }
 
   /** Reads the applied position; closes the database when that fails. */
@@ -321,8 +321,8 @@ public final class IndexRows implements LogApplier, AutoCloseable {
         throw new IOException("the snapshot is older than the applied entries");
       }
       database.replaceBy(staged, health::leftClosed);
-      buckets.changing();
-      buckets.changed(use.rocks().getLatestSequenceNumber());
+      configuration.changing();
+      configuration.changed(use.rocks().getLatestSequenceNumber());
       counters.replace();
       durable = opened();
       applied = durable;

@@ -13,24 +13,24 @@ import org.rocksdb.ReadTier;
 final class RowReads {
   private final SharedDatabase database;
   private final InlineReadPermit turn;
-  private final BucketRows buckets;
+  private final ConfigurationRows configuration;
   private final RowHealth health;
   private final RowGuard guard;
   private final CacheHitPredictor guess = new CacheHitPredictor();
 
   /**
    * @param turn the permit for disk reads of threads that should not block
-   * @param buckets updated by the writers
+   * @param configuration updated by the writers
    */
   RowReads(
       SharedDatabase database,
       InlineReadPermit turn,
-      BucketRows buckets,
+      ConfigurationRows configuration,
       RowHealth health,
       RowGuard guard) {
     this.database = database;
     this.turn = turn;
-    this.buckets = buckets;
+    this.configuration = configuration;
     this.health = health;
     this.guard = guard;
   }
@@ -75,7 +75,7 @@ final class RowReads {
       var view = new RocksView(from.rocks, reading, values);
       var seen = tier == ReadTier.BLOCK_CACHE_TIER ? guess.over(view) : view;
       long sequence = snapshot.getSequenceNumber();
-      var rows = buckets.over(sequence, seen);
+      var rows = configuration.over(sequence, seen);
       return reader.apply(found.map(to -> to.over(from, sequence, rows)).orElse(rows));
     } catch (RuntimeException e) {
       health.found(e);

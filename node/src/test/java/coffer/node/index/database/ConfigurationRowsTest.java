@@ -2,21 +2,25 @@ package coffer.node.index.database;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.event.Target;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests of the cache of bucket rows. */
-final class BucketRowsTest {
+/** Tests of the cache of the rows of buckets and targets. */
+final class ConfigurationRowsTest {
   private static final byte[] KEY = RowKeys.bucket("photos");
 
   private final CountedRows before = new CountedRows().put(KEY, "before");
   private final CountedRows after = new CountedRows().put(KEY, "after");
-  private final BucketRows buckets = new BucketRows();
+  private final ConfigurationRows configuration = new ConfigurationRows();
 
   private String read(long sequence, CountedRows rows) {
-    return new String(buckets.over(sequence, rows).get(KEY).orElseThrow());
+    return new String(configuration.over(sequence, rows).get(KEY).orElseThrow());
   }
 
   @Test
@@ -29,11 +33,31 @@ final class BucketRowsTest {
   }
 
   @Test
+  void targetRowIsCachedAndOtherRowsOfTheKeyRingAreNot() {
+    var target = RowKeys.keyRing(Target.ROWS + "webhook/in");
+    var key = RowKeys.keyRing("key/1");
+    var rows = new CountedRows().put(target, "target").put(key, "key");
+    for (var name : List.of(target, target, key, key)) {
+      configuration.over(5, rows).get(name);
+    }
+
+    assertEquals(3, rows.asked());
+  }
+
+  @Test
+  void onlyWritesToCachedKindsEmptyIt() {
+    var others = new RowChanges().delete(RowKeys.keyRing("key/1")).delete(RowKeys.keyRing("user/1"));
+    assertFalse(ConfigurationRows.areIn(others));
+    assertTrue(ConfigurationRows.areIn(others.delete(RowKeys.keyRing(Target.ROWS + "site/far"))));
+    assertTrue(ConfigurationRows.areIn(new RowChanges().delete(KEY)));
+  }
+
+  @Test
   void missingBucketRowIsNotCached() {
     before.clear();
 
-    assertTrue(buckets.over(5, before).get(KEY).isEmpty());
-    assertTrue(buckets.over(5, before).get(KEY).isEmpty());
+    assertTrue(configuration.over(5, before).get(KEY).isEmpty());
+    assertTrue(configuration.over(5, before).get(KEY).isEmpty());
 
     assertEquals(2, before.asked());
   }
@@ -41,10 +65,10 @@ final class BucketRowsTest {
   @Test
   void readsSeeTheirSnapshotDuringWrite() {
     read(5, before);
-    buckets.changing();
+    configuration.changing();
     assertEquals("before", read(5, before));
     assertEquals("after", read(6, after));
-    buckets.changed(6);
+    configuration.changed(6);
 
     assertEquals("before", read(5, before), "an old snapshot");
     assertEquals("after", read(6, after));
@@ -53,9 +77,9 @@ final class BucketRowsTest {
 
   @Test
   void earlierReadDoesNotSeeLaterRow() {
-    var old = buckets.over(5, before);
-    buckets.changing();
-    buckets.changed(6);
+    var old = configuration.over(5, before);
+    configuration.changing();
+    configuration.changed(6);
     read(6, after);
 
     assertArrayEquals("before".getBytes(), old.get(KEY).orElseThrow());
@@ -66,8 +90,8 @@ final class BucketRowsTest {
   void otherRowsAreNotCached() {
     var key = RowKeys.meta();
     var rows = new CountedRows().put(key, "position");
-    buckets.over(5, rows).get(key);
-    buckets.over(5, rows).get(key);
+    configuration.over(5, rows).get(key);
+    configuration.over(5, rows).get(key);
 
     assertEquals(2, rows.asked());
   }

@@ -1,20 +1,23 @@
 package coffer.node.index.database;
 
 import coffer.node.index.row.IndexView;
+import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.event.Target;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A cache of bucket rows, which every request reads and which seldom change. Any write to a bucket
- * row empties it.
+ * A cache of the rows of buckets, which every request reads, and of targets, which every event
+ * reads. They seldom change, and any write to one empties it.
  */
-final class BucketRows {
+final class ConfigurationRows {
   private static final int ROWS_MAX = 256;
   private static final int KEPT_BYTES_MAX = 4096;
   private static final long CHANGING = Long.MAX_VALUE;
+  private static final byte[] TARGETS = RowKeys.keyRing(Target.ROWS);
 
   /**
    * @param sequence sequence number of the snapshot that the row was read from
@@ -23,10 +26,20 @@ final class BucketRows {
 
   private final Map<ByteBuffer, Kept> kept = new ConcurrentHashMap<>();
 
-  /** Sequence number of the last write to a bucket row, or {@link #CHANGING}. */
+  /** Sequence number of the last write to such a row, or {@link #CHANGING}. */
   private volatile long since;
 
-  /** Call before writing rows that include a bucket's. One writer at a time. */
+  /** Whether the changes include a row of the kinds that are cached. */
+  static boolean areIn(RowChanges changes) {
+    return changes.touches(RowKeys.BUCKET)
+        || !changes.rows().subMap(TARGETS, RowKeys.prefixEnd(TARGETS)).isEmpty();
+  }
+
+  private static boolean isOne(byte[] key) {
+    return key[0] == RowKeys.BUCKET || RowKeys.startsWith(key, TARGETS);
+  }
+
+  /** Call before writing changes that they {@link #areIn}. One writer at a time. */
   void changing() {
     since = CHANGING;
     kept.clear();
@@ -53,13 +66,13 @@ final class BucketRows {
       return below;
     }
     return below.lookingUpBy(
-        key -> key[0] == RowKeys.BUCKET ? bucket(from, sequence, below, key) : below.get(key));
+        key -> isOne(key) ? cached(from, sequence, below, key) : below.get(key));
   }
 
-  private Optional<byte[]> bucket(long from, long sequence, IndexView below, byte[] key) {
+  private Optional<byte[]> cached(long from, long sequence, IndexView below, byte[] key) {
     var name = ByteBuffer.wrap(key);
     var known = kept.get(name);
-    // Cached since the last write to a bucket row, so the snapshot has the same row.
+    // Cached since the last write to such a row, so the snapshot has the same row.
     if (known != null && known.sequence >= from && since == from) {
       return known.row;
     }
