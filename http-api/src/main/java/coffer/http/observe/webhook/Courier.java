@@ -120,11 +120,13 @@ final class Courier {
     long end = System.nanoTime() + LOOK.toNanos();
     try {
       while (!stopping && end - System.nanoTime() > 0) {
-        if (added.getAndSet(false)) {
-          delivery.entriesAdded();
-        }
         delivery.advance(webhook, System.nanoTime());
-        await(delivery.isIdle() ? Duration.ofNanos(end - System.nanoTime()) : TICK);
+        // While the delivery is behind, the flag stays set, and writes need not wake this thread.
+        if (!delivery.isBehind() && added.getAndSet(false)) {
+          delivery.entriesAdded();
+        } else {
+          await(delivery.isIdle() ? Duration.ofNanos(end - System.nanoTime()) : TICK);
+        }
       }
     } catch (RuntimeException failure) {
       counts.failed("its events cannot be read: " + Reason.of(failure));

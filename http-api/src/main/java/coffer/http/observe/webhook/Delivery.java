@@ -54,6 +54,11 @@ final class Delivery {
     unread = true;
   }
 
+  /** Whether it knows of entries that it has not read yet. */
+  boolean isBehind() {
+    return unread;
+  }
+
   /** Whether nothing waits for its time. */
   boolean isIdle() {
     return window.isEmpty() && delivered.isEmpty();
