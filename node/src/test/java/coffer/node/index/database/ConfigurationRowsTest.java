@@ -46,7 +46,8 @@ final class ConfigurationRowsTest {
 
   @Test
   void onlyWritesToCachedKindsEmptyIt() {
-    var others = new RowChanges().delete(RowKeys.keyRing("key/1")).delete(RowKeys.keyRing("user/1"));
+    var others =
+        new RowChanges().delete(RowKeys.keyRing("key/1")).delete(RowKeys.keyRing("user/1"));
     assertFalse(ConfigurationRows.areIn(others));
     assertTrue(ConfigurationRows.areIn(others.delete(RowKeys.keyRing(Target.ROWS + "site/far"))));
     assertTrue(ConfigurationRows.areIn(new RowChanges().delete(KEY)));
