@@ -2,6 +2,7 @@ package coffer.http.observe.webhook;
 
 import java.io.IOException;
 import java.net.URI;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -9,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -18,7 +19,9 @@ import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpHost;
+import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParserFactory;
 import org.apache.hc.core5.http.io.SocketConfig;
@@ -26,6 +29,7 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connections to one webhook. Each request in progress has a thread; the caller limits their
@@ -75,12 +79,12 @@ final class ConnectionPool implements AutoCloseable {
     var request = new HttpPost(url);
     headers.forEach(request::addHeader);
     request.setEntity(new ByteArrayEntity(body, null));
-    var status = new AtomicInteger();
+    var head = new AtomicReference<@Nullable HttpResponse>();
     var exchange = new CompletableFuture<Void>();
     threads.execute(
         () -> {
           try {
-            exchange(HttpHost.create(url), request, status);
+            exchange(HttpHost.create(url), request, head);
             exchange.complete(null);
           } catch (IOException | RuntimeException failure) {
             exchange.completeExceptionally(failure);
@@ -91,11 +95,13 @@ final class ConnectionPool implements AutoCloseable {
         .orTimeout(seconds, TimeUnit.SECONDS)
         .whenComplete(
             (done, failure) -> {
-              if (status.get() / 100 == 2) {
+              var answer = head.get();
+              if (answer == null) {
+                outcome.completeExceptionally(failure);
+              } else if (answer.getCode() / 100 == 2) {
                 outcome.complete(null);
               } else {
-                outcome.completeExceptionally(
-                    status.get() == 0 ? failure : PostException.ofStatus(status.get()));
+                outcome.completeExceptionally(refusal(answer));
               }
               if (failure != null) {
                 request.cancel();
@@ -104,10 +110,18 @@ final class ConnectionPool implements AutoCloseable {
     return outcome;
   }
 
+  private static PostException refusal(HttpResponse answer) {
+    var retryAfter =
+        Optional.ofNullable(answer.getFirstHeader("Retry-After")).map(Header::getValue);
+    return PostException.ofStatus(answer.getCode(), retryAfter.orElse(""), Instant.now());
+  }
+
   /** The status alone decides. The body is read only so that the connection can be used again. */
-  private void exchange(HttpHost host, HttpPost request, AtomicInteger status) throws IOException {
+  private void exchange(
+      HttpHost host, HttpPost request, AtomicReference<@Nullable HttpResponse> head)
+      throws IOException {
     try (var answer = http.executeOpen(host, request, null)) {
-      status.set(answer.getCode());
+      head.set(answer);
       var entity = answer.getEntity();
       if (entity != null
           && entity.getContent().readNBytes(ANSWER_BYTES_MAX).length == ANSWER_BYTES_MAX) {

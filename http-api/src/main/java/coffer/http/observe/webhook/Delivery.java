@@ -31,6 +31,8 @@ final class Delivery {
   private final Acknowledgements delivered;
   private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
   private boolean unread = true;
+  private long pausedAt;
+  private long pauseNanos;
 
   /**
    * @param wake asks for another {@link #advance}, from any thread
@@ -95,10 +97,19 @@ final class Delivery {
         if (answer.breaker == repeats || !failure.isAboutEvent()) {
           answer.breaker.trip(now);
         }
+        if (failure.pause().toNanos() > pauseLeft(now)) {
+          pausedAt = now;
+          pauseNanos = failure.pause().toNanos();
+        }
         counts.failed(failure.reason());
         window.failed(answer.line, now);
       }
     }
+  }
+
+  /** The rest of the pause that the endpoint has asked for. Other answers do not end it. */
+  private long pauseLeft(long now) {
+    return pauseNanos == 0 ? 0 : Math.max(0, pauseNanos - (now - pausedAt));
   }
 
   private void acknowledge(Line line, long now) {
@@ -120,7 +131,7 @@ final class Delivery {
   private void sendAll(Webhook webhook, long now) {
     // Repeated requests may all hang, so they get only half of the connections.
     int repeatsMax = Math.max(1, webhook.concurrency() / 2);
-    while (requests() < webhook.concurrency() && !delivered.isFull()) {
+    while (requests() < webhook.concurrency() && !delivered.isFull() && pauseLeft(now) == 0) {
       boolean mayRepeat = repeats.requests() < repeatsMax && repeats.admits(now);
       var rested = mayRepeat ? window.takeRested(now) : Optional.<Line>empty();
       var line = rested.or(() -> firsts.admits(now) ? window.takeNew() : Optional.empty());

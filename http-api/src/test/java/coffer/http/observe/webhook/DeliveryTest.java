@@ -10,6 +10,7 @@ import coffer.store.event.Entry;
 import coffer.store.event.Webhook;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,6 +22,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A delivery against an endpoint in memory, by a simulated clock. */
 final class DeliveryTest {
@@ -47,6 +50,7 @@ final class DeliveryTest {
   private final List<Request> open = new ArrayList<>();
   private Delivery delivery = newLeader();
   private ToIntFunction<Entry> endpoint = entry -> 200;
+  private String retryAfter = "";
   private boolean woken;
   private long now = -Duration.ofSeconds(3).toNanos();
 
@@ -67,7 +71,8 @@ final class DeliveryTest {
       taken.add(request.entry);
       request.answer.complete(null);
     } else if (status != NO_ANSWER_YET) {
-      request.answer.completeExceptionally(PostException.ofStatus(status));
+      request.answer.completeExceptionally(
+          PostException.ofStatus(status, retryAfter, Instant.EPOCH));
     }
     open.removeIf(one -> one.answer.isDone());
   }
@@ -159,6 +164,32 @@ final class DeliveryTest {
     assertEquals(30_000, counts.totals().delivered());
     assertTrue(outbox.removals.size() <= 35, outbox.removals.size() + " removals");
     assertTrue(outbox.entries.isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "429 | 20 | 20",
+        "503 | Thu, 01 Jan 1970 00:01:00 GMT | 60",
+        "503 | 999999999999 | 300",
+        "503 | -5 | 1",
+        "503 | soon | 1",
+        "500 | 20 | 1"
+      })
+  void anOverloadedEndpointGetsThePauseThatItAsksFor(int status, String header, int seconds) {
+    retryAfter = header;
+    endpoint = entry -> entry.sequence() == 1 ? status : 200;
+    writeKeys("key", 2);
+    runFor(25);
+    endpoint = entry -> 200;
+    if (seconds > 1) {
+      write("later");
+      runFor(seconds * 1000L - 1000);
+      assertEquals(List.of("key1"), keysTaken());
+    }
+    runFor(1000);
+    assertTrue(keysTaken().contains("key0"));
   }
 
   @Test

@@ -53,8 +53,7 @@ final class WebhookClientTest {
     var posted =
         client
             .post(webhook, ENTRY)
-            .handle(
-                (done, failure) -> failure == null ? TAKEN : PostException.of(failure).reason());
+            .handle((done, failure) -> failure == null ? TAKEN : text(PostException.of(failure)));
     try (var socket = server.accept()) {
       var body =
           webhook.format() == Format.AWS ? EventMessage.aws(ENTRY) : EventMessage.minio(ENTRY);
@@ -67,6 +66,10 @@ final class WebhookClientTest {
       socket.getOutputStream().write(answer.getBytes(UTF_8));
       return posted.toCompletableFuture().join();
     }
+  }
+
+  private static String text(PostException failure) {
+    return failure.reason() + (failure.pause().isZero() ? "" : " for " + failure.pause());
   }
 
   private String outcome(String answer, int timeoutSeconds) throws IOException {
@@ -103,6 +106,13 @@ final class WebhookClientTest {
     assertEquals(
         "it answered with status 307, and redirects are not followed",
         outcome("HTTP/1.1 307 Moved\r\nLocation: /other\r\nContent-Length: 0\r\n\r\n", 60));
+  }
+
+  @Test
+  void retryAfterIsRead() throws IOException {
+    assertEquals(
+        "it answered with status 429 for PT7S",
+        outcome("HTTP/1.1 429 Busy\r\nretry-after: 7\r\nContent-Length: 0\r\n\r\n", 60));
   }
 
   @Test
