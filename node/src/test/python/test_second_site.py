@@ -125,6 +125,21 @@ class SecondSiteTest(unittest.TestCase):
         first.put_object(Bucket=BUCKET, Key="next", Body=b"x")
         first.get_waiter("object_exists").wait(Bucket="beside", Key="next", WaiterConfig={"Delay": 0.2, "MaxAttempts": 300})
 
+    def back_up_with_a_pending_version(self, first: Any) -> None:
+        update = 'coffer target update site other --access-key "$SECOND_KEY"'
+        self.follow(f"COFFER_TARGET_SECRET=wrong-secret {update}")
+        first.put_object(Bucket=BUCKET, Key="pending", Body=b"x")
+        self.follow("coffer backup --data new --to backup")
+
+    def restored_site_needs_a_resync(self, second: Any) -> None:
+        self.follow("coffer restore --from backup --data restored --root-key new/root-key")
+        with self.first_site("restored"):
+            self.follow('COFFER_TARGET_SECRET=$SECOND_SECRET coffer target update site other --access-key "$SECOND_KEY"')
+            self.assertIn("restored from a backup", self.follow(WATCH, status=1))
+            self.assertNotIn("Contents", second.list_objects_v2(Bucket=BUCKET, Prefix="pending"))
+            self.assertNotIn("restored", self.follow("coffer replication resync photos --wait"))
+            self.assertEqual("REPLICA", second.head_object(Bucket=BUCKET, Key="pending")["ReplicationStatus"])
+
     def test_first_site_is_lost_and_refilled(self) -> None:
         second = boto3.client("s3")
         with self.first_site("old") as first:
@@ -157,6 +172,10 @@ class SecondSiteTest(unittest.TestCase):
             self.assertIn("own?: it is encrypted with SSE-C", self.follow(WATCH, status=1))
             rule = json.loads(self.follow("coffer replication resync photos --wait --json", status=1))["rules"][0]
             self.assertEqual((1, 23, 1), (rule["failed"], rule["resync"]["compared"], rule["resync"]["differed"]))
+            own = first.list_object_versions(Bucket=BUCKET, Prefix="own")["Versions"][0]
+            first.delete_object(Bucket=BUCKET, Key=own["Key"], VersionId=own["VersionId"])
+            self.back_up_with_a_pending_version(first)
+        self.restored_site_needs_a_resync(second)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,7 @@
 package coffer.store.replication;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param resync the latest comparison of both sides that someone has asked for
  * @param catchUp the search for pending versions whose events were dropped, while it runs
  * @param search the latest search for the pending versions of {@link StrandedBuckets}
+ * @param restored whether a restore has lost its backlog, and no resync has begun since
  */
 public record Progress(
     String outbox,
@@ -19,7 +22,8 @@ public record Progress(
     String lastRefusal,
     @Nullable Scan resync,
     @Nullable Scan catchUp,
-    @Nullable Scan search) {
+    @Nullable Scan search,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean restored) {
   /**
    * A pass over the keys of a rule.
    *
@@ -34,6 +38,15 @@ public record Progress(
     }
   }
 
+  /** Of a rule that has nothing to remember. */
+  public static Progress none(String outbox, String bucketId) {
+    return new Progress(outbox, bucketId, 0, "", null, null, null, false);
+  }
+
+  public Progress afterRestore() {
+    return new Progress(outbox, bucketId, failed, lastRefusal, resync, catchUp, search, true);
+  }
+
   public boolean isResyncing() {
     return resync != null && !resync.finished();
   }
@@ -41,13 +54,13 @@ public record Progress(
   /** A resync tries all refused versions again, so their count starts anew. */
   public Progress withNewResync(Instant now) {
     long id = Math.max(now.toEpochMilli(), resync == null ? 0 : resync.id() + 1);
-    return new Progress(outbox, bucketId, 0, "", Scan.begin(id), catchUp, search);
+    return new Progress(outbox, bucketId, 0, "", Scan.begin(id), catchUp, search, false);
   }
 
   /** Unchanged if another resync has been asked for since. */
   public Progress withResync(Scan advanced) {
     return resync != null && resync.id() == advanced.id()
-        ? new Progress(outbox, bucketId, failed, lastRefusal, advanced, catchUp, search)
+        ? new Progress(outbox, bucketId, failed, lastRefusal, advanced, catchUp, search, restored)
         : this;
   }
 
@@ -59,14 +72,15 @@ public record Progress(
         lastRefusal,
         resync,
         advanced.finished() ? null : advanced,
-        search);
+        search,
+        restored);
   }
 
   public Progress withSearch(Scan advanced) {
-    return new Progress(outbox, bucketId, failed, lastRefusal, resync, catchUp, advanced);
+    return new Progress(outbox, bucketId, failed, lastRefusal, resync, catchUp, advanced, restored);
   }
 
   public Progress withRefusals(long more, String last) {
-    return new Progress(outbox, bucketId, failed + more, last, resync, catchUp, search);
+    return new Progress(outbox, bucketId, failed + more, last, resync, catchUp, search, restored);
   }
 }

@@ -13,7 +13,9 @@ import java.util.function.UnaryOperator;
 
 /** The {@link Progress} of all rules, in the key ring. Reads are local and never block. */
 public final class ProgressRows {
-  private static final String ROWS = "replication/";
+  /** What the ids of these rows start with. */
+  public static final String ROWS = "replication/";
+
   private static final int ATTEMPTS = 50;
   private static final RowCodec<Progress> CODEC = new RowCodec<>(Progress.class);
 
@@ -35,7 +37,7 @@ public final class ProgressRows {
   private static Progress decoded(Optional<KeyRing.Row> row, Bucket bucket, String outbox) {
     return row.map(found -> CODEC.decode(found.value()))
         .filter(stored -> stored.bucketId().equals(bucket.id()))
-        .orElseGet(() -> new Progress(outbox, bucket.id(), 0, "", null, null, null));
+        .orElseGet(() -> Progress.none(outbox, bucket.id()));
   }
 
   /** Changes a row, whatever else changes it meanwhile. */

@@ -16,7 +16,9 @@ import java.util.concurrent.CompletionStage;
  * are local and never block.
  */
 public final class StrandedBuckets {
-  private static final String ROWS = "replication-stranded/";
+  /** What the ids of these rows start with. */
+  public static final String ROWS = "replication-stranded/";
+
   private static final RowCodec<Mark> CODEC = new RowCodec<>(Mark.class);
 
   /**

@@ -7,7 +7,10 @@ import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.scratch.Scratch;
+import coffer.store.replication.ProgressRows;
+import coffer.store.replication.StrandedBuckets;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +38,10 @@ public final class SavedIndex implements AutoCloseable {
           RowKeys.FOUNDER,
           RowKeys.CALLS,
           RowKeys.PROOF);
+
+  /** How far replication has got. With these rows, a restored store would resume its scans. */
+  private static final List<byte[]> OF_SENDERS =
+      List.of(RowKeys.keyRing(ProgressRows.ROWS), RowKeys.keyRing(StrandedBuckets.ROWS));
 
   private final SavedRows rows;
 
@@ -139,7 +146,8 @@ public final class SavedIndex implements AutoCloseable {
     rows.forEach(
         RowKeys.kind(RowKeys.KEY_RING),
         (key, stored) -> {
-          if (!Arrays.equals(key, without)) {
+          if (!Arrays.equals(key, without)
+              && OF_SENDERS.stream().noneMatch(prefix -> RowKeys.startsWith(key, prefix))) {
             batch.add(key, stored);
           }
         });
@@ -151,6 +159,13 @@ public final class SavedIndex implements AutoCloseable {
   public static boolean isNameBatch(byte[] batch) {
     var rows = RowChanges.decode(batch);
     return rows.touches(RowKeys.KEY_RING) || rows.touches(RowKeys.BUCKET);
+  }
+
+  /** The names of the buckets in a batch. */
+  public static List<String> bucketsIn(byte[] batch) {
+    return RowChanges.decode(batch).ofKind(RowKeys.BUCKET).keySet().stream()
+        .map(key -> new String(key, 1, key.length - 1, StandardCharsets.UTF_8))
+        .toList();
   }
 
   /** The objects, versions and uploads that consist of any of these blobs. */

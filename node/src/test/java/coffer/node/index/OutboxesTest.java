@@ -13,6 +13,8 @@ import coffer.store.event.EventDocuments;
 import coffer.store.event.Origin;
 import coffer.store.event.Outboxes;
 import coffer.store.object.WriteCondition;
+import coffer.store.replication.ProgressRows;
+import coffer.store.replication.StrandedBuckets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -92,10 +94,14 @@ final class OutboxesTest {
   }
 
   @Test
-  void restoreBringsNoEvents() throws IOException {
+  void restoreBringsNoEventsAndNoScans() throws IOException {
     try (var node = start()) {
       done(node.index().createBucket(BUCKET));
       put(node, 1);
+      done(new StrandedBuckets(node.keyRing()).mark(BUCKET));
+      done(
+          new ProgressRows(node.keyRing())
+              .update(BUCKET, OUTBOX, none -> none.withNewResync(Instant.now())));
       node.backup().checkpoint(BucketGroups.REGION, folder.resolve("saved"));
     }
     var restored = new RowChanges();
@@ -105,5 +111,7 @@ final class OutboxesTest {
     }
     assertTrue(restored.touches(RowKeys.OBJECT));
     assertFalse(restored.touches(RowKeys.OUTBOX));
+    assertFalse(restored.has(RowKeys.keyRing(ProgressRows.ROWS + OUTBOX)));
+    assertFalse(restored.has(RowKeys.keyRing(StrandedBuckets.ROWS + BUCKET.name())));
   }
 }

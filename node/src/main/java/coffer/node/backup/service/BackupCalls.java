@@ -143,10 +143,15 @@ final class BackupCalls {
           NodeCall.JSON.writeValueAsBytes(secrets.of(rootKey).seal(digest));
       case NodeCall.WriteRows(var from, var to, var unbound) -> {
         var rows = call.bytes();
-        if (!SavedIndex.isNameBatch(rows)) {
+        boolean ofNames = SavedIndex.isNameBatch(rows);
+        if (!ofNames) {
           requireDataTaken();
         }
-        yield refused(node.index().backup().restore(from, to, unbound, rows));
+        var refused = refused(node.index().backup().restore(from, to, unbound, rows));
+        if (ofNames && to.equals(Manifest.REGION)) {
+          new RestoredRules(node.index()).mark(SavedIndex.bucketsIn(rows));
+        }
+        yield refused;
       }
       case NodeCall.HideObjects(var from, var to, var unbound) -> {
         requireDataTaken();

@@ -77,6 +77,11 @@ public final class ReplicationCommand implements Runnable {
       throw new StartException(
           "some versions were not sent: remove the cause, then run coffer replication resync");
     }
+    if (waits && rules.stream().anyMatch(shown -> shown.restored() && shown.enabled())) {
+      throw new StartException(
+          "a restored store does not know what the destination lacks: refill it if the destination"
+              + " has newer changes, then run coffer replication resync");
+    }
     if (waits && rules.stream().anyMatch(shown -> shown.waiting() > 0)) {
       throw new StartException("changes wait for a rule that is disabled");
     }

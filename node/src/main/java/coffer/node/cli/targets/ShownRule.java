@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dropped changes that exceeded the site's limit, and that a scan has yet to find
  * @param searching whether a scan has yet to find what an earlier rule left pending
+ * @param restored whether the store is from a backup, and no resync has begun since
  */
 record ShownRule(
     String id,
@@ -20,6 +21,7 @@ record ShownRule(
     long lagSeconds,
     long dropped,
     boolean searching,
+    boolean restored,
     long failed,
     @Nullable String lastRefusal,
     @Nullable String lastOutage,
@@ -44,6 +46,7 @@ record ShownRule(
         number(rule, "LagSeconds"),
         number(rule, "Dropped"),
         rule.childText("Searching").filter("true"::equals).isPresent(),
+        rule.childText("Restored").filter("true"::equals).isPresent(),
         number(rule, "Failed"),
         rule.childText("LastRefusal").orElse(null),
         rule.childText("LastOutage").orElse(null),
@@ -73,6 +76,9 @@ record ShownRule(
     }
     if (searching) {
       lines.add("  scanning for versions that earlier rules left pending");
+    }
+    if (restored) {
+      lines.add("  restored from a backup, without the changes that waited");
     }
     if (failed > 0) {
       lines.add("  failed   %d versions, last %s".formatted(failed, lastRefusal));

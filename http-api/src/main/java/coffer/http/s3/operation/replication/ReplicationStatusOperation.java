@@ -77,6 +77,7 @@ public record ReplicationStatusOperation(
         .text("LagSeconds", Long.toString(lag.seconds()))
         .text("Dropped", Long.toString(lag.backlog().dropped() - lag.backlog().settled()))
         .text("Searching", Boolean.toString(lag.searching()))
+        .text("Restored", Boolean.toString(progress.restored()))
         .text("Failed", Long.toString(progress.failed()))
         .text("LastRefusal", Optional.of(progress.lastRefusal()).filter(text -> !text.isEmpty()))
         .text("LastOutage", lag.outage());
