@@ -3,7 +3,6 @@ package coffer.lab.cluster;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -75,15 +74,11 @@ public final class BitRot {
   }
 
   private static List<Path> files(Path data, Pattern name) throws IOException {
-    try (var all = Files.walk(data)) {
-      return all.filter(file -> name.matcher(file.getFileName().toString()).matches())
-          .filter(file -> file.toFile().length() > 0)
-          .sorted()
-          .toList();
-    } catch (java.io.UncheckedIOException moving) {
-      // A running node deletes files during the listing.
-      throw moving.getCause();
-    }
+    return FolderTree.files(data).stream()
+        .filter(file -> name.matcher(file.getFileName().toString()).matches())
+        .filter(file -> file.toFile().length() > 0)
+        .sorted()
+        .toList();
   }
 
   /** Returns the length up to the last byte that is not zero, since files are preallocated. */

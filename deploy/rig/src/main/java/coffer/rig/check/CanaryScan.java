@@ -1,5 +1,6 @@
 package coffer.rig.check;
 
+import coffer.lab.cluster.FolderTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -47,13 +48,7 @@ public final class CanaryScan {
   }
 
   private void walk(Path folder) throws IOException {
-    List<Path> found;
-    try (var walk = Files.walk(folder)) {
-      found = walk.filter(Files::isRegularFile).toList();
-    } catch (java.io.UncheckedIOException vanished) {
-      throw vanished.getCause();
-    }
-    for (var file : found) {
+    for (var file : FolderTree.files(folder)) {
       try (var in = Files.newInputStream(file)) {
         files++;
         search(file, in);

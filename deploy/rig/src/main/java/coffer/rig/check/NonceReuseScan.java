@@ -1,10 +1,10 @@
 package coffer.rig.check;
 
+import coffer.lab.cluster.FolderTree;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel.MapMode;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class NonceReuseScan {
     long bytes = 0;
     try {
       for (var folder : folders) {
-        for (var file : files(folder)) {
+        for (var file : FolderTree.files(folder)) {
           bytes += search(file, offences);
         }
       }
@@ -46,14 +46,6 @@ public final class NonceReuseScan {
           name, Finding.Status.UNKNOWN, "unreadable", List.of(unreadable.toString()));
     }
     return Finding.of(name, (bytes >> 20) + " MiB", offences);
-  }
-
-  private static List<Path> files(Path folder) throws IOException {
-    try (var walk = Files.walk(folder)) {
-      return walk.filter(Files::isRegularFile).toList();
-    } catch (java.io.UncheckedIOException vanished) {
-      throw vanished.getCause();
-    }
   }
 
   private static long search(Path file, List<String> offences) throws IOException {

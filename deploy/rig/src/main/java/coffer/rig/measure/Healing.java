@@ -1,5 +1,6 @@
 package coffer.rig.measure;
 
+import coffer.lab.cluster.FolderTree;
 import coffer.lab.cluster.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -164,9 +165,7 @@ public final class Healing {
   }
 
   private static long bytes(Path folder) throws IOException {
-    try (var files = Files.walk(folder)) {
-      return files.filter(Files::isRegularFile).mapToLong(Healing::size).sum();
-    }
+    return FolderTree.files(folder).stream().mapToLong(Healing::size).sum();
   }
 
   private static long size(Path file) {
