@@ -67,7 +67,7 @@ final class EventChecks {
   private static boolean tellsOf(Delivery event, Write write) {
     return event.subject().equals(write.subject())
         && event.event().equals(write.event())
-        && event.versionId().equals(write.versionId())
+        && (event.versionId().equals(write.versionId()) || write.wasAnsweredWithoutVersion())
         && (write.etag().isEmpty() || event.etag().equals(write.etag()));
   }
 

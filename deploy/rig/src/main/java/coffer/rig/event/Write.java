@@ -1,6 +1,7 @@
 package coffer.rig.event;
 
 import coffer.rig.history.Subject;
+import java.time.Duration;
 
 /**
  * A call that changes an object, as its client saw it.
@@ -32,6 +33,16 @@ record Write(
     ACKNOWLEDGED,
     REFUSED,
     UNKNOWN
+  }
+
+  /**
+   * Whether the answer may have begun before the version existed, so that its headers cannot name
+   * it. A node begins to answer these operations after ten seconds, to keep the connection.
+   */
+  boolean wasAnsweredWithoutVersion() {
+    return versionId.isEmpty()
+        && (event.equals(COPY) || event.equals(COMPLETE))
+        && returned - invoked >= Duration.ofSeconds(10).toNanos();
   }
 
   boolean isAcknowledged() {

@@ -71,7 +71,7 @@ final class Writer {
   }
 
   private Write remember(Write write) {
-    if (write.isAcknowledged()) {
+    if (write.isAcknowledged() && !write.wasAnsweredWithoutVersion()) {
       own.add(write);
     }
     return write;

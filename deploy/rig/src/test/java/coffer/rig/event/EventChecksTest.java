@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.rig.check.Finding;
 import coffer.rig.event.Write.Result;
 import coffer.rig.history.Subject;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,20 @@ final class EventChecksTest {
     assertEquals(VIOLATED, checks(TWO, List.of(), event(1, 1)).complete().status());
     var otherEtag = new Delivery(KEY, Write.PUT, "r2", "v2", "e1", "2");
     assertEquals(VIOLATED, checks(TWO, BOTH, event(1, 1), otherEtag).complete().status());
+  }
+
+  @Test
+  void onlySlowCopyMayLackItsVersionId() {
+    var event = new Delivery(KEY, Write.COPY, "r1", "v1", "e1", "1");
+    var stored = List.of(stored(1, 0));
+    assertEquals(OK, checks(copyWithoutVersion(12), stored, event).complete().status());
+    assertEquals(VIOLATED, checks(copyWithoutVersion(12), List.of()).complete().status());
+    assertEquals(VIOLATED, checks(copyWithoutVersion(9), stored, event).complete().status());
+  }
+
+  private static List<Write> copyWithoutVersion(int seconds) {
+    long nanos = Duration.ofSeconds(seconds).toNanos();
+    return List.of(new Write(KEY, Write.COPY, Result.ACKNOWLEDGED, "r1", "", "e1", 0, nanos));
   }
 
   @Test
