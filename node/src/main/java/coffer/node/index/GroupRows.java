@@ -12,7 +12,6 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.StoredShare;
 import coffer.node.peer.partition.Digest;
 import coffer.store.bucket.Bucket;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -126,7 +125,7 @@ public final class GroupRows {
         RowKeys.kind(RowKeys.BUCKET),
         (view, cursor, page) -> {
           var key = cursor.key();
-          var name = new String(key, 1, key.length - 1, StandardCharsets.UTF_8);
+          var name = RowKeys.nameIn(key);
           try {
             page.add(new BucketRow(name, Optional.of(BucketCodec.decode(name, cursor.value()))));
           } catch (CorruptRowException damaged) {

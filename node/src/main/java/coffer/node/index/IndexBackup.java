@@ -14,7 +14,6 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.store.bucket.Bucket;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -176,7 +175,7 @@ public final class IndexBackup {
     if (key[0] != RowKeys.BUCKET) {
       return value;
     }
-    var name = new String(Arrays.copyOfRange(key, 1, key.length), StandardCharsets.UTF_8);
+    var name = RowKeys.nameIn(key);
     var bucket = BucketCodec.decode(name, value);
     return BucketCodec.encode(
         new Bucket(

@@ -11,7 +11,6 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.Levels;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -74,7 +73,7 @@ final class ReplicatedMembers implements Members {
                   var member = MemberCodec.decode(key, row);
                   next.put(member.nodeId(), member);
                 },
-                () -> next.remove(new String(key, 1, key.length - 1, StandardCharsets.UTF_8))));
+                () -> next.remove(RowKeys.nameIn(key))));
     become(next);
   }
 

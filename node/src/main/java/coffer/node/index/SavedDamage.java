@@ -53,7 +53,7 @@ public final class SavedDamage {
   }
 
   private void addBucket(byte[] key, byte[] stored) {
-    var name = new String(key, 1, key.length - 1, StandardCharsets.UTF_8);
+    var name = RowKeys.nameIn(key);
     var bucket = BucketCodec.decode(name, RowBinding.unchecked(stored));
     buckets.put(bucket.id(), bucket);
   }

@@ -10,7 +10,6 @@ import coffer.node.runtime.scratch.Scratch;
 import coffer.store.replication.ProgressRows;
 import coffer.store.replication.StrandedBuckets;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -164,7 +163,7 @@ public final class SavedIndex implements AutoCloseable {
   /** The names of the buckets in a batch. */
   public static List<String> bucketsIn(byte[] batch) {
     return RowChanges.decode(batch).ofKind(RowKeys.BUCKET).keySet().stream()
-        .map(key -> new String(key, 1, key.length - 1, StandardCharsets.UTF_8))
+        .map(RowKeys::nameIn)
         .toList();
   }
 

@@ -7,7 +7,6 @@ import coffer.node.index.row.CountedObject;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.store.bucket.QuotaUse;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -113,7 +112,7 @@ public final class BucketCounters {
   }
 
   private static String name(byte[] bucketKey) {
-    return new String(bucketKey, 1, bucketKey.length - 1, StandardCharsets.UTF_8);
+    return RowKeys.nameIn(bucketKey);
   }
 
   /**

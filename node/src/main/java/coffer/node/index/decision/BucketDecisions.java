@@ -106,7 +106,7 @@ final class BucketDecisions {
       cursor.seek(after.isEmpty() ? prefix : RowKeys.join(RowKeys.bucket(after), new byte[1]));
       for (; found.size() < limit && cursor.on(prefix); cursor.next()) {
         var key = cursor.key();
-        var name = new String(key, 1, key.length - 1, StandardCharsets.UTF_8);
+        var name = RowKeys.nameIn(key);
         var row = cursor.value();
         if (BucketCodec.account(row).equals(account)) {
           found.add(BucketCodec.decode(name, row));

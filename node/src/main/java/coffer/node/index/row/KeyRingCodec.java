@@ -1,7 +1,6 @@
 package coffer.node.index.row;
 
 import coffer.kms.ring.KeyRing.Row;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The codec of KMS key ring rows: the row's version and its opaque value. The id is in the row's
@@ -23,7 +22,7 @@ public final class KeyRingCodec {
   /** Decodes a row from its key and value; fails with {@link CorruptRowException}. */
   public static Row decode(byte[] key, byte[] value) {
     var reader = new RowReader(value, VERSION);
-    var id = new String(key, 1, key.length - 1, StandardCharsets.UTF_8);
+    var id = RowKeys.nameIn(key);
     var row = new Row(id, reader.number(), reader.bytes());
     reader.end();
     return row;

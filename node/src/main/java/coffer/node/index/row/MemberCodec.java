@@ -31,7 +31,7 @@ public final class MemberCodec {
     var reader = new RowReader(row, VERSION);
     var member =
         new Member(
-            new String(key, 1, key.length - 1, java.nio.charset.StandardCharsets.UTF_8),
+            RowKeys.nameIn(key),
             reader.string(),
             reader.string(),
             reader.count(),

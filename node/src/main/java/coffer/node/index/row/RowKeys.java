@@ -119,6 +119,11 @@ public final class RowKeys {
     return join(kind(BUCKET), utf8(name));
   }
 
+  /** The name in a key that consists of a kind and a name, such as that of a bucket. */
+  public static String nameIn(byte[] rowKey) {
+    return new String(rowKey, 1, rowKey.length - 1, StandardCharsets.UTF_8);
+  }
+
   /** The key prefix of a bucket's objects. */
   public static byte[] objects(String bucketId) {
     return join(kind(OBJECT), RowWriter.parseId(bucketId));
