@@ -4,8 +4,6 @@ import coffer.kms.stage.Reason;
 import coffer.node.index.GroupRows;
 import coffer.node.peer.placement.ClusterMap;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +18,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class CensusTaker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CensusTaker.class);
-  private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
-  private static final int PAUSE_FACTOR = 10;
 
   /** Damage does not go away by itself, and each attempt would count it again. */
   private static final Duration AFTER_DAMAGE = Duration.ofHours(1);
@@ -30,7 +26,7 @@ public final class CensusTaker implements AutoCloseable {
   private final GroupRows.Audit audit;
   private final NodeCopies nodes;
   private final Consumer<String> unreadable;
-  private final Duration pauseIfWhole;
+  private final CensusPauses pauses;
   private final Semaphore wake = new Semaphore(0);
   private final AtomicLong doubts = new AtomicLong();
   private final KnownMoves known = new KnownMoves();
@@ -56,7 +52,7 @@ public final class CensusTaker implements AutoCloseable {
     audit = rows.audit();
     this.nodes = nodes;
     this.unreadable = unreadable;
-    this.pauseIfWhole = pauseIfWhole;
+    pauses = new CensusPauses(pauseIfWhole);
     thread = Thread.ofPlatform().daemon().name("coffer-census").unstarted(this::run);
   }
 
@@ -126,17 +122,13 @@ public final class CensusTaker implements AutoCloseable {
     } catch (RuntimeException failed) {
       LOG.warn("cannot count the blobs of {}: {}", group(), Reason.of(failed));
       last = Optional.empty();
-      return rows.damage() == GroupRows.Damage.LASTING ? AFTER_DAMAGE : PAUSE_MIN;
+      return rows.damage() == GroupRows.Damage.LASTING ? AFTER_DAMAGE : CensusPauses.MIN;
     }
     last = census.map(counted -> new Counted(counted, doubtsBefore));
-    boolean whole = latest().filter(counted -> counted.incomplete() == 0).isPresent();
-    return Collections.max(
-        List.of(
-            whole ? pauseIfWhole : PAUSE_MIN,
-            Duration.ofNanos(System.nanoTime() - start).multipliedBy(PAUSE_FACTOR)));
+    return pauses.after(Duration.ofNanos(System.nanoTime() - start), latest());
   }
 
-  /** Empty if the basis has changed meanwhile. */
+  /** Empty if the basis has changed meanwhile, or a node has failed to answer. */
   private Optional<Census> count(Duty order) throws InterruptedException {
     // Damaged rows of a small store are known along with its blobs; the scrub finds the others.
     audit.glance();
@@ -174,7 +166,7 @@ public final class CensusTaker implements AutoCloseable {
   public void close() {
     thread.interrupt();
     try {
-      thread.join(PAUSE_MIN.toMillis());
+      thread.join(CensusPauses.MIN.toMillis());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
