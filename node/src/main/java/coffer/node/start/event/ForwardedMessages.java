@@ -172,7 +172,18 @@ final class ForwardedMessages implements Messages, PeerHandler {
     if (!leads.getAsBoolean()) {
       return CompletableFuture.completedFuture(new Answer.Refused(421, "this node does not lead"));
     }
-    return CompletableFuture.supplyAsync(
-        () -> new Answer.Whole(method.get().serve(own, call.body())), THREADS);
+    return CompletableFuture.supplyAsync(() -> serve(method.get(), call), THREADS);
+  }
+
+  /** An index that is busy, or shuts down, is no fault of the call; the other node repeats it. */
+  private Answer serve(Method<?, ?> method, Call call) {
+    try {
+      return new Answer.Whole(method.serve(own, call.body()));
+    } catch (CompletionException failed) {
+      if (StageFailure.cause(failed) instanceof StoreException) {
+        return new Answer.Refused(429, "the index does not answer");
+      }
+      throw failed;
+    }
   }
 }

@@ -7,6 +7,8 @@ import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.tls.NodeName;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.event.queue.Messages;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,10 @@ final class ForwardedMessagesTest {
 
     @Override
     public Counts count(String queue) {
+      calls.add("count " + queue);
+      if (calls.equals(List.of("count busy"))) {
+        throw new CompletionException(new StoreException(Failure.BUSY));
+      }
       return new Counts(4, 5);
     }
   }
@@ -103,8 +110,20 @@ final class ForwardedMessagesTest {
     assertEquals(new Messages.Counts(4, 5), follower.count("q"));
 
     assertEquals(
-        List.of("receive q 10 30", "extend q true", "delete q [7]", "purge q"), atLeader.calls());
+        List.of("receive q 10 30", "extend q true", "delete q [7]", "purge q", "count q"),
+        atLeader.calls());
     assertEquals(List.of(), atFollower.calls());
     assertEquals(6, asked.get());
+  }
+
+  @Test
+  void aBusyLeaderRefusesTheCallAndIsAskedAgain() {
+    var atLeader = new Noted(new ArrayList<>());
+    var leader = new ForwardedMessages(atLeader, () -> true, Optional::empty, PeerCalls.NONE);
+    var follower =
+        new ForwardedMessages(atLeader, () -> false, () -> Optional.of(LEADER), new Wire(leader));
+
+    assertEquals(new Messages.Counts(4, 5), follower.count("busy"));
+    assertEquals(List.of("count busy", "count busy"), atLeader.calls());
   }
 }
