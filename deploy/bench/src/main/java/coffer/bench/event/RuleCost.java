@@ -59,12 +59,16 @@ public record RuleCost(Duration warmUp, Duration turn, int turns, PrintStream ou
         rounds.stream()
             .map(round -> round.get(bucket).perSecond() / round.getFirst().perSecond())
             .toList();
+    var ratio = Spread.ofMedian(ratios);
     out.printf(
-        "%2d connections, %-9s %,7.0f PUT/s, x %s; %4.0f us of CPU and %.2f flushes each%n",
+        "%2d connections, %-9s %,7.0f PUT/s, x %.2f (%.2f to %.2f); %4.0f us of CPU and %.2f"
+            + " flushes each%n",
         connections,
         BUCKETS.get(bucket),
         median(own, Puts::perSecond),
-        Puts.spread("%.2f", ratios),
+        ratio.median(),
+        ratio.low(),
+        ratio.high(),
         median(own, Puts::cpuMicrosEach),
         median(own, Puts::flushesEach));
   }

@@ -35,6 +35,18 @@ public record Spread(double median, double low, double high) {
     return of(ratios);
   }
 
+  /**
+   * Creates the median of at least one value with its 95 % confidence interval, which narrows with
+   * more turns where the range widens. It is the range for up to eight values.
+   */
+  public static Spread ofMedian(List<Double> values) {
+    var sorted = values.stream().sorted().toList();
+    int count = sorted.size();
+    // The number of values below the true median is binomial, with a deviation of √count / 2.
+    int outside = Math.max(0, (int) ((count - 1) / 2.0 - 0.98 * Math.sqrt(count)));
+    return of(sorted.subList(outside, count - outside));
+  }
+
   /** Whether all values are on the same side of 1, the minimum requirement for a difference. */
   public boolean clear() {
     return low > 1 || high < 1;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class SpreadTest {
@@ -15,6 +16,18 @@ final class SpreadTest {
     assertEquals(new Spread(2.5, 1, 9), Spread.of(List.of(9.0, 1.0, 2.0, 3.0)));
     assertEquals(new Spread(4, 4, 4), Spread.of(List.of(4.0)));
     assertTrue(Double.isNaN(Spread.of(List.of(1.0, Double.NaN)).median()));
+  }
+
+  @Test
+  void theIntervalOfTheMedianFollowsTheBinomialTable() {
+    assertEquals(new Spread(1, 1, 1), Spread.ofMedian(oneTo(1)));
+    assertEquals(new Spread(4.5, 1, 8), Spread.ofMedian(oneTo(8)));
+    assertEquals(new Spread(10.5, 6, 15), Spread.ofMedian(oneTo(20)));
+    assertEquals(new Spread(50.5, 40, 61), Spread.ofMedian(oneTo(100).reversed()));
+  }
+
+  private static List<Double> oneTo(int last) {
+    return IntStream.rangeClosed(1, last).asDoubleStream().boxed().toList();
   }
 
   @Test
