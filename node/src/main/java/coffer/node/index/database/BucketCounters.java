@@ -111,10 +111,6 @@ public final class BucketCounters {
     }
   }
 
-  private static String name(byte[] bucketKey) {
-    return RowKeys.nameIn(bucketKey);
-  }
-
   /**
    * Makes the decision of the next entry.
    *
@@ -215,15 +211,15 @@ public final class BucketCounters {
   /** One entry may have deleted a bucket and created another of its name. */
   private void bucketStored(byte[] key, byte[] row) {
     var id = BucketId.ofBucket(row);
-    var before = names.put(name(key), id);
+    var before = names.put(RowKeys.nameIn(key), id);
     if (before != null && !before.equals(id)) {
       owners.remove(before);
     }
-    owners.put(name(key), row);
+    owners.put(RowKeys.nameIn(key), row);
   }
 
   private void bucketDeleted(byte[] key) {
-    Optional.ofNullable(names.remove(name(key))).ifPresent(owners::remove);
+    Optional.ofNullable(names.remove(RowKeys.nameIn(key))).ifPresent(owners::remove);
   }
 
   private void keep(Map<BucketId, BucketCount> changed) {
@@ -300,7 +296,7 @@ public final class BucketCounters {
   /** Counts one of them. */
   void replaced(byte[] key, byte[] row) {
     if (key[0] == RowKeys.BUCKET) {
-      names.put(name(key), BucketId.ofBucket(row));
+      names.put(RowKeys.nameIn(key), BucketId.ofBucket(row));
     } else if (CountedObject.isOne(key)) {
       add(counts, BucketId.in(key), 1, CountedObject.bytes(key[0], row, row.length));
     }
