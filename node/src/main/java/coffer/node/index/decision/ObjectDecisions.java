@@ -132,7 +132,7 @@ final class ObjectDecisions {
     var version = VersionDecisions.displace(view, changes, bucket, key, present, fresh.tail(), now);
     var placed =
         LockDecisions.withDefault(bucket, version.map(fresh::withVersion).orElse(fresh), now);
-    changes.put(RowKeys.object(bucket.id(), key), placed.encode());
+    changes.put(RowKeys.object(bucket.id(), key), placed);
     return placed;
   }
 

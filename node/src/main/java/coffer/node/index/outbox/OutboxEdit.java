@@ -18,6 +18,7 @@ final class OutboxEdit {
   private final boolean isNew;
   private final long bytesBefore;
   private long head;
+  private boolean isHeadRemoved;
   private long entries;
   private long bytes;
   private long objectBytes;
@@ -64,6 +65,7 @@ final class OutboxEdit {
 
   void remove(Stored stored) {
     changes.delete(OutboxRow.entry(outbox, stored.entry().sequence()));
+    isHeadRemoved |= stored.entry().sequence() == head;
     entries--;
     bytes -= stored.bytes();
     objectBytes -= stored.entry().event().createdBytes();
@@ -86,7 +88,7 @@ final class OutboxEdit {
     if (entries == 0) {
       head = 0;
       oldest = Optional.empty();
-    } else if (isRemoved(head)) {
+    } else if (isHeadRemoved) {
       OutboxReads.visit(view, outbox, head, stored -> !becomesHead(stored.entry()));
     }
     changes.put(OutboxRow.key(outbox), new OutboxRow(head, now, backlog()).encode());

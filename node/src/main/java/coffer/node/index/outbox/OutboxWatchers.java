@@ -55,8 +55,11 @@ final class OutboxWatchers {
     }
     woken.forEach(listener -> listener.accept(outbox));
     var following = followers.stream().filter(each -> each.outbox().equals(outbox)).toList();
+    if (following.isEmpty()) {
+      return;
+    }
     for (var row : rows.entrySet()) {
-      if (!following.isEmpty() && row.getValue().isPresent()) {
+      if (row.getValue().isPresent()) {
         var entry =
             new Entry(OutboxRow.sequenceIn(row.getKey()), EventCodec.decode(row.getValue().get()));
         following.forEach(each -> each.listener().accept(entry));

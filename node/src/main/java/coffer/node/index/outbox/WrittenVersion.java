@@ -24,11 +24,7 @@ record WrittenVersion(RowChanges changes, byte[] rowKey, ObjectRow row) {
       RowChanges changes, Bucket bucket, String key, Optional<String> versionId) {
     var latest = RowKeys.object(bucket.id(), key);
     var object =
-        changes
-            .rows()
-            .getOrDefault(latest, Optional.empty())
-            .map(row -> ObjectRow.decode(key, row))
-            .filter(row -> row.info().versionId().equals(versionId));
+        changes.object(latest, key).filter(row -> row.info().versionId().equals(versionId));
     if (object.isPresent()) {
       return Optional.of(new WrittenVersion(changes, latest, object.get()));
     }

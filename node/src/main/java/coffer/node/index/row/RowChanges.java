@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of one log entry: rows to put and to delete, at most one change per key.
@@ -18,12 +19,31 @@ public final class RowChanges {
 
   private final TreeMap<byte[], Optional<byte[]>> rows = new TreeMap<>(Arrays::compareUnsigned);
   private long bytes;
+  private @Nullable Encoded lastObject;
+
+  private record Encoded(ObjectRow row, byte[] value) {}
 
   /** Replaces an earlier change of the same key. */
   public RowChanges put(byte[] key, byte[] value) {
     bytes += key.length + value.length + 12L;
     rows.put(key, Optional.of(value));
     return this;
+  }
+
+  /** Puts the row of an object, which {@link #object} then need not decode. */
+  public RowChanges put(byte[] key, ObjectRow row) {
+    var value = row.encode();
+    lastObject = new Encoded(row, value);
+    return put(key, value);
+  }
+
+  /** The row of an object that these changes put. */
+  public Optional<ObjectRow> object(byte[] rowKey, String key) {
+    var known = lastObject;
+    return rows.getOrDefault(rowKey, Optional.empty())
+        .map(
+            row ->
+                known != null && known.value() == row ? known.row() : ObjectRow.decode(key, row));
   }
 
   /** Replaces an earlier change of the same key. */
