@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.lab.cluster.FolderTree;
 import coffer.lab.cluster.Topology;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,5 +46,15 @@ final class ShortRunIT {
       assertTrue(injected >= 1, "no fault had its turn");
       assertEquals(Set.of(), faults.notInjected().keySet());
     }
+    assertEquals(
+        1 + linesWith("events.log", "begin site-killed"),
+        linesWith("second-site/logs/z1n1.log", "coffer ready"),
+        "the second site must serve between two kills, or nothing is replicated under faults");
+  }
+
+  private static long linesWith(String file, String text) throws IOException {
+    return Files.readAllLines(FOLDER.resolve(file)).stream()
+        .filter(line -> line.contains(text))
+        .count();
   }
 }

@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 
 /**
  * The outages of one target, in a seeded order. They cost the cluster no node, so they need no
- * place in its schedule and overlap with any of its faults.
+ * place in its schedule and overlap with any of its faults. The target is up for half of the time
+ * at least, or those faults would meet no deliveries.
  */
 final class Outages {
   private static final int DOWN_MS_MAX = 8000;
@@ -47,14 +48,18 @@ final class Outages {
     var names = new ArrayList<>(kinds.keySet().stream().sorted().toList());
     Collections.shuffle(names, random);
     var made = new ArrayList<String>();
-    while (!stop.await(random.nextInt(MS_MIN, UP_MS_MAX), TimeUnit.MILLISECONDS)) {
+    long downMillis = 0;
+    while (!stop.await(
+        Math.max(downMillis, random.nextInt(MS_MIN, UP_MS_MAX)), TimeUnit.MILLISECONDS)) {
       var name = names.get(made.size() % names.size());
       var length = Duration.ofMillis(random.nextInt(MS_MIN, DOWN_MS_MAX));
+      long begin = System.nanoTime();
       var undo = requireNonNull(kinds.get(name)).begin();
       made.add(name);
       log.accept("begin " + name);
       boolean stopped = stop.await(length.toMillis(), TimeUnit.MILLISECONDS);
       undo.undo();
+      downMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
       log.accept("end " + name);
       if (stopped) {
         break;

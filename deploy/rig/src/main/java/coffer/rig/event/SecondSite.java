@@ -52,10 +52,16 @@ final class SecondSite implements AutoCloseable {
     return link.cut();
   }
 
-  /** Kills the node; its restart is not waited for. */
+  /** Kills the node. The outage ends when it serves again, which takes long on a busy machine. */
   Undo kill() throws InterruptedException {
     store.kill(NODE);
-    return () -> store.launch(NODE);
+    return () -> {
+      try {
+        store.restart(NODE);
+      } catch (InterruptedException closing) {
+        Thread.currentThread().interrupt();
+      }
+    };
   }
 
   @Override
