@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import java.util.zip.ZipFile;
 
@@ -62,28 +64,46 @@ public record ProductCommand(Path java, String classPath, String main, List<Stri
       options.add("--enable-native-access=rocksdbjni");
     }
     options.addAll(prepared(target));
-    var path = String.join(":", jars.stream().map(Path::toString).toList());
-    return new ProductCommand(java, path, "coffer.node.Main", options);
+    return new ProductCommand(java, classPath(root, jars), "coffer.node.Main", options);
+  }
+
+  /**
+   * Puts the launcher's jars first, in its order. The JVM silently goes without the ahead-of-time
+   * cache unless the class path begins with the one that the cache was made for.
+   */
+  private static String classPath(Path root, List<Path> jars) throws IOException {
+    var cached = askLauncher(root, "java_home=; class_path").orElse("").strip();
+    return Stream.concat(Stream.of(cached.split(":")).map(Path::of), jars.stream())
+        .filter(jars::contains)
+        .distinct()
+        .map(Path::toString)
+        .collect(Collectors.joining(":"));
   }
 
   /** Returns the JVM options of the launcher, without the configuration of an installed node. */
   static List<String> launcherOptions(Path root) throws IOException {
+    return askLauncher(root, "printf '%s\\n' \"${jvm_options[@]}\"")
+        .map(all -> all.lines().filter(option -> !option.startsWith("-Dcoffer.config=")).toList())
+        .orElse(DEFAULT_OPTIONS);
+  }
+
+  /** Returns what a script prints after the launcher's definitions; empty without a launcher. */
+  private static Optional<String> askLauncher(Path root, String script) throws IOException {
     var launcher = root.resolve("deploy/bin/jvm.sh");
     if (!Files.exists(launcher)) {
       launcher = root.resolve("node/jvm.sh");
     }
     if (!Files.exists(launcher)) {
-      return DEFAULT_OPTIONS;
+      return Optional.empty();
     }
-    var printed =
+    return Optional.of(
         SystemCommand.run(
             "bash",
             "-c",
-            "set -eu; root=$1; . \"$2\"; printf '%s\\n' \"${jvm_options[@]}\"",
+            "set -eu; root=$1; . \"$2\"; " + script,
             "bash",
             root.toString(),
-            launcher.toString());
-    return printed.lines().filter(option -> !option.startsWith("-Dcoffer.config=")).toList();
+            launcher.toString()));
   }
 
   /**
