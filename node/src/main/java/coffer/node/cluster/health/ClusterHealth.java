@@ -94,7 +94,7 @@ public final class ClusterHealth implements NodeHealth {
     local = new LocalHealth(parts.settings(), index, own, copies, parts.quarantine(), CALL_PAUSE);
     var peers = new StoreCheck.Peers(parts.calls(), index::caughtUp);
     check = new StoreCheck(local.groups(), copies, members, Optional.of(peers));
-    recent = new RecentReports(members);
+    recent = new RecentReports(members, index::known);
     reachability =
         new Reachability(
             members,

@@ -25,7 +25,9 @@ final class BlobHealth {
   BlobHealth(Reports reports) {
     this.reports = reports;
     for (var scope : reports.scopes()) {
-      if (!CensusDuties.whole(scope, reports)) {
+      if (reports.onlyJoinersAnswer()) {
+        uncounted.add(scope);
+      } else if (!CensusDuties.whole(scope, reports)) {
         var census = census(scope);
         census.ifPresent(censuses::add);
         boolean empty = !reports.silent(scope) && reports.emptyGroups().contains(scope.id());

@@ -1,22 +1,29 @@
 package coffer.node.cluster.status;
 
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** The last answer or silence of each other node. Never blocks; safe for several threads. */
 public final class RecentReports {
   private final ClusterView members;
+  private final BooleanSupplier known;
   private final Map<String, Optional<NodeStatus>> heard = new ConcurrentHashMap<>();
   private final Set<String> emptyGroups = ConcurrentHashMap.newKeySet();
 
-  public RecentReports(ClusterView members) {
+  /**
+   * @param known whether this node's index has reached its own row among the members
+   */
+  public RecentReports(ClusterView members, BooleanSupplier known) {
     this.members = members;
+    this.known = known;
   }
 
   /**
@@ -73,6 +80,21 @@ public final class RecentReports {
             emptyGroups.remove(group);
           }
         });
-    return new Reports(members.map(), byNode, emptyGroups);
+    return new Reports(map(), byNode, emptyGroups);
+  }
+
+  /** Without its row this node is joining, although the members list it as configured. */
+  private ClusterMap map() {
+    if (known.getAsBoolean()) {
+      return members.map();
+    }
+    var map = members.map();
+    var self = members.self().nodeId();
+    return new ClusterMap(
+        map.members().stream()
+            .map(node -> node.nodeId().equals(self) ? node.in(Member.State.JOINING) : node)
+            .toList(),
+        map.out(),
+        map.layouts());
   }
 }

@@ -98,6 +98,11 @@ public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String
     return scope.among(members()).stream().noneMatch(member -> answers(member.nodeId()));
   }
 
+  /** Their indexes may still be empty, and then name neither the blobs nor the other members. */
+  boolean onlyJoinersAnswer() {
+    return whose(_ -> true).stream().allMatch(member -> member.state() == Member.State.JOINING);
+  }
+
   /** A node's replica of a group, as it reports it. */
   Optional<Group> replica(String nodeId, String group) {
     return Optional.ofNullable(byNode.get(nodeId)).stream()

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.census.Holding.State;
+import coffer.node.peer.Member;
+import coffer.node.peer.Members;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.SlotTable;
@@ -19,6 +22,13 @@ final class BlobHealthTest {
   private static final Scope REGION = new Scope.Region();
 
   private final ReportingNodes cluster = new ReportingNodes();
+
+  private record Alone(Member self) implements Members {
+    @Override
+    public List<Member> all() {
+      return List.of(self);
+    }
+  }
 
   @BeforeEach
   void place() {
@@ -46,6 +56,29 @@ final class BlobHealthTest {
     cluster.node("b").missing = 123;
     assertEquals(List.of("BLOBS_MISPLACED 3", "BLOBS_MOVING 40"), cluster.conditions());
     assertFalse(cluster.status().healthy());
+  }
+
+  @Test
+  void aJoiningNodeThatKnowsOnlyItselfHasNoNumbers() {
+    cluster.layouts.clear();
+    var view = ClusterView.hashed(new Alone(cluster.map().members().getFirst()));
+    var own = cluster.reports().byNode().get("a");
+    assertEquals(
+        BlobCounts.UNKNOWN,
+        new BlobHealth(new RecentReports(view, () -> false).with(own)).counts());
+    assertEquals(
+        new BlobCounts(0L, 0L, 0L, 0L, 0L),
+        new BlobHealth(new RecentReports(view, () -> true).with(own)).counts(),
+        "a cluster of one node");
+  }
+
+  @Test
+  void theCountOfAJoiningNodeThatHearsNobodyIsIgnored() {
+    cluster.node("a").state = Member.State.JOINING;
+    cluster.node("b").down = true;
+    cluster.node("c").down = true;
+    cluster.counted(0, 0, 0, Map.of());
+    assertEquals(BlobCounts.UNKNOWN, cluster.status().blobs());
   }
 
   @Test
