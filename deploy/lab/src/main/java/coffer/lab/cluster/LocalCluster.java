@@ -348,9 +348,7 @@ public final class LocalCluster implements ClusterUnderTest {
 
   @Override
   public boolean awaitScrubbed(Duration atMost) throws InterruptedException {
-    return settings.topology().equals(new Topology(1, 1))
-        || new Health(settings.topology(), network)
-            .awaitScrubbed(System.currentTimeMillis(), atMost);
+    return settings.topology().equals(new Topology(1, 1)) || ScrubWait.of(this).await(atMost);
   }
 
   /** Compares the replicas; leaves all nodes stopped. */

@@ -120,7 +120,7 @@ final class NodeCommands {
     return SystemCommand.attempt(settings.environment(), words, atMost);
   }
 
-  /** Returns JVM options that let nodes scrub continuously, within seconds. */
+  /** Returns JVM options that let nodes scrub a small store every few seconds. */
   static List<String> scrubOptions(Topology topology) {
     return List.of(
         "-Dcoffer.scrub.mib=" + SCRUB_MIB_PER_SECOND / topology.nodes().size(),

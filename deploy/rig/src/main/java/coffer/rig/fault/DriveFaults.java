@@ -94,7 +94,9 @@ public final class DriveFaults {
             + ": "
             + damage.orElseThrow(() -> new NotInjectedException("the drive has no file yet")));
     // Damage that nobody has found would add to the next fault.
-    cluster.awaitScrubbed(Duration.ofMinutes(3));
+    if (!cluster.awaitScrubbed(Duration.ofMinutes(5))) {
+      throw new IOException("no scrub has ended within 5 minutes of the damage");
+    }
   }
 
   void swapped(Fault fault) throws IOException, InterruptedException {
