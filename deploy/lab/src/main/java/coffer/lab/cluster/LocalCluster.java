@@ -53,17 +53,15 @@ public final class LocalCluster implements ClusterUnderTest {
   private final NodeDrives drives;
   private final NodeProcesses processes;
   private final Path agent;
-  private final List<String> compiler;
   private final NodeClocks clocks;
   private final NodeVersions versions;
   private final NodeCommands commands;
   private Optional<Credentials> credentials = Optional.empty();
   private final Thread removal = new Thread(this::removeAll, "rig-removal");
 
-  private LocalCluster(Settings settings, NodeNetwork network, Path agent, List<String> compiler) {
+  private LocalCluster(Settings settings, NodeNetwork network, Path agent) {
     this.settings = settings;
     this.agent = agent;
-    this.compiler = compiler;
     this.network = network;
     this.processes = new NodeProcesses(settings.environment(), new ProcessList(settings.folder()));
     this.clocks = new NodeClocks(settings.folder().resolve("clocks"), agent);
@@ -80,8 +78,7 @@ public final class LocalCluster implements ClusterUnderTest {
   public static LocalCluster start(Settings settings) throws IOException, InterruptedException {
     Files.createDirectories(settings.folder());
     var agent = AgentJar.write(settings.folder());
-    var compiler = CompilerDirectives.options(settings, Runtime.getRuntime().availableProcessors());
-    var cluster = new LocalCluster(settings, network(settings), agent, compiler);
+    var cluster = new LocalCluster(settings, network(settings), agent);
     Runtime.getRuntime().addShutdownHook(cluster.removal);
     try {
       cluster.startAll();
@@ -134,7 +131,6 @@ public final class LocalCluster implements ClusterUnderTest {
 
   void launch(NodeId node, List<String> arguments) throws IOException {
     var jvm = new ArrayList<>(NodeCommands.scrubOptions(settings.topology()));
-    jvm.addAll(compiler);
     jvm.addAll(network.jvmOptions(node));
     var command = clocks.following(node, versions.of(node));
     var words = network.inside(node, command.words(jvm, arguments));

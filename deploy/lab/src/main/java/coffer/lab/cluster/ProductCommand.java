@@ -145,10 +145,6 @@ public record ProductCommand(Path java, String classPath, String main, List<Stri
         .with(SMALL_HEAP.toArray(String[]::new));
   }
 
-  boolean isSmall() {
-    return options.containsAll(SMALL_HEAP);
-  }
-
   /** Returns the command with additional JVM options. */
   public ProductCommand with(String... more) {
     var all = new ArrayList<>(options);
