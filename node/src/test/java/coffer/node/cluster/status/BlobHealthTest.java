@@ -62,7 +62,7 @@ final class BlobHealthTest {
   void aJoiningNodeThatKnowsOnlyItselfHasNoNumbers() {
     cluster.layouts.clear();
     var view = ClusterView.hashed(new Alone(cluster.map().members().getFirst()));
-    var own = cluster.reports().byNode().get("a");
+    var own = cluster.reports().of(view.self()).orElseThrow();
     assertEquals(
         BlobCounts.UNKNOWN,
         new BlobHealth(new RecentReports(view, () -> false).with(own)).counts());
