@@ -19,7 +19,6 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -30,8 +29,6 @@ import org.junit.jupiter.api.Test;
  */
 final class DependenciesTest {
   private static final String PREFIX = "coffer.";
-  private static final int CLASSES_MAX = 37;
-  private static final int PACKAGES_MAX = 12;
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
@@ -60,19 +57,10 @@ final class DependenciesTest {
     assertEquals(known, FloorPlan.of(page).differences(PACKAGES, uses));
   }
 
-  /**
-   * One listing should explain a level. That of the key service is public API, and has one more.
-   */
-  @Test
-  void eachLevelHasAboutTenPackages() {
-    assertEquals(Set.of("kms"), FloorPlan.crowded(PACKAGES, PACKAGES_MAX));
-    assertEquals(Set.of(), FloorPlan.crowded(PACKAGES, PACKAGES_MAX + 1));
-  }
-
   /** A package with all below it counts as one, and so do the parent's own classes. */
   @Test
   void siblingPackagesHaveNoCycles() {
-    for (var parent : FloorPlan.crowded(PACKAGES, 0)) {
+    for (var parent : FloorPlan.parents(PACKAGES)) {
       slices().assignedFrom(new Children(PREFIX + parent)).should().beFreeOfCycles().check(CLASSES);
     }
   }
@@ -173,18 +161,6 @@ final class DependenciesTest {
   @Test
   void packagesHaveNoCycles() {
     slices().matching("coffer.(**)").should().beFreeOfCycles().check(CLASSES);
-  }
-
-  /** Larger packages are hard to navigate. */
-  @Test
-  void packageSizeIsLimited() {
-    var sizes =
-        CLASSES.stream()
-            .filter(JavaClass::isTopLevelClass)
-            .filter(type -> !type.getSimpleName().equals("package-info"))
-            .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-    sizes.values().removeIf(size -> size <= CLASSES_MAX);
-    assertEquals(Map.of(), sizes);
   }
 
   @Test

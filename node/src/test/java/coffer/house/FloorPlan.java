@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -63,19 +62,15 @@ record FloorPlan(Map<String, Integer> rows) {
     return OPENED.contains(parts[0]) && parts.length > 1 ? parts[0] + "." + parts[1] : parts[0];
   }
 
-  /** Returns the packages that have more than {@code max} packages directly below them. */
-  static Set<String> crowded(Collection<String> packages, int max) {
-    var children = new TreeMap<String, Set<String>>();
+  /** Returns the packages that have packages below them. */
+  static Set<String> parents(Collection<String> packages) {
+    var parents = new TreeSet<String>();
     for (var name : packages) {
       for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
-        var parent = name.substring(0, dot);
-        children
-            .computeIfAbsent(parent, _ -> new TreeSet<>())
-            .add(child(parent, name).orElseThrow());
+        parents.add(name.substring(0, dot));
       }
     }
-    children.values().removeIf(below -> below.size() <= max);
-    return children.keySet();
+    return parents;
   }
 
   /**

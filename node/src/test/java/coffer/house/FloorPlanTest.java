@@ -46,8 +46,7 @@ final class FloorPlanTest {
   }
 
   @Test
-  void packageWithTooManyBelowItIsCrowded() {
-    assertEquals(Set.of("node"), FloorPlan.crowded(PACKAGES, 1));
-    assertEquals(Set.of(), FloorPlan.crowded(PACKAGES, 2));
+  void parentsAreFoundAtEveryLevel() {
+    assertEquals(Set.of("node", "node.index", "store"), FloorPlan.parents(PACKAGES));
   }
 }

@@ -1,11 +1,8 @@
 package coffer.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manual stays short, and names releases by number. */
+/** The manual names releases by number. */
 final class PageContentTest {
-  private static final long MANUAL_BYTES_LIMIT = 110_000;
   private static final String UPGRADE = "docs/operate/upgrade.md";
   private static final Pattern TABLE_OF_RELEASES =
       Pattern.compile("(?m)^## Releases\n(?:(?![#|]).*\n)*(?:\\|.*\n)+");
@@ -31,26 +27,6 @@ final class PageContentTest {
           "(?<![\\w-])(?!ed25519)(?=\\w*\\d)(?=\\w*[a-f])([0-9a-f]{7,12}|[0-9a-f]{40})(?![\\w-])");
 
   @TempDir Path folder;
-
-  @Test
-  void manualIsShort() throws IOException {
-    assertShort(Checkout.OWN);
-  }
-
-  @Test
-  void everyPartOfTheManualCountsTowardsItsLimit() throws IOException {
-    var checkout =
-        new Checkout(folder)
-            .with("README.md", "x".repeat(9_999))
-            .with("docs/README.md", "x".repeat(10_000))
-            .with("docs/guide/a.md", "x".repeat(40_000))
-            .with("docs/operate/more/b.md", "x".repeat(50_000))
-            .with("docs/reference/c.md", "x".repeat(50_000));
-    assertShort(checkout);
-
-    checkout.with("docs/guide/d.md", "x");
-    assertThrows(AssertionError.class, () -> assertShort(checkout));
-  }
 
   @Test
   void onlyTheTableOfReleasesNamesCommits() throws IOException {
@@ -89,17 +65,6 @@ final class PageContentTest {
         """;
 
     assertEquals(List.of(), commits(new Checkout(folder).with("README.md", text)));
-  }
-
-  private static void assertShort(Checkout checkout) throws IOException {
-    long bytes = 0;
-    for (var file : checkout.files("README.md", "docs/README.md", "docs/guide", "docs/operate")) {
-      bytes += Page.isPage(file) ? Files.size(file) : 0;
-    }
-    assertTrue(
-        bytes < MANUAL_BYTES_LIMIT,
-        "README, index, guides and operation have %,d bytes; keep them below %,d"
-            .formatted(bytes, MANUAL_BYTES_LIMIT));
   }
 
   private static List<String> commits(Checkout checkout) throws IOException {

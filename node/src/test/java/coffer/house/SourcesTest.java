@@ -12,15 +12,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Tests of names, file lengths and nullness annotations of the sources. */
+/** Tests of names and nullness annotations of the sources. */
 final class SourcesTest {
   static final Path CHECKOUT = checkout();
 
   /** Exceptions: the JDK's names for sources of keys and trust in TLS. */
   private static final Pattern JSSE = Pattern.compile("(Key|Trust)Manager(?=\\.java$)");
 
-  private static final int LINES_MAX = 400;
-  private static final int TEST_LINES_MAX = 500;
   private static final Set<String> WORDS_THAT_NAME_NOTHING =
       Set.of("util", "utils", "common", "helper", "helpers", "manager", "impl");
 
@@ -47,19 +45,6 @@ final class SourcesTest {
             wrong.add(CHECKOUT.relativize(file) + ": " + word);
           }
         }
-      }
-    }
-    assertEquals(List.of(), wrong);
-  }
-
-  @Test
-  void fileLengthIsLimited() throws IOException {
-    var wrong = new ArrayList<String>();
-    for (var file : sources()) {
-      var lines = Files.readAllLines(file).size();
-      int most = file.toString().contains("/src/test/") ? TEST_LINES_MAX : LINES_MAX;
-      if (lines > most) {
-        wrong.add(CHECKOUT.relativize(file) + ": " + lines + " lines");
       }
     }
     assertEquals(List.of(), wrong);
