@@ -42,7 +42,9 @@ final class NodeCommands {
   /** Lets a node without data join again with a new token from another node. */
   void rejoin(NodeId node, Path contactsData, NodeId contact) throws IOException {
     var printed = coffer(contact, List.of("token", "--data", contactsData.toString()));
-    var token = printed.startsWith("token ") ? value(printed, "token") : printed.strip();
+    // Some options make the JVM print lines of its own first.
+    var last = printed.substring(printed.lastIndexOf('\n') + 1);
+    var token = printed.startsWith("token ") ? value(printed, "token") : last.strip();
     joins.put(node, join(contact, token));
   }
 

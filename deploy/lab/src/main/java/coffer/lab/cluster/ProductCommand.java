@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,7 +65,15 @@ public record ProductCommand(Path java, String classPath, String main, List<Stri
       options.add("--enable-native-access=rocksdbjni");
     }
     options.addAll(prepared(target));
+    options.addAll(addedOptions(System.getenv()));
     return new ProductCommand(java, classPath(root, jars), "coffer.node.Main", options);
+  }
+
+  /** Returns the words of {@code COFFER_JAVA_OPTS}, which the launcher adds too. */
+  static List<String> addedOptions(Map<String, String> environment) {
+    return Stream.of(environment.getOrDefault("COFFER_JAVA_OPTS", "").split("\\s+"))
+        .filter(word -> !word.isEmpty())
+        .toList();
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,14 @@ final class ProductCommandTest {
             List.of(
                 "--add-opens", "-Xmx512m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError")),
         options::toString);
+  }
+
+  @Test
+  void nodesHaveOptionsOfEnvironment() {
+    assertEquals(List.of(), ProductCommand.addedOptions(Map.of()));
+    assertEquals(
+        List.of("-Da=1", "-Db"),
+        ProductCommand.addedOptions(Map.of("COFFER_JAVA_OPTS", " -Da=1  -Db")));
   }
 
   @Test
