@@ -45,6 +45,10 @@ final class LoopbackNetwork implements NodeNetwork {
   private final int subnet;
   private final List<NodeId> nodes;
   private final Path hosts;
+
+  /** Keeps other labs out of the subnet, also while none of its nodes listens. */
+  private final ServerSocket claim = new ServerSocket();
+
   private final Map<NodeId, Relay> clients = new HashMap<>();
   private final List<Relay> relays = new ArrayList<>();
   private final Map<NodeId, Gate> clientGates = new HashMap<>();
@@ -54,7 +58,8 @@ final class LoopbackNetwork implements NodeNetwork {
   /** From one node to another. */
   private record Way(NodeId from, NodeId to) {}
 
-  private LoopbackNetwork(String reason, int subnet, List<NodeId> nodes, Path hosts) {
+  private LoopbackNetwork(String reason, int subnet, List<NodeId> nodes, Path hosts)
+      throws IOException {
     this.reason = reason;
     this.subnet = subnet;
     this.nodes = nodes;
@@ -83,6 +88,7 @@ final class LoopbackNetwork implements NodeNetwork {
   }
 
   private void build() throws IOException {
+    claim.bind(new InetSocketAddress("127." + subnet + ".0.1", CLUSTER_PORT));
     Files.createDirectories(hosts);
     for (var node : nodes) {
       // Nobody else may have the addresses that the node will use.
@@ -252,5 +258,10 @@ final class LoopbackNetwork implements NodeNetwork {
     gates.values().forEach(Gate::remove);
     clients.values().forEach(Relay::close);
     relays.forEach(Relay::close);
+    try {
+      claim.close();
+    } catch (IOException ignored) {
+      // It is closed either way.
+    }
   }
 }
