@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nothing of the lab can be switched on in a node that {@code coffer serve} has started. */
+@Order(1)
 @Timeout(300)
 final class ServedNodeIT {
   private static final NodeId NODE = new NodeId(1, 1);
@@ -45,7 +47,8 @@ final class ServedNodeIT {
     agent = AgentJar.write(folder);
     var clocks = new NodeClocks(folder.resolve("clocks"), agent);
     clocks.set(NODE, Duration.ofHours(1));
-    var nothing = new ProductCommand(Path.of("java"), "", "", List.of());
+    var nothing =
+        new ProductCommand(Path.of("java"), "", "", ProductCommand.addedOptions(System.getenv()));
     var options = String.join(" ", clocks.following(NODE, nothing).options());
     var log = folder.resolve("log");
     node =

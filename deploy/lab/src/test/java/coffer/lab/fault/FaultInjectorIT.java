@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults of a node that the injector's caller stops and starts too, as the rig does. */
+@Order(1)
 @Timeout(300)
 final class FaultInjectorIT {
   private static final NodeId NODE = new NodeId(1, 1);

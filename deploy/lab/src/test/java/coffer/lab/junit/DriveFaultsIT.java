@@ -8,12 +8,14 @@ import coffer.lab.cluster.ClusterUnderTest;
 import coffer.lab.cluster.MonitoringPage;
 import coffer.lab.cluster.RootClient;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The faults of drives reach a node, and do not reach its clients. */
 @CofferLab(zones = 1, nodes = 1, drives = 4)
+@Order(2)
 @Timeout(300)
 final class DriveFaultsIT {
   private static final String BODY = "x".repeat(3 << 20);

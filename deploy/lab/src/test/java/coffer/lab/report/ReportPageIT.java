@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of a report in a browser. */
+@Order(1)
 @Timeout(300)
 final class ReportPageIT {
   private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
