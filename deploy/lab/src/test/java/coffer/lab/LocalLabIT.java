@@ -141,7 +141,9 @@ final class LocalLabIT {
   @Test
   @Order(1)
   void restartedNodeServesAgain() throws IOException {
+    var before = ProcessHandle.current().children().toList();
     lab.inject("node-restarted z3n1");
+    assertFalse(before.stream().allMatch(ProcessHandle::isAlive), "no process has ended");
     assertEquals(List.of(), lab.faults());
     lab.heal();
     requireDone(write(3, "/" + LocalLab.bucketIn("zone3-az1") + "/key"));

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -65,13 +66,19 @@ final class NamespaceNetworkTest {
 
   /** The round trip time of a byte from the rig to the second node; -1 on a timeout. */
   private long roundTripMillis(int patience) {
+    return roundTripMillis(patience, 1);
+  }
+
+  private long roundTripMillis(int patience, int bytes) {
     try (var socket = new Socket()) {
       socket.connect(new InetSocketAddress(network.host(TWO), Echo.PORT), patience);
       socket.setSoTimeout(patience);
       socket.setTcpNoDelay(true);
+      var sent = new byte[bytes];
+      Arrays.fill(sent, (byte) 1);
       var start = System.nanoTime();
-      socket.getOutputStream().write(1);
-      return socket.getInputStream().read() == 1
+      socket.getOutputStream().write(sent);
+      return Arrays.equals(sent, socket.getInputStream().readNBytes(bytes))
           ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start)
           : -1;
     } catch (IOException unreached) {
@@ -128,6 +135,9 @@ final class NamespaceNetworkTest {
     lost.undo();
     var slow = network.slow(TWO, 1000);
     assertTrue(roundTripMillis(PATIENCE_MS) >= 0);
+    // The first 64 KiB pass at once, and the others take half a second.
+    long limited = roundTripMillis(PATIENCE_MS, 128 << 10);
+    assertTrue(limited >= 400, limited + " ms");
     slow.undo();
     assertTrue(roundTripMillis(PATIENCE_MS) >= 0);
   }
