@@ -2,7 +2,11 @@ package coffer.lab.cluster;
 
 import coffer.lab.cluster.LocalCluster.Settings;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 
 /**
  * A comparison of the replicas on all nodes, which it stops. Nodes that stopped just before they
@@ -44,8 +48,20 @@ final class ReplicaCheck {
         System.out.println("rig: " + node + " did not stop on SIGTERM and was killed");
       }
     }
+    var readings = new ArrayList<Callable<NodeId>>();
     for (var node : settings.topology().nodes()) {
-      comparison.add(node, settings.product(), cluster.drives().folders(node));
+      readings.add(
+          () -> {
+            comparison.add(node, settings.product(), cluster.drives().folders(node));
+            return node;
+          });
+    }
+    try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+      for (var reading : threads.invokeAll(readings)) {
+        reading.get();
+      }
+    } catch (ExecutionException failed) {
+      throw new IOException(Reason.of(failed), failed);
     }
     return comparison;
   }

@@ -36,7 +36,7 @@ final class ReplicaComparison {
   }
 
   /**
-   * Reads the data of a stopped node.
+   * Reads the data of a stopped node. For several threads at once.
    *
    * @throws IOException if it cannot be read
    */
@@ -53,7 +53,7 @@ final class ReplicaComparison {
   /**
    * @param printed by {@code Digests}
    */
-  void add(NodeId node, String printed) {
+  synchronized void add(NodeId node, String printed) {
     var contents = new Contents(new HashMap<>(), new HashMap<>());
     var drive = new DriveId(node, 1);
     for (var line : printed.lines().toList()) {

@@ -51,13 +51,14 @@ public final class NonceReuseScan {
   private static long search(Path file, List<String> offences) throws IOException {
     try (var open = new RandomAccessFile(file.toFile(), "r")) {
       var length = Math.min(open.length(), Integer.MAX_VALUE);
-      var end = (int) length - SEGMENT - 22 - BLOCKS * BLOCK_BYTES - Long.BYTES;
+      var end = (int) length - SEGMENT - 22 - BLOCKS * BLOCK_BYTES - 2 * Long.BYTES;
       if (end <= 0 || offences.size() >= OFFENCES_MAX) {
         return length;
       }
       var bytes =
           open.getChannel().map(MapMode.READ_ONLY, 0, length).order(ByteOrder.LITTLE_ENDIAN);
-      for (int at = 0; at < end; at++) {
+      // Wherever the 24 bytes begin, they include 16 that begin at a multiple of 8.
+      for (int at = 0; at < end; at += Long.BYTES) {
         long here = bytes.getLong(at);
         for (var distance : DISTANCES) {
           if (here == bytes.getLong(at + distance) && here != 0 && repeats(bytes, at, distance)) {

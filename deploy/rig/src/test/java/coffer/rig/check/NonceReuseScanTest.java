@@ -38,8 +38,10 @@ final class NonceReuseScanTest {
 
   @Test
   void repeatedNonceIsReported() throws IOException {
-    assertEquals(Finding.Status.VIOLATED, scan(repeated(777, 777 + SEGMENT, 64)));
-    assertEquals(Finding.Status.VIOLATED, scan(repeated(777, 777 + SEGMENT + 22, 20)));
+    for (int at = 777; at < 777 + Long.BYTES; at++) {
+      assertEquals(Finding.Status.VIOLATED, scan(repeated(at, at + SEGMENT, 64)));
+      assertEquals(Finding.Status.VIOLATED, scan(repeated(at, at + SEGMENT + 22, 20)));
+    }
   }
 
   @Test
