@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The short form of the growth run, which counts bytes and entries. */
 final class StoreGrowthTest {
-  private static final int FEW = 5_000;
+  private static final int FEW = Boolean.getBoolean("coffer.long") ? 5_000 : 1_000;
   private static final int MANY = 10 * FEW;
   private static final Bucket BUCKET =
       new Bucket(

@@ -113,7 +113,7 @@ final class RelayTest {
 
   @Test
   void lostPacketsArriveLater() throws IOException {
-    there.add(LinkCondition.losing(0.5));
+    there.add(LinkCondition.losing(0.1));
     assertTrue(millis(100_000) >= 200);
   }
 

@@ -34,11 +34,9 @@ public final class SoakPlan {
   private static final int KINDS_MIN = 2;
   private static final int KINDS_MAX = 5;
 
-  private record Turn(Topology topology, FaultKind kind) {}
-
   private final Map<Topology, List<FaultKind>> possible;
   private final List<Topology> topologies;
-  private final Map<Turn, Integer> turnsHere = new HashMap<>();
+  private final Map<Topology, Map<FaultKind, Integer>> turnsHere = new HashMap<>();
   private final Map<FaultKind, Integer> turns = new EnumMap<>(FaultKind.class);
   private final boolean events;
   private long seed;
@@ -69,16 +67,16 @@ public final class SoakPlan {
     var random = new SplittableRandom(seed);
     var candidates = new ArrayList<>(kindsOf(topology));
     Collections.shuffle(candidates, random);
+    var here = turnsHere.computeIfAbsent(topology, _ -> new EnumMap<>(FaultKind.class));
     candidates.sort(
-        Comparator.comparing(
-                (FaultKind kind) -> turnsHere.getOrDefault(new Turn(topology, kind), 0))
+        Comparator.comparing((FaultKind kind) -> here.getOrDefault(kind, 0))
             .thenComparing(kind -> turns.getOrDefault(kind, 0)));
     int wanted = random.nextInt(KINDS_MIN, KINDS_MAX + 1);
     var kinds = new ArrayList<FaultKind>();
     for (var kind : candidates) {
       if (kinds.size() < wanted && kinds.stream().allMatch(kind::goesWith)) {
         kinds.add(kind);
-        turnsHere.merge(new Turn(topology, kind), 1, Integer::sum);
+        here.merge(kind, 1, Integer::sum);
         turns.merge(kind, 1, Integer::sum);
       }
     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ final class ScheduleGeneratorTest {
   private static final List<FaultKind> ALL = FaultKind.of(List.of("all"));
   private static final List<Topology> TOPOLOGIES =
       List.of(new Topology(1, 1), new Topology(1, 3), new Topology(3, 1), new Topology(3, 3));
-  private static final int SEEDS = 1000;
+  private static final int SEEDS = Boolean.getBoolean("coffer.long") ? 1000 : 250;
 
   @Test
   void scheduleIsReproducible() {
@@ -48,14 +49,19 @@ final class ScheduleGeneratorTest {
   private static int assertSurvivable(Topology topology, long seed) {
     var faults = ScheduleGenerator.generate(seed, topology, ALL, LENGTH);
     var overlapping = 0;
+    var starts = faults.stream().mapToLong(fault -> fault.start().toNanos()).toArray();
+    var ends =
+        faults.stream().mapToLong(fault -> SafetyRule.recoveredAt(fault).toNanos()).toArray();
     for (var fault : faults) {
-      var holding =
-          faults.stream()
-              .filter(other -> other.start().compareTo(fault.start()) <= 0)
-              .filter(other -> SafetyRule.recoveredAt(other).compareTo(fault.start()) > 0)
-              .toList();
+      long now = fault.start().toNanos();
+      var holding = new ArrayList<Fault>();
+      for (int other = 0; other < starts.length; other++) {
+        if (starts[other] <= now && ends[other] > now) {
+          holding.add(faults.get(other));
+        }
+      }
       overlapping += holding.size() > 1 ? 1 : 0;
-      var what = topology + ", seed " + seed + ": " + holding;
+      Supplier<String> what = () -> topology + ", seed " + seed + ": " + holding;
       var harmful = holding.stream().filter(other -> other.kind().reach() != Reach.NOBODY).toList();
       if (harmful.stream().anyMatch(ScheduleGeneratorTest::exclusiveFaultsDoNotOverlap)) {
         assertEquals(1, harmful.size(), what);
