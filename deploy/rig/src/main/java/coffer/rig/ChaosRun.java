@@ -2,6 +2,7 @@ package coffer.rig;
 
 import coffer.lab.cluster.ClusterUnderTest;
 import coffer.lab.cluster.LocalCluster;
+import coffer.lab.cluster.Topology;
 import coffer.rig.check.CanaryScan;
 import coffer.rig.check.CutOffZones;
 import coffer.rig.check.DisabledKeys;
@@ -68,7 +69,7 @@ final class ChaosRun {
     return verdict;
   }
 
-  Verdict judge(String commit) throws IOException, InterruptedException {
+  private Verdict judge(String commit) throws IOException, InterruptedException {
     Files.createDirectories(options.folder());
     var history = new History(options.folder().resolve("history.jsonl"));
     Optional<HealthWatch> watch = Optional.empty();
@@ -89,10 +90,11 @@ final class ChaosRun {
               unreadable.addAll(load.salvage(group.zone(), !group.survived()));
             }
           });
+      faults.prepare();
       say("load and faults for " + options.length());
       long begin = history.now();
       events.ifPresent(beside -> beside.begin(Math.max(1, options.rate() / EVENTS_ONE_IN)));
-      var failed = underFaults(load);
+      var failed = underFaults(load, events);
       long end = history.now();
       if (events.isPresent()) {
         events.get().end();
@@ -101,12 +103,7 @@ final class ChaosRun {
       // Also now, since healing may take minutes, and the run may be aborted meanwhile.
       writeFaultLog();
       say("healing");
-      Thread.sleep(SETTLE_TIME);
-      // Damage that no read has hit yet must be found and repaired too.
-      boolean healed =
-          cluster.awaitHealed(healing)
-              && cluster.awaitScrubbed(healing)
-              && cluster.awaitHealed(healing);
+      boolean healed = awaitHealed();
       long quiescent = history.now();
       say("reading everything");
       load.readAll();
@@ -136,7 +133,7 @@ final class ChaosRun {
       findings.add(
           Finding.of(
               "the cluster heals",
-              "waited %.1f s".formatted((quiescent - end) / 1e9 - SETTLE_TIME.toSeconds()),
+              "waited %.1f s".formatted((quiescent - end) / 1e9),
               healed ? List.of() : List.of("not within " + healing.toSeconds() + " s")));
       var errors = load.finalErrors().counts();
       findings.add(
@@ -177,6 +174,23 @@ final class ChaosRun {
     }
   }
 
+  private boolean awaitHealed() throws InterruptedException {
+    long begin = System.nanoTime();
+    // Damage that no read has hit yet must be found and repaired too.
+    if (!cluster.awaitHealed(healing) || !cluster.awaitScrubbed(healing)) {
+      return false;
+    }
+    if (hasReplicas()) {
+      Thread.sleep(SETTLE_TIME.minusNanos(System.nanoTime() - begin));
+    }
+    return cluster.awaitHealed(healing);
+  }
+
+  private boolean hasReplicas() {
+    return !(cluster instanceof LocalCluster local
+        && local.nodesByZone().equals(new Topology(1, 1)));
+  }
+
   private void writeFaultLog() throws IOException {
     Files.write(options.folder().resolve("faults.log"), faults.log());
   }
@@ -200,14 +214,15 @@ final class ChaosRun {
     System.out.println("rig: " + phase);
   }
 
-  private List<String> underFaults(Workload load) throws InterruptedException {
-    var injector = Thread.ofPlatform().name("faults").start(() -> inject(load));
+  private List<String> underFaults(Workload load, Optional<EventRun> events)
+      throws InterruptedException {
+    var injector = Thread.ofPlatform().name("faults").start(() -> inject(load, events));
     var failed = load.run(options.duration());
     injector.join();
     return failed;
   }
 
-  private void inject(Workload load) {
+  private void inject(Workload load, Optional<EventRun> events) {
     var pause = options.duration().minus(WARM_UP).minus(COOL_DOWN);
     try {
       if (pause.isPositive()) {
@@ -222,6 +237,9 @@ final class ChaosRun {
       faults.stop();
       faults.heal();
       if (options.rounds() > 0) {
+        if (events.isPresent()) {
+          events.get().awaitRound();
+        }
         Thread.sleep(AFTER_ROUNDS);
         stoppedAt = Optional.of(System.nanoTime());
         load.stop();

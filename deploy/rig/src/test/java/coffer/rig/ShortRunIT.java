@@ -10,51 +10,60 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Half a minute of the most frequent faults in a zone of three nodes, with events. */
+/** One round of the most frequent faults under load. */
 final class ShortRunIT {
-  /** Its schedule has one fault of each kind; the pause is longer than a leader's lease. */
-  private static final long SEED = 13;
+  /**
+   * Pauses the first leader for longer than its lease, and then isolates, kills and restarts that
+   * node. A fault of another node would wait for a healthy cluster, which needs spare CPU time.
+   */
+  private static final long ZONE_SEED = 36_839;
+
+  /** Leaves an empty mount point in place of the second drive for eight seconds. */
+  private static final long DRIVE_SEED = 12;
+
+  private static final int CLIENTS = 8;
+  private static final int RATE = 30;
 
   /** Kept, so that the logs of the nodes can be read. */
   private static final Path FOLDER = Path.of("target", "short-run").toAbsolutePath();
 
   @Test
-  void shortRunFindsNoViolation() throws Exception {
-    FolderTree.delete(FOLDER);
-    var options =
-        RunOptions.ofStarted(
-            SEED,
-            Duration.ofSeconds(30),
-            0,
-            List.of("kill", "pause", "restart", "isolate"),
-            new Topology(1, 3),
-            8,
-            30,
-            true,
-            FOLDER);
-    try (var cluster = LocalTestBed.start(options);
-        var faults = LocalTestBed.faults(cluster, options)) {
-      var verdict =
-          new ChaosRun(options, cluster, faults, Duration.ofMinutes(2)).judge("of this checkout");
-      System.out.println(verdict.page());
-      System.out.println(String.join("\n", faults.log()));
-      assertTrue(verdict.holds(), verdict::page);
-      var injected = faults.counts().values().stream().mapToInt(Integer::intValue).sum();
-      assertTrue(injected >= 1, "no fault had its turn");
-      assertEquals(Set.of(), faults.notInjected().keySet());
-    }
+  void zoneWithEventsSurvivesFaultsOfANode() throws Exception {
+    var folder = FOLDER.resolve("zone");
+    var kinds = List.of("kill", "pause", "restart", "isolate");
+    assertSurvivesEach(kinds, ZONE_SEED, new Topology(1, 3), true, folder);
+    long kills = linesWith(folder.resolve("events.log"), "begin site-killed");
+    assertTrue(kills > 0, "the second site was never killed");
     assertEquals(
-        1 + linesWith("events.log", "begin site-killed"),
-        linesWith("second-site/logs/z1n1.log", "coffer ready"),
+        1 + kills,
+        linesWith(folder.resolve("second-site/logs/z1n1.log"), "coffer ready"),
         "the second site must serve between two kills, or nothing is replicated under faults");
   }
 
-  private static long linesWith(String file, String text) throws IOException {
-    return Files.readAllLines(FOLDER.resolve(file)).stream()
-        .filter(line -> line.contains(text))
-        .count();
+  @Test
+  void nodeSurvivesADriveThatIsGone() throws Exception {
+    assertSurvivesEach(
+        List.of("drive-gone"), DRIVE_SEED, new Topology(1, 1, 6), false, FOLDER.resolve("drive"));
+  }
+
+  private static void assertSurvivesEach(
+      List<String> kinds, long seed, Topology topology, boolean events, Path folder)
+      throws IOException, InterruptedException {
+    FolderTree.delete(folder);
+    var options =
+        RunOptions.ofStarted(
+            seed, RunOptions.limitOf(1, kinds), 1, kinds, topology, CLIENTS, RATE, events, folder);
+    var verdict = LocalTestBed.run(options, Duration.ofMinutes(2));
+    System.out.println(verdict.page());
+    System.out.println(Files.readString(folder.resolve("faults.log")));
+    assertTrue(verdict.holds(), verdict::page);
+    assertEquals(kinds.stream().collect(Collectors.toMap(kind -> kind, _ -> 1)), verdict.faults());
+  }
+
+  private static long linesWith(Path file, String text) throws IOException {
+    return Files.readAllLines(file).stream().filter(line -> line.contains(text)).count();
   }
 }

@@ -32,6 +32,7 @@ import java.util.function.LongSupplier;
  */
 public final class EventRun implements AutoCloseable {
   private static final int WRITERS = 4;
+  private static final Duration ROUND_MAX = Duration.ofMinutes(2);
 
   /** As long as the other clients get for their last calls. */
   private static final Duration LAST_CALLS = Duration.ofSeconds(150);
@@ -44,7 +45,7 @@ public final class EventRun implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final CountDownLatch stop = new CountDownLatch(1);
   private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
-  private final Queue<String> outages = new ConcurrentLinkedQueue<>();
+  private final Queue<Outages> outages = new ConcurrentLinkedQueue<>();
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final Queue<String> log = new ConcurrentLinkedQueue<>();
 
@@ -89,7 +90,17 @@ public final class EventRun implements AutoCloseable {
     var schedule =
         new Outages(
             kinds, ownSeed, line -> log.add("%.3f %s".formatted(clock.getAsLong() / 1e9, line)));
-    fork("outages", () -> outages.addAll(schedule.run(stop)));
+    outages.add(schedule);
+    fork("outages", () -> schedule.run(stop));
+  }
+
+  /**
+   * Waits until each target has had each kind of outage. {@link #judge} reports those it has not.
+   */
+  public void awaitRound() throws InterruptedException {
+    for (var schedule : outages) {
+      schedule.awaitRound(ROUND_MAX);
+    }
   }
 
   private interface Work {
@@ -136,9 +147,17 @@ public final class EventRun implements AutoCloseable {
     long begin = System.nanoTime();
     var findings =
         new ArrayList<>(new Settlement(cluster, targets, List.copyOf(writes)).await(patience));
-    var counts = outages.stream().collect(groupingBy(name -> name, TreeMap::new, counting()));
+    var counts =
+        outages.stream()
+            .flatMap(schedule -> schedule.made().stream())
+            .collect(groupingBy(name -> name, TreeMap::new, counting()));
     var summary = "%s; settled in %.1f s".formatted(counts, (System.nanoTime() - begin) / 1e9);
     findings.add(Finding.of("writers and outages of targets end", summary, List.copyOf(failures)));
+    findings.add(
+        Finding.of(
+            "every kind of outage happened",
+            counts.size() + " kinds",
+            outages.stream().flatMap(schedule -> schedule.missing().stream()).toList()));
     var scan = CanaryScan.scan(targets.site().store().dataFolders(), Value.magic());
     findings.add(
         new Finding(

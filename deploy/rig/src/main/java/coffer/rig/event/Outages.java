@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -32,22 +33,35 @@ final class Outages {
   private final Map<String, Outage> kinds;
   private final Random random;
   private final Consumer<String> log;
+  private final List<String> made = new CopyOnWriteArrayList<>();
+  private final CountDownLatch round;
 
   Outages(Map<String, Outage> kinds, long seed, Consumer<String> log) {
     this.kinds = kinds;
     this.random = new Random(seed);
     this.log = log;
+    this.round = new CountDownLatch(kinds.size());
   }
 
-  /**
-   * Gives all kinds their turns until the latch opens, and leaves the target up.
-   *
-   * @return the name of each outage that it has made
-   */
-  List<String> run(CountDownLatch stop) throws IOException, InterruptedException {
+  /** Returns the name of each outage so far. */
+  List<String> made() {
+    return List.copyOf(made);
+  }
+
+  /** Returns the kinds that have had no turn. */
+  List<String> missing() {
+    return kinds.keySet().stream().filter(name -> !made.contains(name)).sorted().toList();
+  }
+
+  /** Waits until an outage of each kind has ended, or the time is over. */
+  void awaitRound(Duration atMost) throws InterruptedException {
+    round.await(atMost.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Gives all kinds their turns until the latch opens, and leaves the target up. */
+  void run(CountDownLatch stop) throws IOException, InterruptedException {
     var names = new ArrayList<>(kinds.keySet().stream().sorted().toList());
     Collections.shuffle(names, random);
-    var made = new ArrayList<String>();
     long downMillis = 0;
     while (!stop.await(
         Math.max(downMillis, random.nextInt(MS_MIN, UP_MS_MAX)), TimeUnit.MILLISECONDS)) {
@@ -61,10 +75,10 @@ final class Outages {
       undo.undo();
       downMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
       log.accept("end " + name);
+      round.countDown();
       if (stopped) {
         break;
       }
     }
-    return made;
   }
 }

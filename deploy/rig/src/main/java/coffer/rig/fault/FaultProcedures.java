@@ -49,6 +49,7 @@ final class FaultProcedures {
   private final BootAccidents boots;
   private final QuorumLoss quorums;
   private final DriveFaults drives;
+  private final Capabilities capabilities;
 
   /** A wait for the cluster to be healthy, which ends early if the schedule is stopped. */
   interface HealthWait {
@@ -68,6 +69,7 @@ final class FaultProcedures {
     this.network = cluster.network();
     this.injector = FaultInjector.withoutRestarts(cluster);
     this.keys = keys;
+    this.capabilities = Capabilities.of(cluster);
     this.healthy = healthy;
     this.log = log;
     this.partitions = new Partitions(cluster);
@@ -80,14 +82,14 @@ final class FaultProcedures {
   Optional<String> obstacle(FaultKind kind) {
     return new SafetyRule(cluster.nodesByZone())
         .obstacle(kind)
-        .or(() -> Capabilities.of(cluster).obstacle(kind));
+        .or(() -> capabilities.obstacle(kind));
   }
 
   /**
    * Begins a fault.
    *
    * @return reverts the fault
-   * @throws NotInjectedException if the fault has no target at the moment
+   * @throws NotInjectedException if the fault has no target at the moment, or did not reach all
    */
   Ending begin(Fault fault) throws IOException, InterruptedException {
     return switch (fault.kind()) {
@@ -209,18 +211,18 @@ final class FaultProcedures {
   }
 
   private Ending restartAll() throws IOException, InterruptedException {
-    for (var node : cluster.nodesByZone().nodes()) {
+    var nodes = cluster.nodesByZone().nodes();
+    for (var node : nodes) {
       // First, or what the earlier version reports while it stops would count as the new one's.
       stop(node);
       if (cluster.versions().upgrade(node)) {
         log.accept(node + " is upgraded");
       }
       cluster.restart(node);
-      if (!healthy.await(HEALED_MAX)) {
-        log.accept(
-            "rolling restart: stopped after %s: not healthy within %s or before the load ended"
+      if (!healthy.await(HEALED_MAX) && !node.equals(nodes.getLast())) {
+        throw new NotInjectedException(
+            "stopped after %s: not healthy within %s or before the load ended"
                 .formatted(node, HEALED_MAX));
-        return NOTHING;
       }
     }
     return NOTHING;

@@ -13,6 +13,9 @@ import java.util.Optional;
 
 /** A schedule of faults, injected by threads of its own. */
 public interface FaultSchedule extends AutoCloseable {
+  /** Waits for a healthy cluster, before there is load. */
+  default void prepare() throws InterruptedException {}
+
   /** Starts to inject faults, without waiting. */
   void start();
 
@@ -55,8 +58,8 @@ public interface FaultSchedule extends AutoCloseable {
   Map<String, Integer> counts();
 
   /**
-   * Returns the requested kinds that could not be injected, with the reasons; such a run does not
-   * pass.
+   * Returns the requested kinds that were not injected, or less often than planned, with the
+   * reasons; such a run does not pass.
    */
   Map<String, String> notInjected();
 

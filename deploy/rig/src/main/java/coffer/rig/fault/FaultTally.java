@@ -10,16 +10,16 @@ import java.util.TreeMap;
  */
 final class FaultTally {
   private final List<FaultKind> requested;
-  private final boolean allKindsRequired;
+  private final int turns;
   private final Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
   private final Map<FaultKind, String> leftOut = new EnumMap<>(FaultKind.class);
 
   /**
-   * @param allKindsRequired whether {@link #notInjected} also reports kinds that had no turn
+   * @param turns how often each kind must be injected
    */
-  FaultTally(List<FaultKind> requested, boolean allKindsRequired) {
+  FaultTally(List<FaultKind> requested, int turns) {
     this.requested = List.copyOf(requested);
-    this.allKindsRequired = allKindsRequired;
+    this.turns = turns;
   }
 
   synchronized void injected(FaultKind kind) {
@@ -46,8 +46,11 @@ final class FaultTally {
   synchronized Map<String, String> notInjected() {
     var words = new TreeMap<String, String>();
     for (var kind : requested) {
-      if (!counts.containsKey(kind) && (allKindsRequired || leftOut.containsKey(kind))) {
-        words.put(kind.word(), leftOut.getOrDefault(kind, "had no turn"));
+      int count = counts.getOrDefault(kind, 0);
+      if (count < turns) {
+        var why = leftOut.getOrDefault(kind, "had no turn");
+        words.put(
+            kind.word(), count == 0 ? why : "after %d of %d: %s".formatted(count, turns, why));
       }
     }
     return words;

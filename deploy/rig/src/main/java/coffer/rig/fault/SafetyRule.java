@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The limit of simultaneous faults that a topology survives, and so that a schedule may inject: one
@@ -130,6 +131,9 @@ final class SafetyRule {
       // Not even a key may be disabled meanwhile: a recovery could take that back.
       return false;
     }
+    if (together.stream().anyMatch(other -> leavesNoProcessFor(other, added))) {
+      return false;
+    }
     if (together.isEmpty() || added.kind().reach() == Reach.NOBODY) {
       // A key cannot be disabled twice.
       return together.stream().noneMatch(other -> other.kind() == added.kind());
@@ -142,6 +146,25 @@ final class SafetyRule {
     var unavailable = new HashSet<NodeId>(unavailable(added));
     harmful.forEach(other -> unavailable.addAll(unavailable(other)));
     return survives(unavailable, harmful, added);
+  }
+
+  /** A node that is down can be neither paused nor stopped. */
+  private static boolean leavesNoProcessFor(Fault other, Fault added) {
+    return Set.of(FaultKind.PAUSE, FaultKind.RESTART).contains(added.kind())
+        && Set.of(FaultKind.KILL, FaultKind.KILL_ZONE, FaultKind.POWER_LOSS).contains(other.kind());
+  }
+
+  /**
+   * Whether all these faults hit the same node, and none must be alone. The cluster survives the
+   * next one even if that node has not recovered from the earlier ones.
+   */
+  static boolean hitOneNode(List<Fault> earlier, Fault next) {
+    return Stream.concat(earlier.stream(), Stream.of(next))
+        .allMatch(
+            fault ->
+                fault.kind().reach() == Reach.NODE
+                    && !alone(fault)
+                    && fault.targets().equals(next.targets()));
   }
 
   private boolean survives(Set<NodeId> unavailable, List<Fault> harmful, Fault added) {

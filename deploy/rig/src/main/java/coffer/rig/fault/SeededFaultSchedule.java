@@ -17,21 +17,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
  * A fault schedule generated from a seed and injected by one thread. Before a fault that makes
- * nodes unavailable, the cluster must have recovered from earlier ones; otherwise the fault is
- * skipped and logged. Delays postpone all later faults.
+ * nodes unavailable, the cluster must have recovered from earlier ones, unless these {@linkplain
+ * SafetyRule#hitOneNode hit the same node}; otherwise the fault is skipped and logged. Delays
+ * postpone all later faults.
  */
 public final class SeededFaultSchedule implements FaultSchedule {
   private static final Duration HEALTHY_MAX = Duration.ofSeconds(60);
   private static final Duration HEALED_MAX = Duration.ofMinutes(3);
   private static final Duration WRITE_PAUSE_MAX = Duration.ofSeconds(3);
-
-  /** Runs of this length must inject every requested kind. */
-  private static final Duration ALL_KINDS_MIN = Duration.ofMinutes(10);
 
   /** Prefix of the descriptions of the workload's KMS keys. */
   private static final String WORKLOAD_KEYS = "chaos rig";
@@ -60,6 +59,11 @@ public final class SeededFaultSchedule implements FaultSchedule {
 
   private final List<String> log = new ArrayList<>();
   private final Deque<Open> open = new ArrayDeque<>();
+
+  /** The harmful faults since the cluster was last seen healthy; empty if it never was. */
+  private Optional<List<Fault>> sinceHealthy = Optional.empty();
+
+  private volatile Optional<RuntimeException> failure = Optional.empty();
   private final List<DisabledKeys.Window> disabled = new ArrayList<>();
 
   /** Start of the period in which keys are disabled without other faults; 0 for none. */
@@ -84,7 +88,7 @@ public final class SeededFaultSchedule implements FaultSchedule {
     return create(
         cluster,
         words,
-        words.equals(List.of("all")) || length.compareTo(ALL_KINDS_MIN) >= 0,
+        1,
         kinds -> ScheduleGenerator.generate(seed, cluster.nodesByZone(), kinds, length));
   }
 
@@ -94,14 +98,14 @@ public final class SeededFaultSchedule implements FaultSchedule {
     return create(
         cluster,
         words,
-        true,
+        rounds,
         kinds -> ScheduleGenerator.rounds(seed, cluster.nodesByZone(), kinds, rounds));
   }
 
   private static FaultSchedule create(
       LocalCluster cluster,
       List<String> words,
-      boolean allKindsRequired,
+      int turns,
       Function<List<FaultKind>, List<Fault>> plan) {
     var rule = new SafetyRule(cluster.nodesByZone());
     var requested =
@@ -110,24 +114,24 @@ public final class SeededFaultSchedule implements FaultSchedule {
             .toList();
     return requested.isEmpty()
         ? FaultSchedule.none()
-        : new SeededFaultSchedule(cluster, requested, allKindsRequired, plan);
+        : new SeededFaultSchedule(cluster, requested, turns, plan);
   }
 
   /**
    * @param requested kinds; {@link #notInjected} reports those that cannot be injected here
-   * @param allKindsRequired whether {@link #notInjected} also reports kinds that had no turn
+   * @param turns how often each kind must be injected
    * @param plan generates the faults of the kinds that can be injected
    */
   private SeededFaultSchedule(
       LocalCluster cluster,
       List<FaultKind> requested,
-      boolean allKindsRequired,
+      int turns,
       Function<List<FaultKind>, List<Fault>> plan) {
     var keys = new WorkloadKeyOutage(cluster, WORKLOAD_KEYS);
     this.cluster = cluster;
     this.procedures = new FaultProcedures(cluster, keys, this::awaitHealthy, this::say);
     this.requested = requested;
-    this.tally = new FaultTally(requested, allKindsRequired);
+    this.tally = new FaultTally(requested, turns);
     var possible = new ArrayList<FaultKind>();
     for (var kind : requested) {
       var clash = possible.stream().filter(other -> !other.goesWith(kind)).findFirst();
@@ -137,6 +141,11 @@ public final class SeededFaultSchedule implements FaultSchedule {
           .ifPresentOrElse(why -> tally.leftOut(kind, why), () -> possible.add(kind));
     }
     this.faults = plan.apply(possible);
+  }
+
+  @Override
+  public void prepare() throws InterruptedException {
+    awaitHealthy(HEALTHY_MAX);
   }
 
   @Override
@@ -170,6 +179,7 @@ public final class SeededFaultSchedule implements FaultSchedule {
       say("the schedule was interrupted");
     } catch (RuntimeException fault) {
       say("the schedule failed: " + fault);
+      failure = Optional.of(fault);
       throw fault;
     }
   }
@@ -206,11 +216,21 @@ public final class SeededFaultSchedule implements FaultSchedule {
         return false;
       }
     }
+    // During a fault, such as a rolling restart, further harm may follow.
+    if (active.get() == 0) {
+      sinceHealthy = Optional.of(new ArrayList<>());
+    }
     return true;
   }
 
+  private boolean needsHealth(Fault fault) {
+    return harms(fault)
+        && noneHarms()
+        && sinceHealthy.filter(earlier -> SafetyRule.hitOneNode(earlier, fault)).isEmpty();
+  }
+
   private void begin(Fault fault) throws InterruptedException {
-    if (harms(fault) && noneHarms() && !awaitHealthy(HEALTHY_MAX)) {
+    if (needsHealth(fault) && !awaitHealthy(HEALTHY_MAX)) {
       if (stopping) {
         return;
       }
@@ -221,6 +241,7 @@ public final class SeededFaultSchedule implements FaultSchedule {
     }
     if (harms(fault)) {
       closeWindow();
+      sinceHealthy.ifPresent(earlier -> earlier.add(fault));
     }
     say("begin " + fault);
     active.incrementAndGet();
@@ -349,7 +370,9 @@ public final class SeededFaultSchedule implements FaultSchedule {
 
   @Override
   public Map<String, String> notInjected() {
-    return tally.notInjected();
+    var missing = new TreeMap<>(tally.notInjected());
+    failure.ifPresent(cause -> missing.put("the rest of the schedule", cause.toString()));
+    return missing;
   }
 
   @Override

@@ -128,14 +128,19 @@ public final class Verdict {
 
   private Finding injected() {
     var name = "every fault asked for was injected";
-    boolean none = facts.faults().values().stream().allMatch(count -> count == 0);
-    if (none && !facts.faults().isEmpty() && facts.notInjected().isEmpty()) {
-      return new Finding(name, Finding.Status.UNKNOWN, "none had its turn", List.of());
-    }
+    var missing = new TreeMap<>(facts.notInjected());
+    facts
+        .faults()
+        .forEach(
+            (kind, count) -> {
+              if (count == 0) {
+                missing.putIfAbsent(kind, "had no turn");
+              }
+            });
     return Finding.of(
         name,
         String.join(", ", facts.faultsAsked()),
-        facts.notInjected().entrySet().stream()
+        missing.entrySet().stream()
             .map(entry -> entry.getKey() + ": " + entry.getValue())
             .toList());
   }

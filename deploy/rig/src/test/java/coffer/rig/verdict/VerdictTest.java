@@ -103,9 +103,10 @@ final class VerdictTest {
   }
 
   @Test
-  void runWithoutAnyFaultProvesNothing() {
+  void kindWithoutATurnFails() {
     assertFalse(verdict(facts(Map.of("kill", 0, "cut", 0))).holds());
-    assertTrue(verdict(facts(Map.of("kill", 1, "cut", 0))).holds());
+    assertFalse(verdict(facts(Map.of("kill", 1, "cut", 0))).holds());
+    assertTrue(verdict(facts(Map.of("kill", 1, "cut", 1))).holds());
     assertTrue(verdict(facts(Map.of())).holds());
   }
 
