@@ -1,6 +1,7 @@
 """What a data folder holds, as clients see it.
 
     stored_data.py fill           puts one of each kind of thing into the store at AWS_ENDPOINT_URL
+    stored_data.py fill-more      adds what release 0.3.0 brought: objects to be coded, a queue with messages, a quota
     stored_data.py describe       prints all that it holds as JSON
     stored_data.py compare FILE   fails unless the store still holds what such a description says
 
@@ -13,6 +14,9 @@ corrected in the description: the account that began an upload has its canonical
 
 data-3bcc319.tar.gz and data-3bcc319.json are the same of an unchanged build of commit 3bcc319, whose new buckets did not
 block public access.
+
+data-d4fd2f4.tar.gz and data-d4fd2f4.json are from an unchanged build of commit d4fd2f4, after `fill` and `fill-more`. That
+node had `new-buckets-unblocked = true` and six drives: the folders data and drive1 to drive5.
 """
 
 import base64
@@ -21,8 +25,12 @@ import hashlib
 import json
 import os
 import sys
+import urllib.request
+from xml.etree import ElementTree
 
 import boto3
+from botocore.auth import S3SigV4Auth
+from botocore.awsrequest import AWSRequest
 from botocore.config import Config
 from botocore.exceptions import ClientError
 
@@ -187,6 +195,34 @@ def fill_directory(s3, arn):
     s3.create_multipart_upload(Bucket=DIRECTORY_BUCKET, Key="dir/open")
 
 
+def fill_more(s3, sqs):
+    s3.create_bucket(Bucket="coded")
+    # Any other queue would drop its messages within 14 days.
+    url = sqs.create_queue(QueueName="events", Attributes={"CofferWhenFull": "refuse"}, tags={"team": "blue"})["QueueUrl"]
+    arn = sqs.get_queue_attributes(QueueUrl=url, AttributeNames=["QueueArn"])["Attributes"]["QueueArn"]
+    rules = {"QueueConfigurations": [{"QueueArn": arn, "Events": ["s3:ObjectCreated:*"]}]}
+    s3.put_bucket_notification_configuration(Bucket="coded", NotificationConfiguration=rules)
+    # The code 4+2 begins at 2 MiB.
+    s3.put_object(Bucket="coded", Key="whole", Body=body("whole", 2_100_001))
+    which = {"Bucket": "coded", "Key": "in parts"}
+    which["UploadId"] = s3.create_multipart_upload(**which, ServerSideEncryption="aws:kms")["UploadId"]
+    part = s3.upload_part(**which, PartNumber=1, Body=body("in parts", 2_100_002))
+    s3.complete_multipart_upload(**which, MultipartUpload={"Parts": [{"PartNumber": 1, "ETag": part["ETag"]}]})
+
+    s3.create_bucket(Bucket="limited")
+    quota("PUT", b"<QuotaConfiguration><Bytes>1000</Bytes><Objects>5</Objects></QuotaConfiguration>")
+    s3.put_object(Bucket="limited", Key="most", Body=body("most", 900))
+
+
+def quota(method, document=None):
+    url = os.environ["AWS_ENDPOINT_URL"] + "/limited?quota"
+    request = AWSRequest(method, url, {"Content-Type": "application/xml"}, document)
+    session = boto3.Session()
+    S3SigV4Auth(session.get_credentials(), "s3", session.region_name).add_auth(request)
+    with urllib.request.urlopen(urllib.request.Request(url, document, dict(request.headers), method=method)) as answer:
+        return answer.read()
+
+
 def facts(answer):
     """An answer without what differs from request to request."""
     return {key: value for key, value in answer.items() if key not in PASSING}
@@ -243,6 +279,20 @@ def of_key(kms, key):
     }
 
 
+def describe_more(s3, sqs):
+    url = sqs.get_queue_url(QueueName="events")["QueueUrl"]
+    messages = sqs.receive_message(QueueUrl=url, MaxNumberOfMessages=10, VisibilityTimeout=0, WaitTimeSeconds=10).get("Messages", [])
+    limits = ElementTree.fromstring(quota("GET"))
+    return {
+        "notifications": asked(s3.get_bucket_notification_configuration, Bucket="coded"),
+        "queue": asked(sqs.get_queue_attributes, QueueUrl=url, AttributeNames=["All", "CofferWhenFull"]),
+        "queue tags": asked(sqs.list_queue_tags, QueueUrl=url),
+        "messages": [{"id": message["MessageId"], "body": json.loads(message["Body"])} for message in messages],
+        "quota": {name: [limits.findtext("{*}" + name), limits.findtext("{*}Use/{*}" + name)] for name in ("Bytes", "Objects")},
+        "beyond the quota": asked(s3.put_object, Bucket="limited", Key="more", Body=body("more", 101)),
+    }
+
+
 def describe(s3, kms):
     buckets = [found["Name"] for found in s3.list_buckets()["Buckets"]]
     sealed = s3.get_object(Bucket="plain", Key="ciphertext")["Body"].read()
@@ -251,12 +301,13 @@ def describe(s3, kms):
         "buckets": {name: of_bucket(s3, name) for name in [*buckets, DIRECTORY_BUCKET]},
         "keys": {found["KeyId"]: of_key(kms, found["KeyId"]) for found in kms.list_keys()["Keys"]},
         "aliases": kms.list_aliases()["Aliases"],
-    }
+    } | (describe_more(s3, client("sqs")) if "coded" in buckets else {})
 
 
 def is_destroyed(told):
     """Whether the day has come that a key was to be deleted on."""
-    date = told.get("key", {}).get("DeletionDate") if isinstance(told, dict) else None
+    key = told.get("key") if isinstance(told, dict) else None
+    date = key.get("DeletionDate") if isinstance(key, dict) else None
     return date is not None and datetime.datetime.fromisoformat(date) < datetime.datetime.now(datetime.timezone.utc)
 
 
@@ -277,6 +328,9 @@ def main(command, *files):
     s3, kms = client("s3"), client("kms")
     if command == "fill":
         fill(s3, kms)
+        return 0
+    if command == "fill-more":
+        fill_more(s3, client("sqs"))
         return 0
     told = json.dumps(describe(s3, kms), indent=1, sort_keys=True, default=str)
     if command == "describe":

@@ -3,10 +3,13 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.part.Part;
+import coffer.node.runtime.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data folders of earlier releases, which open with everything that is in them. */
 final class UpgradeIT {
+  private static final String SIX_DRIVES = "d4fd2f4";
+
   @ParameterizedTest
   @ValueSource(strings = {"7904da4", "3bcc319"})
   void dataOfEarlierReleaseIsReadable(String release, @TempDir Path folder) throws Exception {
@@ -25,6 +30,38 @@ final class UpgradeIT {
       server.restart();
       StoredData.assertHeldBy(release, server);
     }
+  }
+
+  @Test
+  void codedObjectsQueueAndQuotaOnSixDrivesAreKept(@TempDir Path folder) throws Exception {
+    try (var server = startWithDrives(StoredData.unpack(SIX_DRIVES, folder))) {
+      StoredData.assertHeldBy(SIX_DRIVES, server);
+      new HealthPages(server.endpoint()).await(status -> status.healthy());
+      server.restart();
+      StoredData.assertHeldBy(SIX_DRIVES, server);
+    }
+  }
+
+  /** They are lost before the first start, so the mirror and the parity are those of 0.3.0. */
+  @Test
+  void fourOfSixDrivesHaveEverything(@TempDir Path folder) throws Exception {
+    var data = StoredData.unpack(SIX_DRIVES, folder);
+    Folders.delete(data);
+    Folders.delete(folder.resolve("drive4"));
+    try (var server = startWithDrives(data)) {
+      StoredData.assertHeldBy(SIX_DRIVES, server);
+      assertTrue(server.metric("coffer_decoded_reads_total") >= 2);
+    }
+  }
+
+  /** The drives have new paths, so the name of a missing one would add a new drive. */
+  private static StartedServer startWithDrives(Path data) throws Exception {
+    var drives =
+        IntStream.rangeClosed(1, 5)
+            .mapToObj(number -> data.resolveSibling("drive" + number))
+            .filter(Files::exists)
+            .flatMap(drive -> Stream.of("--drive", drive.toString()));
+    return StartedServer.startIn(data, drives.toArray(String[]::new));
   }
 
   @Test
