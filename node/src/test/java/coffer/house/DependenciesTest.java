@@ -3,6 +3,7 @@ package coffer.house;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -11,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.house.FloorPlan.Use;
 import coffer.kms.stage.StageFailure;
 import coffer.store.Failure;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -30,11 +32,16 @@ import org.junit.jupiter.api.Test;
 final class DependenciesTest {
   private static final String PREFIX = "coffer.";
 
+  /** Names of release 0.2.0 in the public API: supertypes of today's types, outside all layers. */
+  private static final DescribedPredicate<JavaClass> FORMER_NAMES =
+      resideInAnyPackage("coffer.http.acl", "coffer.http.identity", "coffer.http.logfile");
+
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .withImportOption(location -> !location.contains("-tests.jar"))
-          .importPackages("coffer");
+          .importPackages("coffer")
+          .that(not(FORMER_NAMES));
 
   private static final Set<String> PACKAGES =
       CLASSES.stream().map(DependenciesTest::packageOf).collect(Collectors.toSet());
@@ -50,6 +57,7 @@ final class DependenciesTest {
         CLASSES.stream()
             .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
             .filter(use -> use.getTargetClass().getPackageName().startsWith(PREFIX))
+            .filter(use -> !FORMER_NAMES.test(use.getTargetClass()))
             .map(use -> new Use(packageOf(use.getOriginClass()), packageOf(use.getTargetClass())))
             .collect(Collectors.toSet());
     // Key policies name users, and IAM keeps its rows in the key ring. Both are public API.
@@ -86,8 +94,8 @@ final class DependenciesTest {
         .resideOutsideOfPackages(
             "coffer.http..", "coffer.node.cli..", "coffer.node.start..", "coffer.node.config..")
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("coffer.http..", "org.apache.pekko.http..")
+        .dependOnClassesThat(
+            resideInAnyPackage("coffer.http..", "org.apache.pekko.http..").and(not(FORMER_NAMES)))
         .check(CLASSES);
   }
 

@@ -65,7 +65,8 @@ public record NodeSettings(
     Optional<String> store,
     ClientSettings clients,
     UpkeepSettings upkeep,
-    List<Path> drives) {
+    List<Path> drives)
+    implements FormerAccessors.OfSettings {
 
   /**
    * The intervals of lifecycle processing and garbage collection.
@@ -217,6 +218,55 @@ public record NodeSettings(
         newBucketOwnership,
         cluster,
         cluster.flatMap(ClusterSettings::join).map(ClusterSettings.Join::clusterId));
+  }
+
+  /** With the types of release 0.2.0. */
+  public NodeSettings(
+      Path data,
+      String host,
+      int port,
+      String zone,
+      String region,
+      boolean tls,
+      List<String> domains,
+      String account,
+      Optional<? extends coffer.http.identity.ConfiguredIdentities.Credentials> rootCredentials,
+      RootKeySource rootKey,
+      boolean s3,
+      List<? extends coffer.http.identity.ConfiguredIdentities.Account> accounts,
+      Lifecycle lifecycle,
+      coffer.http.logfile.Rotation audit,
+      Optional<AccessLogSettings> accessLog,
+      int metricsBuckets,
+      Map<String, Path> fileSystems,
+      long indexCache,
+      boolean strictSessions,
+      Optional<Boolean> newBucketsUnblocked,
+      coffer.http.acl.ObjectOwnership newBucketOwnership,
+      Optional<ClusterSettings> cluster) {
+    this(
+        data,
+        host,
+        port,
+        zone,
+        region,
+        tls,
+        domains,
+        account,
+        rootCredentials.map(Credentials::from),
+        rootKey,
+        s3,
+        accounts.stream().map(Account::from).toList(),
+        lifecycle,
+        Rotation.from(audit),
+        accessLog,
+        metricsBuckets,
+        fileSystems,
+        indexCache,
+        strictSessions,
+        newBucketsUnblocked,
+        ObjectOwnership.valueOf(newBucketOwnership.name()),
+        cluster);
   }
 
   /**
