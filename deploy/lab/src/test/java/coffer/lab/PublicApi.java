@@ -4,7 +4,6 @@ import static java.lang.classfile.ClassFile.ACC_ABSTRACT;
 import static java.lang.classfile.ClassFile.ACC_PROTECTED;
 import static java.lang.classfile.ClassFile.ACC_PUBLIC;
 import static java.lang.classfile.ClassFile.ACC_STATIC;
-import static java.lang.classfile.ClassFile.ACC_SYNTHETIC;
 
 import java.io.IOException;
 import java.lang.classfile.AccessFlags;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The public classes in a folder of class files, with the members that a program can use. As text,
@@ -28,9 +28,13 @@ import java.util.TreeSet;
 record PublicApi(Map<String, Set<String>> classes) {
   private static final String ABSTRACT = "abstract ";
 
-  /** Prints the API in a folder of class files, to record that of a release. */
-  public static void main(String[] folder) throws IOException {
-    of(Path.of(folder[0]))
+  /**
+   * Prints the API of a release, to record it.
+   *
+   * @param arguments a folder of class files, and optionally a pattern for the names of the classes
+   */
+  public static void main(String[] arguments) throws IOException {
+    of(Path.of(arguments[0]), name -> arguments.length < 2 || name.matches(arguments[1]))
         .classes
         .forEach(
             (name, members) -> {
@@ -39,21 +43,37 @@ record PublicApi(Map<String, Set<String>> classes) {
             });
   }
 
-  static PublicApi of(Path folder) throws IOException {
+  /** Reads the classes with those names, which have the form {@code coffer/lab/Lab$Credentials}. */
+  static PublicApi of(Path folder, Predicate<String> names) throws IOException {
     var classes = new TreeMap<String, Set<String>>();
     try (var files = Files.walk(folder)) {
       for (var file : files.filter(one -> one.toString().endsWith(".class")).toList()) {
-        var type = ClassFile.of().parse(file);
-        if ((type.flags().flagsMask() & ACC_PUBLIC) != 0) {
-          var members = new TreeSet<String>();
-          type.fields().forEach(one -> add(members, one.flags(), one.fieldName(), one.fieldType()));
-          type.methods().forEach(one -> add(members, one));
-          classes.put(type.thisClass().asInternalName(), members);
+        var name = folder.relativize(file).toString().replaceFirst("\\.class$", "");
+        if (names.test(name) && isPublic(folder, name) && isPublic(folder, name.split("\\$")[0])) {
+          classes.put(name, members(folder, name));
         }
       }
     }
-    classes.keySet().removeIf(name -> !classes.containsKey(name.split("\\$")[0]));
     return new PublicApi(classes);
+  }
+
+  private static boolean isPublic(Path folder, String name) throws IOException {
+    return (ClassFile.of().parse(folder.resolve(name + ".class")).flags().flagsMask() & ACC_PUBLIC)
+        != 0;
+  }
+
+  /** Includes what the class inherits from superclasses in the folder. */
+  static Set<String> members(Path folder, String name) throws IOException {
+    var type = ClassFile.of().parse(folder.resolve(name + ".class"));
+    var members = new TreeSet<String>();
+    var parent = type.superclass().orElseThrow().asInternalName();
+    if (Files.exists(folder.resolve(parent + ".class"))) {
+      members.addAll(members(folder, parent));
+      members.removeIf(member -> member.startsWith("<init>") || member.startsWith(ABSTRACT));
+    }
+    type.fields().forEach(one -> add(members, one.flags(), one.fieldName(), one.fieldType()));
+    type.methods().forEach(one -> add(members, one));
+    return members;
   }
 
   /** An element of an annotation that has a default is no duty of the programs that use it. */
@@ -65,9 +85,10 @@ record PublicApi(Map<String, Set<String>> classes) {
     }
   }
 
+  /** Bridge methods count, since programs compiled for an earlier release link to them. */
   private static void add(Set<String> members, AccessFlags access, Utf8Entry name, Utf8Entry type) {
     int flags = access.flagsMask();
-    if ((flags & (ACC_PUBLIC | ACC_PROTECTED)) != 0 && (flags & ACC_SYNTHETIC) == 0) {
+    if ((flags & (ACC_PUBLIC | ACC_PROTECTED)) != 0) {
       var kind =
           (flags & ACC_STATIC) != 0 ? "static " : (flags & ACC_ABSTRACT) != 0 ? ABSTRACT : "";
       members.add(kind + name.stringValue() + " " + type.stringValue());
