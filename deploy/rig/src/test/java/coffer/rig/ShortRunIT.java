@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class ShortRunIT {
   /**
    * Pauses the first leader for longer than its lease, and then isolates, kills and restarts that
-   * node. A fault of another node would wait for a healthy cluster, which needs spare CPU time.
+   * node.
    */
   private static final long ZONE_SEED = 36_839;
 

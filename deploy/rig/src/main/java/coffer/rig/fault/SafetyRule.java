@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The limit of simultaneous faults that a topology survives, and so that a schedule may inject: one
@@ -152,19 +151,6 @@ final class SafetyRule {
   private static boolean leavesNoProcessFor(Fault other, Fault added) {
     return Set.of(FaultKind.PAUSE, FaultKind.RESTART).contains(added.kind())
         && Set.of(FaultKind.KILL, FaultKind.KILL_ZONE, FaultKind.POWER_LOSS).contains(other.kind());
-  }
-
-  /**
-   * Whether all these faults hit the same node, and none must be alone. The cluster survives the
-   * next one even if that node has not recovered from the earlier ones.
-   */
-  static boolean hitOneNode(List<Fault> earlier, Fault next) {
-    return Stream.concat(earlier.stream(), Stream.of(next))
-        .allMatch(
-            fault ->
-                fault.kind().reach() == Reach.NODE
-                    && !alone(fault)
-                    && fault.targets().equals(next.targets()));
   }
 
   private boolean survives(Set<NodeId> unavailable, List<Fault> harmful, Fault added) {

@@ -23,9 +23,8 @@ import java.util.function.Function;
 
 /**
  * A fault schedule generated from a seed and injected by one thread. Before a fault that makes
- * nodes unavailable, the cluster must have recovered from earlier ones, unless these {@linkplain
- * SafetyRule#hitOneNode hit the same node}; otherwise the fault is skipped and logged. Delays
- * postpone all later faults.
+ * nodes unavailable, the cluster must have recovered from earlier ones; otherwise the fault is
+ * skipped and logged. Delays postpone all later faults.
  */
 public final class SeededFaultSchedule implements FaultSchedule {
   private static final Duration HEALTHY_MAX = Duration.ofSeconds(60);
@@ -59,9 +58,6 @@ public final class SeededFaultSchedule implements FaultSchedule {
 
   private final List<String> log = new ArrayList<>();
   private final Deque<Open> open = new ArrayDeque<>();
-
-  /** The harmful faults since the cluster was last seen healthy; empty if it never was. */
-  private Optional<List<Fault>> sinceHealthy = Optional.empty();
 
   private volatile Optional<RuntimeException> failure = Optional.empty();
   private final List<DisabledKeys.Window> disabled = new ArrayList<>();
@@ -216,21 +212,12 @@ public final class SeededFaultSchedule implements FaultSchedule {
         return false;
       }
     }
-    // During a fault, such as a rolling restart, further harm may follow.
-    if (active.get() == 0) {
-      sinceHealthy = Optional.of(new ArrayList<>());
-    }
+
     return true;
   }
 
-  private boolean needsHealth(Fault fault) {
-    return harms(fault)
-        && noneHarms()
-        && sinceHealthy.filter(earlier -> SafetyRule.hitOneNode(earlier, fault)).isEmpty();
-  }
-
   private void begin(Fault fault) throws InterruptedException {
-    if (needsHealth(fault) && !awaitHealthy(HEALTHY_MAX)) {
+    if (harms(fault) && noneHarms() && !awaitHealthy(HEALTHY_MAX)) {
       if (stopping) {
         return;
       }
@@ -241,7 +228,6 @@ public final class SeededFaultSchedule implements FaultSchedule {
     }
     if (harms(fault)) {
       closeWindow();
-      sinceHealthy.ifPresent(earlier -> earlier.add(fault));
     }
     say("begin " + fault);
     active.incrementAndGet();

@@ -19,16 +19,6 @@ final class SafetyRuleTest {
   }
 
   @Test
-  void onlyTheSameNodeIsHitBeforeTheClusterHasRecovered() {
-    assertTrue(SafetyRule.hitOneNode(List.of(), fault(FaultKind.PAUSE, 2)));
-    assertTrue(SafetyRule.hitOneNode(KILLED, fault(FaultKind.PAUSE, 1)));
-    assertFalse(SafetyRule.hitOneNode(KILLED, fault(FaultKind.PAUSE, 2)));
-    assertFalse(SafetyRule.hitOneNode(KILLED, fault(FaultKind.WIPE, 1)));
-    assertFalse(SafetyRule.hitOneNode(KILLED, fault(FaultKind.KILL_ZONE, 1)));
-    assertFalse(SafetyRule.hitOneNode(List.of(fault(FaultKind.WIPE, 1)), KILLED.getFirst()));
-  }
-
-  @Test
   void nodeThatIsDownIsNeitherPausedNorRestarted() {
     var rule = new SafetyRule(new Topology(1, 3));
     assertFalse(rule.permits(KILLED, fault(FaultKind.PAUSE, 1)));
