@@ -1,5 +1,6 @@
 """The AWS CLI, loaded once: each command runs in a fork of its own, which saves most of a second of processor time."""
 
+import gc
 import os
 import signal
 import subprocess
@@ -11,6 +12,23 @@ from awscli import clidriver
 
 TIMEOUT_SECONDS = 120
 CLI = clidriver.create_clidriver()
+
+
+def _load_models():
+    """Otherwise each fork would parse these megabytes of JSON again."""
+    session = CLI.session
+    session.get_available_services()
+    loader = session.get_component("data_loader")
+    loader.load_data_with_path("endpoints")
+    for service in ("s3", "kms"):
+        for model in ("service-2", "endpoint-rule-set-1", "paginators-1"):
+            loader.load_service_model(service, model)
+    loader.list_available_services("waiters-2")
+    # A fork's collector would copy every page of them.
+    gc.freeze()
+
+
+_load_models()
 
 
 def _run_and_exit(arguments, out, err):

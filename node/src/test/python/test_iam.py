@@ -31,19 +31,16 @@ def trust(principal, action="sts:AssumeRole", **more):
     return json.dumps({"Version": "2012-10-17", "Statement": [statement]})
 
 
-def session(credentials=None):
-    if credentials is None:
-        return boto3.Session()
-    return boto3.Session(
-        aws_access_key_id=credentials["AccessKeyId"],
-        aws_secret_access_key=credentials["SecretAccessKey"],
-        aws_session_token=credentials.get("SessionToken"),
-    )
-
-
 def client(service, credentials=None, **settings):
-    config = CONFIG.merge(Config(**settings))
-    return session(credentials).client(service, endpoint_url=ENDPOINT, config=config)
+    signer = credentials or {}
+    return boto3.client(
+        service,
+        endpoint_url=ENDPOINT,
+        config=CONFIG.merge(Config(**settings)),
+        aws_access_key_id=signer.get("AccessKeyId"),
+        aws_secret_access_key=signer.get("SecretAccessKey"),
+        aws_session_token=signer.get("SessionToken"),
+    )
 
 
 IAM = client("iam")

@@ -48,7 +48,8 @@ class SecondSiteTest(unittest.TestCase):
             "AWS_SHARED_CREDENTIALS_FILE": os.devnull,
             "AWS_EC2_METADATA_DISABLED": "true",
             "COFFER_BUILD": "never",
-            "COFFER_JAVA_OPTS": "-XX:TieredStopAtLevel=1 -Dcoffer.warming-rounds=0",
+            "COFFER_JAVA_OPTS": "-XX:TieredStopAtLevel=1 -Dcoffer.warming-rounds=0"
+            " -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:+UseTransparentHugePages",
             "COFFER_ROOT_ACCESS_KEY_ID": KEY,
             "COFFER_ROOT_SECRET_ACCESS_KEY": SECRET,
         }
