@@ -105,10 +105,16 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- What the JVM needs for Pekko, RocksDB and Ratis to start without a warning; deploy/bin/coffer sets the same. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.flags>
-    <!-- JVMs that run tests end before the second compiler would pay, except for ciphers and digests. -->
-    <test.flags>-XX:+DisplayVMOutputToStderr -XX:+UnlockDiagnosticVMOptions "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.ci/short-lived.json"</test.flags>
-    <!-- The same for the nodes that tests of deploy/lab and deploy/rig start; these do not warm up for their first requests either. -->
-    <node.flags>-XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=../../.ci/short-lived.json -Dcoffer.warming-rounds=0</node.flags>
+    <!-- The JVMs of tests end before the second compiler would pay, except for the loops in .ci/short-lived.json. Nothing warms up
+         for its first requests. -->
+    <short-lived.flags>-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages -Dcoffer.warming-rounds=0 ${cipher.flags}</short-lived.flags>
+    <!-- The JVM counts calls, not bytes: AES-GCM would run without the processor's instructions for its first hundreds of megabytes. -->
+    <cipher.flags>-XX:CompileCommand=quiet ${compile.early}GHASH::processBlocks,0.02 ${compile.early}GHASH::update,0.02 ${compile.early}CounterMode::crypt,0.02</cipher.flags>
+    <compile.early>-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.</compile.early>
+    <test.flags>${short-lived.flags} -XX:+UseSerialGC -XX:+DisplayVMOutputToStderr "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.ci/short-lived.json"</test.flags>
+    <!-- For the nodes and commands that tests start. The launcher splits at spaces, so the path is relative to the module. -->
+    <node.flags>${short-lived.flags} -XX:CompilerDirectivesFile=${checkout.path}/.ci/short-lived.json</node.flags>
+    <checkout.path>../..</checkout.path>
   </properties>
 
   <dependencyManagement>
@@ -383,6 +389,7 @@
           <version>3.5.4</version>
           <configuration>
             <environmentVariables>
+              <COFFER_JAVA_OPTS>${node.flags}</COFFER_JAVA_OPTS>
               <LC_ALL>C.UTF-8</LC_ALL>
               <!-- .ci/tools installs the AWS CLI, boto3 and pytest here. -->
               <PATH>${maven.multiModuleProjectDirectory}/target/clients/bin:${env.PATH}:/usr/sbin</PATH>
@@ -396,7 +403,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${jvm.flags} ${test.flags} -Xmx1g</argLine>
+            <argLine>${jvm.flags} ${test.flags} -Xms1g -Xmx1g</argLine>
             <environmentVariables>
               <!-- The JVM encodes file names by the locale, and that of a container is often ASCII. -->
               <LC_ALL>C.UTF-8</LC_ALL>
@@ -449,39 +456,12 @@
           <showWarnings>true</showWarnings>
           <failOnWarning>true</failOnWarning>
           <parameters>true</parameters>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
           <compilerArgs>
-            <!-- classfile: annotations of optional dependencies are absent; processing: Error Prone claims none. -->
+            <!-- classfile: annotations of optional dependencies are absent; processing: JMH claims only its own. -->
             <arg>-Xlint:all,-classfile,-processing,-requires-automatic,-serial,-this-escape</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
             <!-- The compiler ends before the JVM's second compiler would pay: half the CPU time without it. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseParallelGC</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -548,8 +528,7 @@
   </build>
 
   <profiles>
-    <!-- What the JVM of Maven itself has to do: google-java-format reads sources with its compiler, and for several
-         forks it loads the test classes to hand them out. -->
+    <!-- What the JVM of Maven itself has to do: for several forks it loads the test classes to hand them out. -->
     <profile>
       <id>java-25</id>
       <activation>
@@ -568,11 +547,49 @@
               <fork>false</fork>
             </configuration>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- For .ci/lint. It has folders of its own, so that it can run beside the tests, and takes no class of theirs for checked. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <mdep.skip>true</mdep.skip>
+        <tools.phase>none</tools.phase>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/.* ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
             <executions>
               <execution>
+                <phase>validate</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -582,7 +599,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Who only packages, as the first start from a clone does, neither compiles the tests nor waits for a lint. -->
+    <!-- Who only packages, as the first start from a clone does, neither compiles the tests nor installs their tools. -->
     <profile>
       <id>package-only</id>
       <activation>
@@ -591,16 +608,14 @@
         </property>
       </activation>
       <properties>
-        <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
         <maven.test.skip>true</maven.test.skip>
         <tools.phase>none</tools.phase>
       </properties>
     </profile>
-    <!-- No integration tests, no ahead-of-time cache, and of Error Prone's checks only that of nullness. -->
+    <!-- No integration tests, and no ahead-of-time cache. -->
     <profile>
       <id>quick</id>
       <properties>
-        <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
         <skipITs>true</skipITs>
         <tools.phase>none</tools.phase>
         <train>false</train>
@@ -640,7 +655,7 @@
         <slow.skip>false</slow.skip>
       </properties>
     </profile>
-    <!-- Tests what the last build made, without compiling, linting or training again: for the second run of .ci/run. -->
+    <!-- Tests what the last build made, without compiling or training again: for the second run of .ci/run. -->
     <profile>
       <id>prebuilt</id>
       <properties>
@@ -648,7 +663,6 @@
         <maven.clean.skip>true</maven.clean.skip>
         <maven.main.skip>true</maven.main.skip>
         <mdep.skip>true</mdep.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <pluginManagement>

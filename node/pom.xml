@@ -11,6 +11,7 @@
   <name>Coffer: a node of the cluster</name>
 
   <properties>
+    <checkout.path>..</checkout.path>
     <s3.client.groups>software.amazon.awssdk,org.apache.httpcomponents</s3.client.groups>
   </properties>
 
@@ -283,9 +284,12 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- The hosts file stands in for the wildcard DNS that virtual-host style needs. -->
-          <argLine>${jvm.flags} ${test.flags} -Xmx1g -Djdk.net.hosts.file=${project.basedir}/src/test/resources/hosts</argLine>
+          <argLine>${jvm.flags} ${test.flags} -Xms1500m -Xmx1500m -Djdk.net.hosts.file=${project.basedir}/src/test/resources/hosts</argLine>
           <systemPropertyVariables>
             <coffer.checkout>${project.basedir}/..</coffer.checkout>
+            <!-- Short intervals for embedded nodes. -->
+            <coffer.log-delivery.ms>300</coffer.log-delivery.ms>
+            <coffer.tls.renewal.ms>200</coffer.tls.renewal.ms>
           </systemPropertyVariables>
           <!-- One for each build: an execution without tests would leave the failures of the last build in it. -->
           <summaryFile>${project.build.directory}/failsafe-reports/summary-${maven.build.timestamp}.xml</summaryFile>
@@ -315,6 +319,7 @@
             </goals>
             <configuration>
               <groups>alone &amp; (${it.tags})</groups>
+              <runOrder>reversealphabetical</runOrder>
             </configuration>
           </execution>
         </executions>

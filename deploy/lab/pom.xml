@@ -95,10 +95,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <skip>${slow.skip}</skip>
-          <argLine>${jvm.flags} -Xmx1g</argLine>
-          <environmentVariables>
-            <COFFER_JAVA_OPTS>${node.flags}</COFFER_JAVA_OPTS>
-          </environmentVariables>
+          <argLine>${jvm.flags} ${test.flags} -Xmx1g</argLine>
           <systemPropertyVariables>
             <coffer.installation>${project.basedir}/../..</coffer.installation>
           </systemPropertyVariables>

@@ -88,10 +88,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <skip>${slow.skip}</skip>
-          <argLine>${jvm.flags} -Xmx1g</argLine>
-          <environmentVariables>
-            <COFFER_JAVA_OPTS>${node.flags}</COFFER_JAVA_OPTS>
-          </environmentVariables>
+          <argLine>${jvm.flags} ${test.flags} -Xmx1g</argLine>
           <systemPropertyVariables>
             <rig.checkout>${project.basedir}/../..</rig.checkout>
           </systemPropertyVariables>

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 final class ManualIT {
   private static final String TESTED = "<!-- tested -->";
+  private static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1 -Dcoffer.warming-rounds=0";
   private static final Path CHECKOUT = Path.of(System.getProperty("coffer.checkout")).normalize();
   private static final Path README = CHECKOUT.resolve("README.md");
   private static final Pattern READY = Pattern.compile("coffer ready (\\S+)\n");
@@ -53,7 +54,8 @@ final class ManualIT {
     builder.directory(CHECKOUT.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("COFFER_ROOT_"));
     builder.environment().put("COFFER_BUILD", "never");
-    builder.environment().put("COFFER_JAVA_OPTS", "-Dcoffer.warming-rounds=0");
+    builder.environment().put("COFFER_JAVA_OPTS", SHORT_LIVED);
+
     node = builder.start();
     long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
     var ready = READY.matcher("");
@@ -138,6 +140,7 @@ final class ManualIT {
     var variables = new HashMap<>(client);
     variables.put("PATH", CHECKOUT.resolve("deploy/bin") + ":" + System.getenv("PATH"));
     variables.put("COFFER_BUILD", "never");
+    variables.put("COFFER_JAVA_OPTS", SHORT_LIVED);
     // Whatever a page forgets to set, its clients find neither AWS nor the user's own account.
     variables.put("AWS_ENDPOINT_URL", endpoint.toString());
     variables.put("AWS_CONFIG_FILE", home.resolve("aws-config").toString());

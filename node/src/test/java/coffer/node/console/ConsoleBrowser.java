@@ -82,12 +82,15 @@ final class ConsoleBrowser implements AutoCloseable {
     page.onDialog(Dialog::accept);
   }
 
-  /** The installed Chromium, if there is one. */
+  /**
+   * The installed Chromium, if there is one; preferably the build without windows, which is faster.
+   */
   static Optional<Path> chromium() {
     return Stream.of(System.getenv("PATH").split(File.pathSeparator))
         .flatMap(
             folder ->
-                Stream.of("chromium", "chromium-browser", "google-chrome")
+                Stream.of(
+                        "chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
                     .map(name -> Path.of(folder, name)))
         .filter(Files::isExecutable)
         .findFirst();
@@ -201,8 +204,10 @@ final class ConsoleBrowser implements AutoCloseable {
    */
   @SuppressWarnings("unchecked")
   List<String> barriers() throws IOException {
-    try (var source = Objects.requireNonNull(getClass().getResourceAsStream("/axe.min.js"))) {
-      page.evaluate(new String(source.readAllBytes(), StandardCharsets.UTF_8));
+    if (Boolean.TRUE.equals(page.evaluate("typeof axe === 'undefined'"))) {
+      try (var source = Objects.requireNonNull(getClass().getResourceAsStream("/axe.min.js"))) {
+        page.evaluate(new String(source.readAllBytes(), StandardCharsets.UTF_8));
+      }
     }
     var found = new ArrayList<String>();
     for (var colours : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
@@ -212,7 +217,7 @@ final class ConsoleBrowser implements AutoCloseable {
               Objects.requireNonNull(
                   page.evaluate(
                       """
-                      async () => (await axe.run()).violations
+                      async () => (await axe.run({resultTypes: ['violations']})).violations
                         .filter(({impact}) => impact === 'serious' || impact === 'critical')
                         .flatMap(({id, nodes}) => nodes.map(({html}) => `${id}: ${html.slice(0, 200)}`))
                       """));

@@ -43,7 +43,7 @@ final class ConsoleNode implements AutoCloseable {
             settings.toString());
     var builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("COFFER_BUILD", "never");
-    builder.environment().put("COFFER_JAVA_OPTS", "-Dcoffer.warming-rounds=0");
+
     builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", ACCESS_KEY);
     builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", SECRET);
     var process = builder.start();

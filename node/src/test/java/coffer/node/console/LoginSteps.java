@@ -69,6 +69,7 @@ final class LoginSteps {
     environment.put("AWS_CONFIG_FILE", home.resolve("config").toString());
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
     environment.put("COFFER_BUILD", "never");
+    environment.put("COFFER_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     environment.put("COFFER_JAVA_HOME", System.getProperty("java.home"));
     var output = home.resolve("output");
     var process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();

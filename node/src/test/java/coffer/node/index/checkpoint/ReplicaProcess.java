@@ -47,7 +47,12 @@ final class ReplicaProcess implements AutoCloseable {
     command.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED"));
     command.add("--sun-misc-unsafe-memory-access=allow");
     if (CatchUpIT.INDEX_BYTES < 64 << 20) {
-      command.add("-XX:TieredStopAtLevel=1");
+      // The build's options for short-lived JVMs.
+      command.addAll(
+          List.of(
+              System.getenv()
+                  .getOrDefault("COFFER_JAVA_OPTS", "-XX:TieredStopAtLevel=1")
+                  .split(" +")));
     }
     command.add("-Dcoffer.test.log=INFO");
     // A killed process leaves the native libraries that it has unpacked.
