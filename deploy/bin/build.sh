@@ -4,8 +4,12 @@
 
 root=$(cd -P -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/../.." && pwd)
 
-fail() {
+say() {
   echo "$(basename -- "$0"): $*" >&2
+}
+
+fail() {
+  say "$@"
   exit 1
 }
 
@@ -35,7 +39,7 @@ find_jdk() {
   fail "no JDK 25 found; install one, or set COFFER_JAVA_HOME"
 }
 
-# Maven itself runs on the JDK 25. On another one it would skip the formatter and run the tests in one JVM, not in two.
+# Maven itself runs on the JDK 25. On another one it could not lint, and would run the tests in one JVM, not in two.
 find_build_jdk() {
   local jdk
   jdk=$(find_jdk) || exit
@@ -55,10 +59,61 @@ is_built() {
   [[ -z "$newer" ]]
 }
 
-# build MODULE: packages a module and those that it needs, with its libraries in target/lib.
+# build MODULE [MAVEN ARGUMENT...]: builds a module and those that it needs, without tests; by default up to the phase package.
+# It shows the steps on standard error, and keeps Maven's output in target/build.log.
 build() {
-  echo "$(basename -- "$0"): building"
-  (cd "$root" && maven -q -B -Dstyle.color=never -DskipTests -pl "$1" -am package) || fail "the build failed"
+  local module=$1 log=$root/target/build.log
+  shift
+  mkdir -p "$root/target"
+  say "building $module; the first build also downloads libraries (log: $log)"
+  if ! (
+    set -o pipefail
+    cd "$root" && maven -B -Dstyle.color=never -DskipTests -pl "$module" -am "${@:-package}" < /dev/null 2>&1 | tee "$log" | show_steps
+  ); then
+    grep -m 20 -E '^\[(ERROR|WARNING)] .' "$log" >&2 || tail -n 20 "$log" >&2
+    fail "the build failed; see $log"
+  fi
+}
+
+show_steps() {
+  local line module='' began=$SECONDS step
+  while IFS= read -r line; do
+    step=
+    if [[ "$line" =~ \ @\ ([a-z-]+)\ ---$ ]]; then
+      module=${BASH_REMATCH[1]}
+      [[ "$line" != *"copy-dependencies (lib)"* ]] || step="collecting the libraries of $module"
+    elif [[ "$line" =~ ^\[INFO]\ Compiling\ ([0-9]+) ]]; then
+      step="compiling $module (${BASH_REMATCH[1]} files)"
+    elif [[ "$line" == "prepare: "* ]]; then
+      step=${line#prepare: }
+    elif [[ "$line" == *"BUILD SUCCESS" ]]; then
+      step=built
+    fi
+    [[ -z "$step" ]] || say "$(printf '%4d s  %s' $((SECONDS - began)) "$step")"
+  done
+}
+
+# build_once MARK "SOURCE MODULE..." ARGUMENT...: runs build with the arguments, unless the mark is newer than those modules.
+# A second command in the same checkout waits for the first one's build.
+build_once() {
+  local mark=$1 sources
+  read -r -a sources <<< "$2"
+  ! is_built "$mark" "${sources[@]}" || return 0
+  mkdir -p "$root/target"
+  {
+    flock --nonblock 9 || { say "waiting for another build of this checkout" && flock 9; }
+    ! is_built "$mark" "${sources[@]}" || return 0
+    # Sources that are changed from now on are newer than this build.
+    touch "$root/target/build.began"
+    build "${@:3}"
+    touch --reference "$root/target/build.began" "$mark"
+  } 9> "$root/target/build.lock"
+}
+
+# The brief training of deploy/bin/prepare is enough for a checkout.
+build_node() {
+  [[ "${COFFER_BUILD:-}" != never ]] || return 0
+  build_once "$root/node/target/lib/.complete" "kms-actor http-api node" node "-Dtrain=${COFFER_TRAIN:-brief}" package
 }
 
 # The installed Maven, or else the checkout's wrapper, which fetches one at its first run.

@@ -1,22 +1,28 @@
 package coffer.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which Maven {@code deploy/bin/build.sh} runs, in a checkout and with a path of their own. */
+/** How {@code deploy/bin/build.sh} runs Maven, in a checkout and with a path of their own. */
 final class BuildScriptTest {
   private static final String BUILD =
-      "-q -B -Dstyle.color=never -DskipTests -pl node -am package\n";
+      System.getProperty("java.home")
+          + " -B -Dstyle.color=never -DskipTests -pl node -am -Dtrain=brief package";
+  private static final String PROGRAMS =
+      "basename dirname find flock grep mkdir readlink sleep tail tee touch";
 
   @TempDir private Path folder;
 
@@ -25,11 +31,16 @@ final class BuildScriptTest {
     Files.createDirectories(folder.resolve("deploy/bin"));
     Files.copy(
         SourcesTest.CHECKOUT.resolve("deploy/bin/build.sh"), folder.resolve("deploy/bin/build.sh"));
-    Files.createDirectory(folder.resolve("path"));
-    for (var tool : List.of("basename", "dirname", "grep", "readlink")) {
-      script("path/" + tool, "exec /usr/bin/" + tool + " \"$@\"");
+    for (var module : List.of(".", "kms-actor", "http-api", "node")) {
+      Files.createDirectories(folder.resolve(module + "/src/main"));
+      Files.createFile(folder.resolve(module + "/pom.xml"));
     }
-    script("mvnw", "echo \"wrapper $JAVA_HOME\" $*");
+    Files.createDirectories(folder.resolve("node/target/lib"));
+    Files.createDirectory(folder.resolve("path"));
+    for (var program : PROGRAMS.split(" ")) {
+      script("path/" + program, "exec /usr/bin/" + program + " \"$@\"");
+    }
+    script("mvnw", "echo \"wrapper $JAVA_HOME\" $* >> builds");
   }
 
   private void script(String name, String command) throws IOException {
@@ -37,26 +48,79 @@ final class BuildScriptTest {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
-  private String built() throws Exception {
-    var builder = new ProcessBuilder("/bin/bash", "-c", ". deploy/bin/build.sh; build node");
-    builder.directory(folder.toFile()).redirectErrorStream(true);
+  /** Returns the lines of standard error; standard output is the command's. */
+  private List<String> run(int exitCode, String commands) throws Exception {
+    var builder = new ProcessBuilder("/bin/bash", "-euc", ". deploy/bin/build.sh; " + commands);
+    builder.directory(folder.toFile()).redirectOutput(folder.resolve("output").toFile());
+    builder.environment().clear();
     builder.environment().put("PATH", folder.resolve("path").toString());
     builder.environment().put("COFFER_JAVA_HOME", System.getProperty("java.home"));
     var process = builder.start();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, process.waitFor(), output);
-    assertTrue(output.startsWith("bash: building\n"), output);
-    return output.substring("bash: building\n".length());
+    var said = process.errorReader().readAllLines();
+    assertEquals(exitCode, process.waitFor(), said::toString);
+    assertEquals("", Files.readString(folder.resolve("output")));
+    return said;
+  }
+
+  private List<String> builds() throws IOException {
+    return Files.readAllLines(folder.resolve("builds"));
   }
 
   @Test
   void theInstalledMavenBuilds() throws Exception {
-    script("path/mvn", "echo \"installed $JAVA_HOME\" $*");
-    assertEquals("installed " + System.getProperty("java.home") + " " + BUILD, built());
+    script("path/mvn", "echo \"installed $JAVA_HOME\" $* >> builds");
+    run(0, "build_node");
+    assertEquals(List.of("installed " + BUILD), builds());
   }
 
   @Test
   void theWrapperBuildsWhereNoMavenIsInstalled() throws Exception {
-    assertEquals("wrapper " + System.getProperty("java.home") + " " + BUILD, built());
+    run(0, "build_node");
+    assertEquals(List.of("wrapper " + BUILD), builds());
+  }
+
+  @Test
+  void onlyAChangedSourceIsBuiltAgain() throws Exception {
+    run(0, "build_node");
+    assertEquals(List.of(), run(0, "build_node"));
+    var later = FileTime.from(Instant.now().plusSeconds(60));
+    Files.setLastModifiedTime(folder.resolve("http-api/src/main"), later);
+    assertEquals(List.of(), run(0, "COFFER_BUILD=never build_node"));
+    run(0, "build_node");
+    assertEquals(2, builds().size());
+  }
+
+  @Test
+  void twoCommandsShareOneBuild() throws Exception {
+    script("mvnw", "sleep 0.3; echo once >> builds");
+    run(0, "build_node & build_node; wait $!");
+    assertEquals(List.of("once"), builds());
+  }
+
+  @Test
+  void stepsAreShown() throws Exception {
+    script(
+        "mvnw",
+        """
+        echo '[INFO] --- compiler:3.14.1:compile (default-compile) @ http-api ---
+        [INFO] Compiling 12 source files with javac
+        prepare: linking the Java runtime
+        [INFO] BUILD SUCCESS'
+        """);
+    assertLinesMatch(
+        List.of(
+            "bash: building node.*",
+            "bash: +\\d+ s  compiling http-api \\(12 files\\)",
+            "bash: +\\d+ s  linking the Java runtime",
+            "bash: +\\d+ s  built"),
+        run(0, "build_node"));
+  }
+
+  @Test
+  void aFailedBuildShowsItsErrorAndDoesNotCount() throws Exception {
+    script("mvnw", "echo '[ERROR] Node.java:[1,1] not a statement'; exit 1");
+    var said = run(1, "build_node");
+    assertTrue(said.contains("[ERROR] Node.java:[1,1] not a statement"), said::toString);
+    assertFalse(Files.exists(folder.resolve("node/target/lib/.complete")));
   }
 }
