@@ -16,12 +16,21 @@ public final class Main {
 
   public static void main(String[] arguments) {
     TRANSPORT.setLevel(Level.WARNING);
+    int code = run(List.of(arguments));
+    // After a successful serve, the node's threads keep the process alive.
+    if (code != 0) {
+      System.exit(code);
+    }
+  }
+
+  /** Runs a command line, and returns its exit code. */
+  public static int run(List<String> words) {
     try {
-      var words = List.of(arguments);
       ServeCommand.parsePlain(words).orElseGet(() -> CofferCommand.parse(words)).run();
+      return 0;
     } catch (RuntimeException failed) {
       System.err.println("coffer: " + CommandFailure.message(failed));
-      System.exit(1);
+      return 1;
     }
   }
 }

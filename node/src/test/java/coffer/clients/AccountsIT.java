@@ -45,17 +45,16 @@ final class AccountsIT {
       account(server, "limit", "acme", "--requests", "1000", "--bytes", "20MiB/s");
       var data = server.data();
       var place = folder.resolve("backup").toString();
-      StoredData.coffer("backup", "--to", place, "--data", data.toString());
+      Coffer.run("backup", "--to", place, "--data", data.toString());
       var rootKey = data.resolve("root-key").toString();
-      StoredData.coffer(
-          "restore", "--from", place, "--data", restored.toString(), "--root-key", rootKey);
+      Coffer.run("restore", "--from", place, "--data", restored.toString(), "--root-key", rootKey);
       var audit = Files.readString(data.resolve("audit.log"));
       Stream.of("CreateAccount", "SuspendAccount", "ReplaceAccountRootKey", "DeleteAccount")
           .forEach(name -> assertTrue(audit.contains("\"eventName\":\"" + name + "\""), name));
       assertFalse(audit.contains("ecretAccessKey\""));
       assertFalse((audit + server.output()).contains(key.secretAccessKey()));
     }
-    try (var server = StartedServer.startIn(restored);
+    try (var server = StartedServer.embeddedIn(restored);
         var s3 = s3(server, key)) {
       assertEquals("v", s3.getObjectAsBytes(get -> get.bucket(BUCKET).key("kept")).asUtf8String());
       var listed = account(server, "list");
@@ -91,7 +90,7 @@ final class AccountsIT {
   private static String account(StartedServer server, String... words) throws Exception {
     var environment = new HashMap<>(PythonScript.clientOf(server.endpoint()));
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
-    return StoredData.coffer(
+    return Coffer.launch(
         environment, Stream.concat(Stream.of("account"), Stream.of(words)).toArray(String[]::new));
   }
 

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * An integration test that must not run beside others, which run two at a time: it fills the
- * machine with connections, and limits the time of an answer.
+ * An integration test that runs after the others, which run two at a time, in one JVM with those of
+ * its kind: because it limits the time of an answer, or shares the {@link ZoneOfThree}.
  */
 @Tag("alone")
 @Tag("slow")

@@ -89,8 +89,8 @@ final class AuditIT {
 
   /** What {@code coffer audit verify} prints, after its exit code. */
   private static String verify(Path data) throws Exception {
-    var command = StartedServer.command(List.of("audit", "verify", "--data", data.toString()));
-    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    var words = List.of("audit", "verify", "--data", data.toString());
+    var process = Coffer.process(Map.of(), words).start();
     var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return process.waitFor() + " " + printed;
   }

@@ -54,7 +54,7 @@ final class BackupDamageIT {
 
   @BeforeAll
   static void start() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     s3 = server.s3();
     s3.createBucket(bucket -> bucket.bucket("kept"));
     put("kept", "whole", 1);
@@ -140,11 +140,11 @@ final class BackupDamageIT {
     var key = server.data().resolve("root-key");
     var restore = "restore --from " + place + " --data " + data + " --root-key " + key;
     var names = new String[] {lost, "kept/new\\u000aline"};
-    assertFailsNaming(StoredData.coffer(restore.split(" ")), names);
+    assertFailsNaming(Coffer.run(restore.split(" ")), names);
     assertFalse(Files.exists(data));
-    assertFailsNaming(StoredData.coffer("backup", "verify", "--to", place.toString()), names);
-    assertFailsNaming(StoredData.coffer((restore + " --skip-damaged").split(" ")), names);
-    try (var restored = StartedServer.startIn(data);
+    assertFailsNaming(Coffer.run("backup", "verify", "--to", place.toString()), names);
+    assertFailsNaming(Coffer.run((restore + " --skip-damaged").split(" ")), names);
+    try (var restored = StartedServer.embeddedIn(data);
         var client = restored.s3()) {
       var old = client.getObjectAsBytes(get -> get.bucket("versions").key("k").versionId(older));
       assertArrayEquals(Bytes.of(2, BYTES), old.asByteArray());
@@ -155,9 +155,9 @@ final class BackupDamageIT {
       assertEquals(1, client.listObjectsV2(list -> list.bucket("kept")).keyCount());
     }
     var one = "restore --from " + place + " --data " + server.data() + " --bucket kept --as part";
-    assertFailsNaming(StoredData.coffer(one.split(" ")), names[1]);
+    assertFailsNaming(Coffer.run(one.split(" ")), names[1]);
     assertFalse(s3.listBuckets().buckets().stream().anyMatch(made -> made.name().equals("part")));
-    assertFailsNaming(StoredData.coffer((one + " --skip-damaged").split(" ")), names[1]);
+    assertFailsNaming(Coffer.run((one + " --skip-damaged").split(" ")), names[1]);
     assertEquals(1, s3.listObjectsV2(list -> list.bucket("part")).keyCount());
     // The next backup mends the earlier ones, too.
     backup(place, 2);
@@ -167,7 +167,7 @@ final class BackupDamageIT {
   @Test
   void unreadableObjectsAreNamedAndRestoredFromAnEarlierBackup(@TempDir Path folder)
       throws Exception {
-    try (var harmed = StartedServer.start();
+    try (var harmed = StartedServer.embedded();
         var client = harmed.s3()) {
       client.createBucket(bucket -> bucket.bucket("harmed"));
       for (int number = 0; number < 20; number++) {
@@ -177,7 +177,7 @@ final class BackupDamageIT {
       }
       var data = " --data " + harmed.data();
       var before = folder.resolve("before");
-      var made = StoredData.coffer(("backup --to " + before + data).split(" "));
+      var made = Coffer.run(("backup --to " + before + data).split(" "));
       assertTrue(made.endsWith("exit 0"), made);
       for (var file : files(harmed.data().resolve("chunks/blobs"))) {
         if (file.toString().endsWith(".blob")) {
@@ -185,12 +185,12 @@ final class BackupDamageIT {
         }
       }
       var after = folder.resolve("after");
-      var incomplete = StoredData.coffer(("backup --to " + after + data).split(" "));
+      var incomplete = Coffer.run(("backup --to " + after + data).split(" "));
       assertFailsNaming(incomplete, "harmed/k0\n", "harmed/k19\n");
       // All are tried again together, not each after a pause of its own.
       assertEquals(2, incomplete.lines().filter(line -> line.endsWith("retrying")).count());
       var restore = "restore --from " + before + data + " --bucket harmed --overwrite";
-      var mended = StoredData.coffer(restore.split(" "));
+      var mended = Coffer.run(restore.split(" "));
       assertTrue(mended.endsWith("exit 0"), mended);
       var content = client.getObjectAsBytes(get -> get.bucket("harmed").key("k7"));
       assertArrayEquals(Bytes.of(7, BYTES), content.asByteArray());

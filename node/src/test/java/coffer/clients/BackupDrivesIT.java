@@ -27,7 +27,7 @@ final class BackupDrivesIT {
   @Test
   void codedNodeWithoutADriveIsRestoredToOneDriveAndBack() throws Exception {
     var first = folder.resolve("first");
-    try (var server = StartedServer.startIn(first, drives("a"))) {
+    try (var server = StartedServer.embeddedIn(first, drives("a"))) {
       server.s3().createBucket(bucket -> bucket.bucket("plain"));
       for (int size : SIZES) {
         var content = RequestBody.fromBytes(Bytes.of(size, size));
@@ -43,14 +43,14 @@ final class BackupDrivesIT {
           pages
               .await(status -> status.blobs().equals(new BlobCounts(1L, 0L, 0L, 0L, 0L)))
               .healthy());
-      assertDone(StoredData.coffer("check", "--deep", "--data", first.toString()));
-      assertDone(StoredData.coffer("backup", "--to", path("of-six"), "--data", first.toString()));
+      assertDone(Coffer.run("check", "--deep", "--data", first.toString()));
+      assertDone(Coffer.run("backup", "--to", path("of-six"), "--data", first.toString()));
     }
 
     assertDone(restore("of-six", "one"));
-    try (var server = StartedServer.startIn(folder.resolve("one"))) {
+    try (var server = StartedServer.embeddedIn(folder.resolve("one"))) {
       assertHeldBy(server);
-      assertDone(StoredData.coffer("backup", "--to", path("of-one"), "--data", path("one")));
+      assertDone(Coffer.run("backup", "--to", path("of-one"), "--data", path("one")));
     }
 
     var taken = restore("of-one", "six", drives("a"));
@@ -60,7 +60,7 @@ final class BackupDrivesIT {
     assertTrue(restored.contains("shards of 4+2") && !restored.contains("warning"), restored);
     Files.move(folder.resolve("b1"), folder.resolve("gone1"));
     Files.move(folder.resolve("b4"), folder.resolve("gone4"));
-    try (var server = StartedServer.startIn(folder.resolve("six"), drives("b"))) {
+    try (var server = StartedServer.embeddedIn(folder.resolve("six"), drives("b"))) {
       assertHeldBy(server);
       var status =
           new HealthPages(server.endpoint())
@@ -86,7 +86,7 @@ final class BackupDrivesIT {
     var words =
         Stream.of(
             "restore", "--from", path(place), "--data", path(data), "--root-key", path("key"));
-    return StoredData.coffer(Stream.concat(words, Stream.of(drives)).toArray(String[]::new));
+    return Coffer.run(Stream.concat(words, Stream.of(drives)).toArray(String[]::new));
   }
 
   private static void assertHeldBy(StartedServer server) {

@@ -24,24 +24,24 @@ final class BackupIT {
     var data = StoredData.unpack(folder);
     var place = folder.resolve("backups").toString();
     var key = Files.copy(data.resolve("root-key"), folder.resolve("kept-key")).toString();
-    try (var server = StartedServer.startIn(data)) {
-      assertDone(StoredData.coffer("backup", "--to", place, "--data", data.toString()));
+    try (var server = StartedServer.embeddedIn(data)) {
+      assertDone(Coffer.run("backup", "--to", place, "--data", data.toString()));
       server.s3().createBucket(bucket -> bucket.bucket("later"));
       server.s3().putObject(put -> put.bucket("later").key("k"), RequestBody.fromString("v"));
-      var second = StoredData.coffer("backup", "--to", place, "--data", data.toString());
+      var second = Coffer.run("backup", "--to", place, "--data", data.toString());
       assertDone(second);
       assertTrue(second.contains(" 0 new blobs"), second);
-      var full = StoredData.coffer("restore", "--from", place, "--data", data.toString());
+      var full = Coffer.run("restore", "--from", place, "--data", data.toString());
       assertTrue(full.contains("already has buckets, keys or users"), full);
     }
-    assertDone(StoredData.coffer("backup", "verify", "--to", place));
+    assertDone(Coffer.run("backup", "verify", "--to", place));
     var first = first(Path.of(place, "backups"));
     var restored = folder.resolve("restored");
-    var keyless = StoredData.coffer("restore", "--from", place, "--data", restored.toString());
+    var keyless = Coffer.run("restore", "--from", place, "--data", restored.toString());
     assertTrue(keyless.contains("the root key is not in the backup"), keyless);
     assertFalse(Files.exists(restored));
     assertDone(
-        StoredData.coffer(
+        Coffer.run(
             "restore",
             "--from",
             place,
@@ -51,7 +51,7 @@ final class BackupIT {
             restored.toString(),
             "--root-key",
             key));
-    try (var server = StartedServer.startIn(restored)) {
+    try (var server = StartedServer.embeddedIn(restored)) {
       StoredData.assertHeldBy(server);
       assertFitsABucket(server);
       assertMissesLostBlob(server);
@@ -79,9 +79,9 @@ final class BackupIT {
     environment.put("AWS_REGION", StartedServer.REGION);
     var place = "s3://place/of backups";
     var data = server.data().toString();
-    assertDone(StoredData.coffer(environment, "backup", "--to", place, "--data", data));
-    assertDone(StoredData.coffer(environment, "backup", "verify", "--to", place));
-    var pruned = StoredData.coffer(environment, "backup", "prune", "--to", place, "--keep", "1");
+    assertDone(Coffer.launch(environment, "backup", "--to", place, "--data", data));
+    assertDone(Coffer.launch(environment, "backup", "verify", "--to", place));
+    var pruned = Coffer.launch(environment, "backup", "prune", "--to", place, "--keep", "1");
     assertDone(pruned);
   }
 
@@ -90,7 +90,7 @@ final class BackupIT {
   void onlyTheCommandLoadsTheClientOfS3(@TempDir Path folder) throws Exception {
     var ofNode = folder.resolve("node.log");
     var ofCommand = folder.resolve("command.log");
-    var logging = "-Dcoffer.warming-rounds=0 -Xlog:class+load:file=";
+    var logging = "-Xlog:class+load:file=";
     try (var server = StartedServer.startWith(Map.of("COFFER_JAVA_OPTS", logging + ofNode))) {
       server.s3().createBucket(bucket -> bucket.bucket("place"));
       // All from a profile, whose credentials a program gives.
@@ -119,7 +119,7 @@ final class BackupIT {
               "COFFER_JAVA_OPTS",
               logging + ofCommand);
       var data = server.data().toString();
-      assertDone(StoredData.coffer(environment, "backup", "--to", "s3://place", "--data", data));
+      assertDone(Coffer.launch(environment, "backup", "--to", "s3://place", "--data", data));
       var process = Files.readString(Path.of("/proc/" + server.pid() + "/environ"));
       assertTrue(process.contains("/lib/pekko-"), "the class path is in the environment");
       assertFalse(process.contains("awssdk"));
@@ -140,17 +140,17 @@ final class BackupIT {
     var place = folder.resolve("place").toString();
     var data = folder.resolve("data").toString();
     var key = folder.resolve("root-key").toString();
-    assertDone(StoredData.coffer("restore", "--from", place, "--data", data, "--root-key", key));
-    try (var server = StartedServer.startIn(Path.of(data))) {
+    assertDone(Coffer.run("restore", "--from", place, "--data", data, "--root-key", key));
+    try (var server = StartedServer.embeddedIn(Path.of(data))) {
       assertDone(
-          StoredData.coffer(
+          Coffer.run(
               "restore", "--from", place, "--data", data, "--bucket", "old", "--prefix", "k"));
       var content = server.s3().getObjectAsBytes(get -> get.bucket("old").key("k"));
       assertEquals("x".repeat(20_000), content.asUtf8String());
-      var next = StoredData.coffer("backup", "--to", place, "--data", data);
+      var next = Coffer.run("backup", "--to", place, "--data", data);
       assertTrue(next.contains(" 0 new blobs"), next);
     }
-    var verified = StoredData.coffer("backup", "verify", "--to", place);
+    var verified = Coffer.run("backup", "verify", "--to", place);
     assertTrue(verified.contains("2 backups verified"), verified);
   }
 

@@ -86,7 +86,7 @@ final class BackupResumeIT {
 
   @BeforeAll
   static void start() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     s3 = server.s3();
     s3.createBucket(bucket -> bucket.bucket("kept"));
     for (int number = 0; number < OBJECTS; number++) {
@@ -162,7 +162,7 @@ final class BackupResumeIT {
     restore(giving(2), data, said::add);
 
     assertResumed(said);
-    try (var restored = StartedServer.startIn(data);
+    try (var restored = StartedServer.embeddedIn(data);
         var client = restored.s3()) {
       assertHasAll(client, "kept");
     }

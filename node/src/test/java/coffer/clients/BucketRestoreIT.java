@@ -42,7 +42,7 @@ final class BucketRestoreIT {
 
   @BeforeAll
   static void backUp() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     s3 = server.s3();
     kmsKey = server.kms().createKey().keyMetadata().arn();
     s3.createBucket(bucket -> bucket.bucket("all").objectLockEnabledForBucket(true));
@@ -123,7 +123,7 @@ final class BucketRestoreIT {
   }
 
   private static String coffer(String words) throws Exception {
-    return StoredData.coffer(words.split(" "));
+    return Coffer.run(words.split(" "));
   }
 
   private static String restore(StartedServer into, String words) throws Exception {
@@ -221,7 +221,7 @@ final class BucketRestoreIT {
     var data = folder.resolve("new");
     var key = " --root-key " + server.data().resolve("root-key");
     assertDone(coffer("restore --from " + place() + " --keys-only --data " + data + key));
-    try (var other = StartedServer.startIn(data);
+    try (var other = StartedServer.embeddedIn(data);
         var client = other.s3()) {
       // Makes another key for SSE-S3 than the backup has.
       client.createBucket(bucket -> bucket.bucket("own"));

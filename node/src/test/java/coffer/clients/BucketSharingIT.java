@@ -43,7 +43,7 @@ final class BucketSharingIT {
 
   @BeforeAll
   void start() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     s3 = server.s3();
   }
 

@@ -54,7 +54,7 @@ final class ClusterHealthIT {
       assertEquals(1L, HealthPages.conditions(alone).get("QUORUM_LOST"));
       assertEquals(5, alone.underReplicated());
       assertEquals(Optional.of(10L), pages.metric("coffer_runs_missing"));
-      var checked = StoredData.coffer("status", "--check", "--url", cluster.url(1, 1).toString());
+      var checked = Coffer.run("status", "--check", "--url", cluster.url(1, 1).toString());
       assertTrue(checked.contains("coffer recover") && checked.endsWith("exit 1"), checked);
     }
   }
@@ -73,7 +73,7 @@ final class ClusterHealthIT {
               S3Exception.class, () -> s3.getObjectAsBytes(b -> b.bucket("kept").key("0")));
       assertTrue(error.awsErrorDetails().errorMessage().contains("is lost"), error.getMessage());
     }
-    var deep = StoredData.coffer("check", "--data", cluster.data(1, 1).toString(), "--deep");
+    var deep = Coffer.run("check", "--data", cluster.data(1, 1).toString(), "--deep");
     assertTrue(
         deep.contains("kept\t0\tnull\tlost\n") && deep.endsWith(" 1 unreadable\nexit 1"), deep);
     var wished = Map.of("BLOBS_LOST", 1L, "COPIES_DAMAGED", 3L);
@@ -96,7 +96,7 @@ final class ClusterHealthIT {
         Files.delete(file);
       }
     }
-    var listed = StoredData.coffer("check", "--data", cluster.data(2, 1).toString());
+    var listed = Coffer.run("check", "--data", cluster.data(2, 1).toString());
     assertEquals(
         bucket + "\tk\tnull\tlost\ncoffer: 6 objects checked, 1 unreadable\nexit 1", listed);
     cluster.await(
@@ -111,16 +111,16 @@ final class ClusterHealthIT {
     int port = FreePorts.inARow(3);
     try (var disk = LoopDisk.make(1L << 30);
         var first =
-            StartedServer.start("--cluster-host", "127.0.0.1", "--cluster-port", "" + port);
+            StartedServer.embedded("--cluster-host", "127.0.0.1", "--cluster-port", "" + port);
         var s3 = first.s3()) {
       fill(s3);
       var pages = new HealthPages(first.endpoint());
       long ballast = Files.getFileStore(disk.folder()).getUsableSpace() - (200L << 20);
       var filling = List.of("fallocate", "-l", "" + ballast, disk.folder() + "/ballast");
       assertEquals(0, new ProcessBuilder(filling).inheritIO().start().waitFor());
-      var token = GrowthIT.command("token", "--data", first.data().toString()).output().strip();
+
       try (var full =
-              StartedServer.startIn(
+              StartedServer.embeddedIn(
                   disk.folder().resolve("data"),
                   "--cluster-host",
                   "127.0.0.1",
@@ -131,7 +131,7 @@ final class ClusterHealthIT {
                   "--cluster-id",
                   pages.status().cluster(),
                   "--token",
-                  token.lines().toList().getLast());
+                  first.joinToken());
           var there = full.s3()) {
         long blobs = OBJECTS;
         var wished = Map.of("DISK_FULL", 1L, "BLOBS_DEGRADED", blobs, "BLOBS_AT_RISK", blobs);

@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Three nodes in one zone: as one to their clients, through the loss of any of them. */
-@StartsCluster
+@Alone
 @Timeout(300)
 @ExtendWith(ZoneOfThree.class)
 final class ClusterIT {

@@ -1,65 +1,78 @@
 package coffer.clients;
 
+import static coffer.clients.JoinedNodes.ZONE;
+import static coffer.clients.JoinedNodes.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.StartException;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The rotation of a cluster's root key, one node after the other. */
 @StartsCluster
 @Timeout(400)
-@ExtendWith(ZoneOfThree.class)
 final class ClusterRotationIT {
-  private static final List<Integer> NODES = List.of(1, 2, 3);
 
   @Test
-  void nodesServeWithDifferentKeysAndFinishOnceAllHaveTheNewOne(StartedCluster cluster)
+  void nodesServeWithDifferentKeysAndFinishOnceAllHaveTheNewOne(@TempDir Path data)
       throws Exception {
-    var folders = NODES.stream().map(node -> new RotatedFolder(cluster.data(1, node))).toList();
+    try (var cluster = new JoinedNodes(data)) {
+      cluster.join(ZONE, ZONE);
+      await(
+          cluster.first(),
+          status ->
+              status.healthy()
+                  && status.groups().stream().allMatch(group -> group.voters().size() == 3));
+      rotate(cluster.all());
+    }
+  }
+
+  private static void rotate(List<StartedServer> nodes) throws Exception {
+    var folders = nodes.stream().map(node -> new RotatedFolder(node.data())).toList();
     var newKey = Optional.of(folders.getFirst().keyFile());
-    try (var first = cluster.s3(1, 1);
-        var last = cluster.s3(1, 3)) {
+    try (var first = nodes.get(0).s3();
+        var last = nodes.get(2).s3()) {
       Encrypted.fill(first, "before-rotation");
-      cluster.stop(1, 1);
+      nodes.get(0).stop();
       var old = folders.getFirst().secrets();
       folders.getFirst().rotate(Optional.empty());
-      cluster.up();
+      nodes.get(0).startAgain();
 
       Encrypted.fill(first, "during-rotation");
       Encrypted.assertFilled(last, "during-rotation");
-      var session = Encrypted.session(cluster.url(1, 1));
-      assertTrue(Encrypted.isValid(session, cluster.url(1, 3)));
+      var session = Encrypted.session(nodes.get(0).endpoint());
+      assertTrue(Encrypted.isValid(session, nodes.get(2).endpoint()));
       assertTrue(folders.getFirst().status().contains("stop it and rotate it"));
 
-      cluster.stop(1, 2);
+      nodes.get(1).stop();
       assertThrows(StartException.class, () -> folders.get(1).rotate(Optional.empty()));
       folders.get(1).rotate(newKey);
-      cluster.stop(1, 3);
+      nodes.get(2).stop();
       folders.get(2).rotate(newKey);
-      cluster.up();
-      cluster.await(
-          1,
-          1,
-          status -> folders.stream().allMatch(of -> of.status().contains("this node: its log")),
-          Duration.ofMinutes(2));
+      JoinedNodes.startAgain(nodes.subList(1, 3));
+      await(
+          nodes.get(0),
+          status -> folders.stream().allMatch(of -> of.status().contains("this node: its log")));
 
-      assertFalse(Encrypted.isValid(session, cluster.url(1, 1)));
-      assertTrue(Encrypted.isValid(Encrypted.session(cluster.url(1, 1)), cluster.url(1, 3)));
-      for (var node : NODES) {
-        cluster.stop(1, node);
-        folders.get(node - 1).rotate(Optional.empty());
-        folders.get(node - 1).assertNoneLeft(old);
+      assertFalse(Encrypted.isValid(session, nodes.get(0).endpoint()));
+      assertTrue(
+          Encrypted.isValid(Encrypted.session(nodes.get(0).endpoint()), nodes.get(2).endpoint()));
+      for (var node : nodes) {
+        node.stop();
+        var folder = new RotatedFolder(node.data());
+        folder.rotate(Optional.empty());
+        folder.assertNoneLeft(old);
       }
-      cluster.up();
-      cluster.awaitHealthy(1, 1);
+      JoinedNodes.startAgain(nodes);
+      await(nodes.get(0), ClusterStatus::healthy);
 
       Stream.of("before-rotation", "during-rotation")
           .forEach(bucket -> Encrypted.assertFilled(last, bucket));

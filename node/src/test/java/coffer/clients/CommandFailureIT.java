@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,16 +81,16 @@ final class CommandFailureIT {
   }
 
   private static void assertFails(String cause, String line) throws Exception {
-    var command = new ArrayList<String>();
+    // With a hosts file, the JVM asks no name server.
+    var hosts = Map.of("COFFER_JAVA_OPTS", "-Djdk.net.hosts.file=src/test/resources/hosts");
+    var builder = Coffer.process(hosts, List.of(line.split(" ")));
     if (System.getProperty("user.name").equals("root")) {
       // Without these capabilities, the modes of files apply to root too.
-      command.addAll(List.of("setpriv", "--bounding-set=-dac_override,-dac_read_search"));
+      builder
+          .command()
+          .addAll(0, List.of("setpriv", "--bounding-set=-dac_override,-dac_read_search"));
     }
-    command.addAll(StartedServer.command(List.of(line.split(" "))));
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    // With a hosts file, the JVM asks no name server.
-    var hosts = "-Djdk.net.hosts.file=src/test/resources/hosts";
-    builder.environment().put("COFFER_JAVA_OPTS", hosts + " -Dcoffer.warming-rounds=0");
+
     var process = builder.start();
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 

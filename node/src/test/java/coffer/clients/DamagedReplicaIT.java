@@ -24,7 +24,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Bytes of one replica's files change: the others make it whole, and clients never notice. */
-@StartsCluster
+@Alone
 @Timeout(400)
 @ExtendWith(ZoneOfThree.class)
 final class DamagedReplicaIT {

@@ -43,7 +43,7 @@ final class DirectoryBucketIT {
 
   @BeforeAll
   void start() throws Exception {
-    server = StartedServer.start("--domain", "s3.coffer.test");
+    server = StartedServer.embedded("--domain", "s3.coffer.test");
     s3 = server.s3();
     bucket = DirectoryBuckets.create(s3, "demo");
   }

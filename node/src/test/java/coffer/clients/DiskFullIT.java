@@ -63,14 +63,13 @@ final class DiskFullIT {
               b -> b.bucket(bucket).key("o/" + (1_000_000 + size)),
               RequestBody.fromBytes(Bytes.of(size, size)));
         }
-        server.kill();
-        server.startAgain();
+        server.killAndRestartEmbedded();
         verify(s3, bucket, objects);
         for (var size : SIZES) {
           assertArrayEquals(Bytes.of(size, size), get(s3, bucket, "o/" + (1_000_000 + size)));
         }
       } catch (RuntimeException | Error failed) {
-        throw new AssertionError(String.join("\n", server.output()), failed);
+        throw new AssertionError(server.log(), failed);
       } finally {
         server.close();
       }

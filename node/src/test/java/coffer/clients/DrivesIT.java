@@ -41,7 +41,7 @@ final class DrivesIT {
   @Test
   void anyTwoMayBeLostAndTheSameCommandLineServesEveryObject() throws Exception {
     var options = IntStream.rangeClosed(2, 6).mapToObj(number -> "--drive=" + drive(number));
-    var hasty = StartedServer.SHORT_LIVED.get("COFFER_JAVA_OPTS") + " -Dcoffer.repair.quiet.ms=500";
+    var hasty = "-Dcoffer.repair.quiet.ms=500";
     try (var server =
         StartedServer.startWith(
             Map.of("COFFER_JAVA_OPTS", hasty), options.toArray(String[]::new))) {
@@ -130,17 +130,20 @@ final class DrivesIT {
   }
 
   private List<DriveAnswer.Drive> listed() throws Exception {
-    var json = command("list", "--json").lines().findFirst().orElseThrow();
+    var json = Coffer.launch(commandLine("list", "--json")).lines().findFirst().orElseThrow();
     return StatusPage.parse(json.getBytes(StandardCharsets.UTF_8), DriveAnswer.class).drives();
   }
 
   /** Runs {@code coffer drive} with the node's own options. */
-  private String command(String... words) throws Exception {
+  private String command(String... words) {
+    return Coffer.run(commandLine(words));
+  }
+
+  private String[] commandLine(String... words) {
     var drives = IntStream.rangeClosed(2, 6).mapToObj(number -> "--drive=" + drive(number));
-    return StoredData.coffer(
-        Stream.of(Stream.of("drive"), Stream.of(words), Stream.of("--data=" + drive(1)), drives)
-            .flatMap(part -> part)
-            .toArray(String[]::new));
+    return Stream.of(Stream.of("drive"), Stream.of(words), Stream.of("--data=" + drive(1)), drives)
+        .flatMap(part -> part)
+        .toArray(String[]::new);
   }
 
   private static void assertPrints(String expected, String output) {

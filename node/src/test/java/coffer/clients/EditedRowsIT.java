@@ -40,7 +40,7 @@ final class EditedRowsIT {
 
   @BeforeAll
   static void edit() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     s3 = server.s3();
     for (var bucket : new String[] {EDITED, OTHER, RULED, WHOLE}) {
       s3.createBucket(b -> b.bucket(bucket));
@@ -70,7 +70,7 @@ final class EditedRowsIT {
     oldVersion = put(WHOLE, "versions");
     put(WHOLE, "versions");
     put(WHOLE, "versions");
-    assertEquals(0, server.stop());
+    server.stop();
     try (var rows = new StoredRows(server.data(), "region")) {
       assertEquals(0, rows.boundAndNot()[1]);
       rows.swap(rows.key(StoredRows.OBJECT, "swapped/1"), rows.key(StoredRows.OBJECT, "swapped/2"));
@@ -196,7 +196,7 @@ final class EditedRowsIT {
   void damagedIndexIsNotHealthyAndItsObjectsAreListed() throws Exception {
     var status = new HealthPages(server.endpoint()).await(now -> now.blobs().lost() != null);
     assertEquals(Map.of("INDEX_DAMAGED", 1L), HealthPages.conditions(status));
-    var checked = StoredData.coffer("check", "--data", server.data().toString());
+    var checked = Coffer.run("check", "--data", server.data().toString());
     assertTrue(checked.contains(EDITED + "\tfact\tunknown\tdamaged\n"), checked);
     assertTrue(checked.contains(EDITED + "\tfirst\tnull\tdamaged\n"), checked);
     assertTrue(checked.contains("the row of bucket " + RULED + " is damaged"), checked);

@@ -51,7 +51,7 @@ final class EncryptionMatrixIT {
 
   @BeforeAll
   void start() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     raw = new RawClient(server.endpoint());
     s3 = server.s3();
     try (KmsClient kms = server.kms()) {

@@ -53,7 +53,7 @@ final class GeneralPurposeBucketIT {
 
   @BeforeAll
   void start() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     s3 = server.s3();
   }
 

@@ -1,30 +1,25 @@
 package coffer.clients;
 
+import static coffer.clients.JoinedNodes.ZONE;
+import static coffer.clients.JoinedNodes.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
-import coffer.node.config.DataFolder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -38,76 +33,10 @@ final class GrowthIT {
   private static final String BUCKET = DirectoryBuckets.name("growing");
   private static final int SIZE = 30_000;
 
-  private record Joining(String clusterId, String token, int port) {}
-
-  private final List<StartedServer> started = new CopyOnWriteArrayList<>();
-
-  private StartedServer serve(Path data, String zone, int port, List<String> more)
-      throws Exception {
-    var words =
-        new ArrayList<>(
-            List.of(
-                "--zone",
-                zone,
-                "--cluster-host",
-                "127.0.0.1",
-                "--cluster-port",
-                Integer.toString(port)));
-    words.addAll(more);
-    var server = StartedServer.startIn(data, words.toArray(String[]::new));
-    started.add(server);
-    return server;
-  }
-
-  private StartedServer join(String zone, Joining joining) throws Exception {
-    return serve(
-        Files.createTempDirectory("coffer-it"),
-        zone,
-        FreePorts.inARow(3),
-        List.of(
-            "--join",
-            "127.0.0.1:" + joining.port(),
-            "--cluster-id",
-            joining.clusterId(),
-            "--token",
-            joining.token()));
-  }
-
-  /** Nodes that join at the same time, one in each of the zones. */
-  private List<StartedServer> joinTogether(Joining joining, String... zones) throws Exception {
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      var joined = new ArrayList<Future<StartedServer>>();
-      for (var zone : zones) {
-        joined.add(threads.submit(() -> join(zone, joining)));
-      }
-      var nodes = new ArrayList<StartedServer>();
-      for (var node : joined) {
-        nodes.add(node.get());
-      }
-      return nodes;
-    }
-  }
-
-  record Ended(int status, String output) {}
-
-  static Ended command(String... words) throws Exception {
-    var process =
-        new ProcessBuilder(StartedServer.command(List.of(words))).redirectErrorStream(true).start();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(process.waitFor(60, TimeUnit.SECONDS));
-    return new Ended(process.exitValue(), output);
-  }
-
-  private static ClusterStatus await(StartedServer node, Predicate<ClusterStatus> wished) {
-    long deadline = System.nanoTime() + Duration.ofSeconds(150).toNanos();
-    while (true) {
-      var status = StatusPage.ask(node.endpoint());
-      if (wished.test(status)) {
-        return status;
-      }
-      assertTrue(System.nanoTime() < deadline, StatusPage.text(status));
-      LockSupport.parkNanos(Duration.ofMillis(300).toNanos());
-    }
+  private static String decommission(Path data, String node, int code) {
+    var said = Coffer.run("decommission", "--data", data.toString(), "--node", node);
+    assertTrue(said.endsWith("exit " + code), said);
+    return said;
   }
 
   private static Predicate<ClusterStatus> whole(int nodes, int regionVoters) {
@@ -156,71 +85,54 @@ final class GrowthIT {
   }
 
   @Test
-  void standaloneNodeGrowsToThreeZones() throws Exception {
-    var data = Files.createTempDirectory("coffer-it");
-    try {
-      var alone = StartedServer.startIn(data);
-      started.add(alone);
-      try (var s3 = alone.s3()) {
-        DirectoryBuckets.create(s3, "growing");
-        s3.putObject(
-            b -> b.bucket(BUCKET).key("w99999"), RequestBody.fromBytes(Bytes.of(99_999 % 7, SIZE)));
-      }
-      assertEquals(0, alone.stop());
-      started.clear();
-      int port = FreePorts.inARow(3);
-      var first = serve(data, "zone1-az1", port, List.of());
+  void standaloneNodeGrowsToThreeZones(@TempDir Path data) throws Exception {
+    var alone = StartedServer.embeddedIn(data);
+    try (var s3 = alone.s3()) {
+      DirectoryBuckets.create(s3, "growing");
+      s3.putObject(
+          b -> b.bucket(BUCKET).key("w99999"), RequestBody.fromBytes(Bytes.of(99_999 % 7, SIZE)));
+    } finally {
+      alone.stop();
+    }
+
+    try (var cluster = new JoinedNodes(data)) {
       var written = new ConcurrentSkipListSet<>(List.of("w99999"));
       var on = new AtomicBoolean(true);
-      var writer = CompletableFuture.runAsync(() -> write(first, written, on));
+      // Not in the common pool, which the nodes use too.
+      var writer =
+          CompletableFuture.runAsync(
+              () -> write(cluster.first(), written, on), Thread.ofPlatform()::start);
       try {
-        grow(data, port, first, written);
+        grow(cluster, written);
       } finally {
         on.set(false);
-        if (writer.isCompletedExceptionally()) {
-          started.forEach(
-              node -> {
-                System.out.println("-- " + node.endpoint());
-                node.output().forEach(System.out::println);
-              });
-        }
         writer.get(60, TimeUnit.SECONDS);
       }
       System.out.println("growth: " + written.size() + " objects written meanwhile");
-      started.forEach(node -> readAll(node, written));
-    } finally {
-      // Each would look for others to lead its groups.
-      for (var node : started) {
-        node.kill();
-      }
-      for (var node : started) {
-        node.close();
-      }
+      cluster.all().forEach(node -> readAll(node, written));
     }
   }
 
-  private void grow(Path data, int port, StartedServer first, ConcurrentSkipListSet<String> written)
+  private static void grow(JoinedNodes cluster, ConcurrentSkipListSet<String> written)
       throws Exception {
-    var token = command("token", "--data", data.toString());
-    assertEquals(0, token.status(), token.output());
-    var joining =
-        new Joining(
-            DataFolder.clusterIdOf(data), token.output().strip().lines().toList().getLast(), port);
-    var zone = joinTogether(joining, "zone1-az1", "zone1-az1");
-    await(first, whole(3, 3));
+    var zone = cluster.join(ZONE, ZONE);
+    await(cluster.first(), whole(3, 3));
     readAll(zone.getFirst(), written);
-    var others = joinTogether(joining, "zone1-az1", "zone2-az1", "zone3-az1");
-    await(first, whole(6, 3));
+
+    var others = cluster.join(ZONE, "zone2-az1", "zone3-az1");
+    await(cluster.first(), whole(6, 3));
     readAll(others.getLast(), written);
-    decommission(data, first, others.getFirst(), written);
+
+    removeNode(cluster, others.getFirst(), written);
   }
 
-  private void decommission(
-      Path data, StartedServer first, StartedServer leaving, ConcurrentSkipListSet<String> written)
+  private static void removeNode(
+      JoinedNodes cluster, StartedServer leaving, ConcurrentSkipListSet<String> written)
       throws Exception {
-    var wrong = command("decommission", "--data", data.toString(), "--node", "0".repeat(32));
-    assertEquals(1, wrong.status(), wrong.output());
-    assertTrue(wrong.output().contains("no node has that id"), wrong.output());
+    var first = cluster.first();
+    var data = first.data();
+    var wrong = decommission(data, "0".repeat(32), 1);
+    assertTrue(wrong.contains("no node has that id"), wrong);
     var url = leaving.endpoint().toString();
     var id =
         StatusPage.ask(first.endpoint()).nodes().stream()
@@ -228,13 +140,10 @@ final class GrowthIT {
             .findFirst()
             .orElseThrow()
             .id();
-    var done = command("decommission", "--data", data.toString(), "--node", id);
-    assertEquals(0, done.status(), done.output());
-    started.remove(leaving);
-    leaving.close();
+    decommission(data, id, 0);
+    cluster.remove(leaving);
     await(first, whole(5, 3));
     readAll(first, written);
-    var again = command("decommission", "--data", data.toString(), "--node", id);
-    assertEquals(1, again.status(), again.output());
+    decommission(data, id, 1);
   }
 }

@@ -25,7 +25,7 @@ final class HealthIT {
 
   @Test
   void lostDataIsNamedAndRemembered() throws Exception {
-    try (var server = StartedServer.start();
+    try (var server = StartedServer.embedded();
         var s3 = server.s3()) {
       var pages = new HealthPages(server.endpoint());
       var data = server.data().toString();
@@ -38,7 +38,7 @@ final class HealthIT {
       put(s3, "sound", 3 * MIB);
       assertTrue(pages.status().healthy());
       assertEquals(32, pages.status().cluster().length());
-      assertTrue(StoredData.coffer("check", "--data", data, "--deep").endsWith("exit 0"));
+      assertTrue(Coffer.launch("check", "--data", data, "--deep").endsWith("exit 0"));
 
       var files = BlobDamage.files(server.data());
       Files.delete(files.get(0));
@@ -46,7 +46,7 @@ final class HealthIT {
       assertLost(s3, "gone\n\033[2J", gone);
       assertEquals(Map.of("BLOBS_LOST", 1L), HealthPages.conditions(pages.status()));
 
-      var deep = StoredData.coffer("check", "--data", data, "--deep");
+      var deep = Coffer.run("check", "--data", data, "--deep");
       assertEquals(
           "kept\tgone\\u{a}\\u{1b}[2J\t%s\tlost\nkept\trotten\t%s\tlost\n".formatted(gone, rotten)
               + "coffer: 4 objects checked, 6 MiB read, 2 unreadable\nexit 1",
@@ -55,7 +55,7 @@ final class HealthIT {
 
       assertPaceChanges(data);
       server.restart();
-      assertTrue(StoredData.coffer("pace", "--data", data).contains("cap 512 MiB/s, period 30 d"));
+      assertTrue(Coffer.launch("pace", "--data", data).contains("cap 512 MiB/s, period 30 d"));
       assertEquals(Map.of("BLOBS_LOST", 2L), HealthPages.conditions(pages.status()));
       assertEquals(Optional.of(2L), pages.metric("coffer_blobs{state=\"lost\"}"));
       assertEquals(Optional.of(0L), pages.metric("coffer_healthy"));
@@ -65,26 +65,26 @@ final class HealthIT {
           s3.getObjectAsBytes(
               b -> b.bucket(BUCKET).key("rotten").versionId(rotten).range("bytes=0-1999999"));
       assertEquals(2_000_000, range.asByteArray().length, "the chunks before the damage");
-      var checked = StoredData.coffer("status", "--check", "--url", server.endpoint().toString());
+      var checked = Coffer.launch("status", "--check", "--url", server.endpoint().toString());
       assertTrue(checked.endsWith("NOT HEALTHY\ncoffer: not healthy: BLOBS_LOST\nexit 1"), checked);
-      var doctor = StoredData.coffer("doctor", "--data", data);
+      var doctor = Coffer.launch("doctor", "--data", data);
       assertTrue(doctor.contains("problem  health: BLOBS_LOST: 2 blobs"), doctor);
 
       s3.deleteObject(b -> b.bucket(BUCKET).key("gone\n\033[2J").versionId(gone));
       s3.deleteObject(b -> b.bucket(BUCKET).key("rotten").versionId(rotten));
       pages.await(ClusterStatus::healthy);
 
-      var misspelt = StoredData.coffer("check", "--data", data, "--bucket", "kpet");
+      var misspelt = Coffer.run("check", "--data", data, "--bucket", "kpet");
       assertTrue(misspelt.endsWith("there is no bucket kpet\nexit 1"), misspelt);
       server.stop();
-      var stopped = StoredData.coffer("check", "--data", data);
+      var stopped = Coffer.run("check", "--data", data);
       assertTrue(stopped.contains("nothing was checked") && stopped.endsWith("exit 1"), stopped);
     }
   }
 
   @Test
   void scrubAndStartFindWhatNobodyReads() throws Exception {
-    var often = StartedServer.SHORT_LIVED.get("COFFER_JAVA_OPTS") + " -Dcoffer.scrub.pause.ms=200";
+    var often = "-Dcoffer.scrub.pause.ms=200";
     try (var server = StartedServer.startWith(Map.of("COFFER_JAVA_OPTS", often));
         var s3 = server.s3()) {
       var pages = new HealthPages(server.endpoint());
@@ -117,13 +117,12 @@ final class HealthIT {
   }
 
   private static void assertPaceChanges(String data) throws Exception {
-    var changed =
-        StoredData.coffer("pace", "--data", data, "--scrub-cap", "2MiB", "--scrub-period", "1w");
+    var changed = Coffer.run("pace", "--data", data, "--scrub-cap", "2MiB", "--scrub-period", "1w");
     assertTrue(changed.contains("floor 2 MiB/s, cap 2 MiB/s, period 7 d"), changed);
     assertTrue(changed.contains("a restart undoes") && changed.endsWith("exit 0"), changed);
     assertEquals(
         "coffer: --repair-floor must not be above --repair-cap\nexit 1",
-        StoredData.coffer("pace", "--data", data, "--repair-floor", "2G", "--repair-cap", "1G"));
+        Coffer.run("pace", "--data", data, "--repair-floor", "2G", "--repair-cap", "1G"));
   }
 
   private static String put(S3Client s3, String key, int size) {

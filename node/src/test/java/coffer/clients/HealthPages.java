@@ -51,7 +51,11 @@ record HealthPages(URI node) {
   }
 
   static <T> T await(Supplier<T> ask, Predicate<T> wished) {
-    long deadline = System.nanoTime() + WAIT_MAX.toNanos();
+    return await(ask, wished, WAIT_MAX);
+  }
+
+  static <T> T await(Supplier<T> ask, Predicate<T> wished, Duration limit) {
+    long deadline = System.nanoTime() + limit.toNanos();
     while (true) {
       var seen = ask.get();
       if (wished.test(seen)) {

@@ -42,7 +42,7 @@ final class HostileInputIT {
 
   @BeforeAll
   void start() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     raw = new RawClient(server.endpoint());
     try (var s3 = server.s3()) {
       bucket = DirectoryBuckets.create(s3, "hostile");

@@ -26,7 +26,7 @@ final class IamIT {
 
   @Test
   void boto3ManagesUsersAndRoles() throws Exception {
-    try (var server = StartedServer.start()) {
+    try (var server = StartedServer.embedded()) {
       var output = new PythonScript("test_iam.py").run(server, server.endpoint(), 1);
       assertTrue(output.contains("Ran "), output);
       new PythonScript("bound_principals.py", Map.of(), List.of("reuse", "fill", "judge"))
@@ -41,7 +41,7 @@ final class IamIT {
   @Test
   void sessionsOfRootEndWithItsSecret() throws Exception {
     var environment = new HashMap<String, String>();
-    try (var server = StartedServer.startWith(environment)) {
+    try (var server = StartedServer.embeddedWith(environment)) {
       var before = sessionsOfRoot(server, StartedServer.SECRET);
       server.restart();
       before.forEach(session -> assertEquals(StartedServer.ACCOUNT, accountOf(server, session)));

@@ -57,8 +57,8 @@ final class ImportIT {
 
   @BeforeAll
   static void start() throws Exception {
-    source = StartedServer.start();
-    target = StartedServer.start();
+    source = StartedServer.embedded();
+    target = StartedServer.embedded();
     old = source.s3();
     fresh = target.s3();
   }
@@ -187,10 +187,11 @@ final class ImportIT {
             bucket,
             "--version-table",
             table.toString());
-    var command = new ProcessBuilder(StartedServer.command(words)).redirectErrorStream(true);
+    var inParts = Map.of("COFFER_JAVA_OPTS", "-Dcoffer.import.whole-bytes=" + (10 << 20));
+    var command = Coffer.process(inParts, words);
     command.environment().putAll(OF_SOURCE);
     command.environment().putAll(ofTarget(StartedServer.ACCESS_KEY, StartedServer.SECRET));
-    command.environment().put("COFFER_JAVA_OPTS", "-Dcoffer.import.whole-bytes=" + (10 << 20));
+
     var process = command.start();
     assertSays(
         "total: 4 copied",

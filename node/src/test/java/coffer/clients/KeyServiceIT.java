@@ -319,7 +319,7 @@ final class KeyServiceIT {
     var key = kms.createKey(b -> b.description("kept")).keyMetadata().keyId();
     var sealed =
         kms.encrypt(b -> b.keyId(key).plaintext(SdkBytes.fromUtf8String("kept"))).ciphertextBlob();
-    server.killAndRestart();
+    server.killAndRestartEmbedded();
     assertEquals("kept", kms.decrypt(b -> b.ciphertextBlob(sealed)).plaintext().asUtf8String());
   }
 }

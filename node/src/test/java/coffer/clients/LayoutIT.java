@@ -1,5 +1,7 @@
 package coffer.clients;
 
+import static coffer.clients.JoinedNodes.ZONE;
+import static coffer.clients.JoinedNodes.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,13 +10,15 @@ import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** A node of a coded cluster dies: it waits in maintenance, goes out, and is removed. */
@@ -23,25 +27,28 @@ import software.amazon.awssdk.core.sync.RequestBody;
 final class LayoutIT {
   private static final int[] SIZES = {40_000, 700_000, 3_000_000};
   private static final int OBJECTS = 6;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration OUT_AFTER = Duration.ofSeconds(5);
 
   @Test
-  void deadNodeIsRebuiltOnTheOthersAndRemoved() throws Exception {
-    try (var cluster = StartedCluster.start(1, 4, "-Dcoffer.out.after.ms=2000");
-        var s3 = cluster.s3(1, 1)) {
-      var data = cluster.data(1, 1).toString();
-      var dead = DataFolder.openUnlocked(cluster.data(1, 4)).nodeId();
-      assertSays(
-          StoredData.coffer("maintenance", "start", "--all", "--data", data), "all nodes until");
+  void deadNodeIsRebuiltOnTheOthersAndRemoved(@TempDir Path folder) throws Exception {
+    var config =
+        Files.writeString(
+            folder.resolve("coffer.conf"), "repair.out-after = " + OUT_AFTER.toSeconds() + "s");
+    try (var cluster = new JoinedNodes(folder.resolve("data"), "--config=" + config);
+        var s3 = cluster.first().s3()) {
+      var first = cluster.first();
+      var second = cluster.join(ZONE, ZONE).getFirst();
+      var dying = cluster.joinProcess();
+      var data = first.data().toString();
+      var dead = DataFolder.openUnlocked(dying.data()).nodeId();
+      assertSays(Coffer.launch("maintenance", "start", "--all", "--data", data), "all nodes until");
       var formed =
-          cluster.await(
-              1,
-              1,
+          await(
+              first,
               status ->
                   status.healthy()
                       && layout(status).absent().isEmpty()
-                      && layout(status).places(dead),
-              PATIENCE);
+                      && layout(status).places(dead));
       assertEquals("2+2", layout(formed).scopes().getFirst().code());
       s3.createBucket(b -> b.bucket("coded"));
       for (int number = 0; number < OBJECTS; number++) {
@@ -49,39 +56,36 @@ final class LayoutIT {
         s3.putObject(b -> b.bucket("coded").key(key), RequestBody.fromBytes(bytes(number)));
       }
       assertSays(
-          StoredData.coffer("layout", "apply", "--code", "4+2", "--data", data),
+          Coffer.launch("layout", "apply", "--code", "4+2", "--data", data),
           "only 4 drives",
           "exit 1");
 
-      cluster.kill(1, 4);
+      dying.kill();
       assertSays(
-          StoredData.coffer("layout", "apply", "--code", "off", "--data", data),
+          Coffer.run("layout", "apply", "--code", "off", "--data", data),
           "3 copies",
           "to move: ",
           "applied",
           "exit 0");
-      LockSupport.parkNanos(Duration.ofSeconds(4).toNanos());
-      var waiting = cluster.status(1, 2);
+      Thread.sleep(OUT_AFTER.plusSeconds(4));
+      var waiting = StatusPage.ask(second.endpoint());
       assertTrue(layout(waiting).places(dead), StatusPage.text(waiting));
       assertTrue(reports(waiting, "NODES_IN_MAINTENANCE"), StatusPage.text(waiting));
 
-      assertSays(StoredData.coffer("maintenance", "end", "--all", "--data", data), "no node is in");
+      assertSays(Coffer.run("maintenance", "end", "--all", "--data", data), "no node is in");
       var rebuilt =
-          cluster.await(
-              1,
-              2,
+          await(
+              second,
               status ->
                   !layout(status).places(dead)
                       && status.underReplicated() == 0
-                      && Long.valueOf(0).equals(status.blobs().lost()),
-              PATIENCE);
+                      && Long.valueOf(0).equals(status.blobs().lost()));
       assertEquals(Map.of("NODES_DOWN", 1L), HealthPages.conditions(rebuilt));
       assertTrue(reports(rebuilt, "NODES_OUT"), StatusPage.text(rebuilt));
-      assertEquals(Optional.of(1L), new HealthPages(cluster.url(1, 2)).metric("coffer_nodes_out"));
+      assertEquals(Optional.of(1L), new HealthPages(second.endpoint()).metric("coffer_nodes_out"));
 
-      assertSays(
-          StoredData.coffer("decommission", "--node", dead, "--data", data), "has left", "exit 0");
-      assertEquals(3, cluster.awaitHealthy(1, 1).nodes().size());
+      assertSays(Coffer.run("decommission", "--node", dead, "--data", data), "has left", "exit 0");
+      assertEquals(3, await(first, ClusterStatus::healthy).nodes().size());
       for (int number = 0; number < OBJECTS; number++) {
         var key = "" + number;
         assertArrayEquals(

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
@@ -43,7 +42,7 @@ final class LifecycleIT {
 
   @TempDir static Path folder;
 
-  private ServedClock clock;
+  private final ShiftedClock clock = new ShiftedClock();
   private StartedServer server;
   private S3Client s3;
 
@@ -55,11 +54,7 @@ final class LifecycleIT {
             """
             lifecycle { day = 2s, interval = 200ms, garbage-interval = 200ms, garbage-grace = 500ms }
             """);
-    clock = new ServedClock(folder);
-    var options = "-Dcoffer.log-delivery.ms=300 " + clock.option();
-    server =
-        StartedServer.startWith(
-            Map.of("JAVA_TOOL_OPTIONS", options), "--config", config.toString());
+    server = StartedServer.embeddedWith(clock, "--config", config.toString());
     s3 = server.s3();
   }
 

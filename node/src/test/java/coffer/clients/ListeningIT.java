@@ -40,7 +40,7 @@ final class ListeningIT {
 
   @BeforeAll
   void start() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     s3 = server.s3();
   }
 

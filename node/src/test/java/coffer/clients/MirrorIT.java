@@ -63,8 +63,7 @@ final class MirrorIT {
   }
 
   private static String status(StartedServer server) {
-    return assertDoesNotThrow(
-        () -> StoredData.coffer("status", "--url", server.endpoint().toString()));
+    return assertDoesNotThrow(() -> Coffer.run("status", "--url", server.endpoint().toString()));
   }
 
   private static void awaitStatus(StartedServer server, Predicate<String> wished) {

@@ -42,7 +42,7 @@ final class MissingPartIT {
   }
 
   private void startFilled() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     try (var s3 = server.s3()) {
       s3.createBucket(b -> b.bucket(BUCKET));
     }
@@ -79,7 +79,7 @@ final class MissingPartIT {
   /** The node exits with 1, names the folder and the flaw, and writes nothing. */
   private void assertRefused(String part, String flaw) throws Exception {
     var before = contents();
-    var said = StoredData.coffer("serve", "--data", server.data().toString(), "--port", "0");
+    var said = Coffer.run("serve", "--data", server.data().toString(), "--port", "0");
     assertTrue(said.endsWith("exit 1"), said);
     assertTrue(said.contains(server.data().resolve(part) + " (") && said.contains(flaw), said);
     assertEquals(before, contents());
@@ -113,10 +113,10 @@ final class MissingPartIT {
     server.stop();
     var data = server.data();
     copy(data, aside.resolve("older"));
-    server.startAgain();
+    server.startAgainAsProcess();
     put(LARGE + 1);
     server.kill();
-    try (var other = StartedServer.start()) {
+    try (var other = StartedServer.embedded()) {
       other.stop();
       copy(other.data(), aside.resolve("foreign"));
     }
@@ -141,7 +141,7 @@ final class MissingPartIT {
           assertRefused("raft", "no file identity");
         });
 
-    server.startAgain();
+    server.startAgainEmbedded();
     assertReadable(SMALL, LARGE, LARGE + 1);
   }
 
@@ -150,11 +150,11 @@ final class MissingPartIT {
     var data = StoredData.unpack(folder);
     for (var part : List.of("raft", "index", "chunks")) {
       Files.move(data.resolve(part), aside.resolve(part));
-      var said = StoredData.coffer("serve", "--data", data.toString(), "--port", "0");
+      var said = Coffer.run("serve", "--data", data.toString(), "--port", "0");
       assertTrue(said.contains(data.resolve(part) + " (") && said.endsWith("exit 1"), said);
       Files.move(aside.resolve(part), data.resolve(part));
     }
-    server = StartedServer.startIn(data);
+    server = StartedServer.embeddedIn(data);
     StoredData.assertHeldBy(server);
     assertTrue(Files.exists(data.resolve("chunks/part")));
   }
@@ -165,15 +165,15 @@ final class MissingPartIT {
     server.stop();
     var data = server.data().toString();
     DataFolder.delete(server.data().resolve("raft"));
-    assertTrue(StoredData.coffer("recover", "--data", data, "--yes").endsWith("exit 0"));
-    server.startAgain();
+    assertTrue(Coffer.run("recover", "--data", data, "--yes").endsWith("exit 0"));
+    server.startAgainAsProcess();
     put(LARGE + 1);
-    server.killAndRestart();
+    server.killAndRestartEmbedded();
     assertReadable(SMALL, LARGE, LARGE + 1);
 
     server.stop();
     DataFolder.delete(server.data().resolve("chunks"));
-    assertTrue(StoredData.coffer("recover", "--data", data, "--yes").contains("every object"));
+    assertTrue(Coffer.run("recover", "--data", data, "--yes").contains("every object"));
     server.startAgain();
     assertReadable(SMALL);
     assertThrows(S3Exception.class, () -> assertReadable(LARGE));
@@ -181,22 +181,22 @@ final class MissingPartIT {
     server.stop();
     DataFolder.delete(server.data().resolve("raft"));
     DataFolder.delete(server.data().resolve("index"));
-    var said = StoredData.coffer("recover", "--data", data, "--yes");
+    var said = Coffer.run("recover", "--data", data, "--yes");
     assertTrue(said.contains("restore a backup") && said.endsWith("exit 1"), said);
   }
 
   @Test
   void clusterIdRefusesEmptyFolderAndThatOfAnotherStore() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     server.stop();
     var id = DataFolder.clusterIdOf(server.data());
     var empty = aside.resolve("mount");
-    var said = StoredData.coffer("serve", "--data", empty.toString(), "--cluster-id", id);
+    var said = Coffer.launch("serve", "--data", empty.toString(), "--cluster-id", id);
     assertTrue(said.contains("is empty") && said.endsWith("exit 1"), said);
     assertFalse(Files.exists(empty));
     var data = server.data().toString();
-    said = StoredData.coffer("serve", "--data", data, "--cluster-id", "0".repeat(32));
+    said = Coffer.run("serve", "--data", data, "--cluster-id", "0".repeat(32));
     assertTrue(said.contains("does not belong") && said.endsWith("exit 1"), said);
-    server = StartedServer.startIn(server.data(), "--cluster-id", id);
+    server = StartedServer.embeddedIn(server.data(), "--cluster-id", id);
   }
 }

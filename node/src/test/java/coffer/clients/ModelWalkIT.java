@@ -20,7 +20,7 @@ final class ModelWalkIT {
         """
             .formatted(StartedServer.SECRET);
     var settings = Files.writeString(folder.resolve("coffer.conf"), guest);
-    try (var server = StartedServer.start("--config", settings.toString())) {
+    try (var server = StartedServer.embedded("--config", settings.toString())) {
       for (var script :
           List.of(
               "test_bucket_guards.py",

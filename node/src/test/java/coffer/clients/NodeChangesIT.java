@@ -48,7 +48,7 @@ final class NodeChangesIT {
   static void start() throws Exception {
     port = FreePorts.inARow(3);
     first =
-        StartedServer.startIn(
+        StartedServer.embeddedIn(
             Files.createTempDirectory("coffer-it"),
             "--tls",
             "--cluster-host",
@@ -78,10 +78,10 @@ final class NodeChangesIT {
 
   @Test
   void aNodeThatReturnsElsewhereIsFoundAndCanLeave() throws Exception {
-    var token = GrowthIT.command("token", "--data", first.data().toString()).output().strip();
+
     var data = Files.createTempDirectory("coffer-it");
     var joined =
-        StartedServer.startIn(
+        StartedServer.embeddedIn(
             data,
             "--cluster-host",
             "127.0.0.1",
@@ -92,18 +92,18 @@ final class NodeChangesIT {
             "--cluster-id",
             DataFolder.clusterIdOf(first.data()),
             "--token",
-            token.lines().toList().getLast());
+            first.joinToken());
     try {
       await(status -> status.healthy() && names(status, joined.endpoint().toString()));
     } finally {
       joined.stop();
     }
-    try (var moved = StartedServer.startIn(data, "--tls", "--host", "localhost")) {
+    try (var moved = StartedServer.embeddedIn(data, "--tls", "--host", "localhost")) {
       var url = moved.endpoint("localhost").toString();
       assertEquals(2, await(now -> now.healthy() && names(now, url)).nodes().size());
       var id = DataFolder.openUnlocked(data).nodeId();
-      var left = GrowthIT.command("decommission", "--data", first.data().toString(), "--node", id);
-      assertEquals(0, left.status(), left.output());
+      var left = Coffer.launch("decommission", "--data", first.data().toString(), "--node", id);
+      assertTrue(left.endsWith("exit 0"), left);
       await(now -> now.nodes().size() == 1);
     }
   }

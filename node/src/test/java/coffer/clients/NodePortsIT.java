@@ -16,12 +16,11 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /** The three ports between nodes: whom they let in, and with which certificate. */
@@ -49,10 +47,10 @@ final class NodePortsIT {
     }
   }
 
-  private StartedServer serve(int port, Map<String, String> environment) throws Exception {
+  private StartedServer serve(int port, InstantSource clock) throws Exception {
     var server =
-        StartedServer.startWith(
-            environment, "--cluster-host", "127.0.0.1", "--cluster-port", Integer.toString(port));
+        StartedServer.embeddedWith(
+            clock, "--cluster-host", "127.0.0.1", "--cluster-port", Integer.toString(port));
     started.add(server);
     return server;
   }
@@ -132,7 +130,7 @@ final class NodePortsIT {
   @Test
   void unauthenticatedPeersAreRejected() throws Exception {
     int base = FreePorts.inARow(3);
-    var server = serve(base, Map.of());
+    var server = serve(base, InstantSource.system());
     use(server, "before-strangers");
     var call =
         "POST /index/region HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n"
@@ -151,12 +149,11 @@ final class NodePortsIT {
 
   /** The clock begins 61 days ago, and comes to the present while the node runs. */
   @Test
-  void renewedCertificateIsUsedWithoutRestart(@TempDir Path folder) throws Exception {
-    var clock = new ServedClock(folder);
+  void renewedCertificateIsUsedWithoutRestart() throws Exception {
+    var clock = new ShiftedClock();
     clock.set(Duration.ofDays(-61));
     int base = FreePorts.inARow(3);
-    var options = clock.option() + " -Dcoffer.tls.renewal.ms=200";
-    var server = serve(base, Map.of("JAVA_TOOL_OPTIONS", options));
+    var server = serve(base, clock);
     var before = new ArrayList<BigInteger>();
     for (int port = base; port < base + 3; port++) {
       before.add(serial(port));

@@ -32,7 +32,7 @@ final class ObjectKeyIT {
 
   @BeforeAll
   void start() throws Exception {
-    server = StartedServer.start();
+    server = StartedServer.embedded();
     s3 = server.s3();
     bucket = DirectoryBuckets.create(s3, "keys");
   }

@@ -63,8 +63,7 @@ final class PowerLossIT {
         assertTrue(workload.acknowledged() > ROUNDS, workload.acknowledged() + " calls");
         System.out.println("power: " + workload.acknowledged() + " calls, " + ROUNDS + " cuts");
       } catch (SdkException failed) {
-        throw new AssertionError(
-            "seed " + SEED + "\n" + String.join("\n", server.output()), failed);
+        throw new AssertionError("seed " + SEED + "\n" + server.log(), failed);
       } finally {
         server.close();
       }
@@ -99,8 +98,7 @@ final class PowerLossIT {
         cut(disk, server);
         workload.verify(again);
       } catch (SdkException | IllegalStateException failed) {
-        throw new AssertionError(
-            "seed " + SEED + "\n" + String.join("\n", server.output()), failed);
+        throw new AssertionError("seed " + SEED + "\n" + server.log(), failed);
       } finally {
         server.close();
       }

@@ -27,7 +27,7 @@ final class ProxyIT {
   void start(@TempDir Path folder) throws Exception {
     var settings = "trusted-proxies = [\"127.0.0.1\"], access-log.enabled = true";
     var file = Files.writeString(folder.resolve("coffer.conf"), settings);
-    server = StartedServer.start("--config", file.toString());
+    server = StartedServer.embedded("--config", file.toString());
   }
 
   @AfterAll

@@ -26,7 +26,7 @@ final class PythonClientsIT {
             folder.resolve("coffer.conf"),
             "file-systems = [{ name = shared, folder = \"" + shared + "\" }]");
     try (var server =
-        StartedServer.start("--domain", "s3.coffer.test", "--config", settings.toString())) {
+        StartedServer.embedded("--domain", "s3.coffer.test", "--config", settings.toString())) {
       var wildcard = PythonScript.FOLDER.resolve("wildcard_dns").toString();
       for (var script : List.of("test_aws_cli.py", "test_boto3.py")) {
         var output =

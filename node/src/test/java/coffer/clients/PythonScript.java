@@ -52,8 +52,7 @@ record PythonScript(String name, Map<String, String> environment, List<String> a
     var process = builder.start();
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertTrue(process.waitFor(minutes, TimeUnit.MINUTES), "timed out:\n" + output);
-    assertEquals(
-        0, process.exitValue(), output + "\nserver:\n" + String.join("\n", server.output()));
+    assertEquals(0, process.exitValue(), output + "\nserver:\n" + server.log());
     return output;
   }
 }

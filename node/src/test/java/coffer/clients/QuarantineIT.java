@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -107,8 +108,8 @@ final class QuarantineIT {
   }
 
   private static String quarantine(StartedServer server, String... words) throws Exception {
-    var command = StartedServer.command(List.of("quarantine", "--data", server.data().toString()));
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
+    var builder =
+        Coffer.process(Map.of(), List.of("quarantine", "--data", server.data().toString()));
     builder.command().addAll(List.of(words));
     var process = builder.start();
     var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

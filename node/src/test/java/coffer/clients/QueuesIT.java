@@ -47,7 +47,7 @@ final class QueuesIT {
             + StartedServer.SECRET
             + "\" }] }]";
     var settings = Files.writeString(folder.resolve("coffer.conf"), accounts);
-    server = StartedServer.start("--config", settings.toString());
+    server = StartedServer.embedded("--config", settings.toString());
     s3 = server.s3();
     sqs =
         SqsClient.builder()

@@ -1,13 +1,11 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.StatusPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +35,7 @@ final class RebuildIT {
 
   @Test
   void objectsAreConvertedOnAddedDrivesAndRebuiltOnAReplacedOne() throws Exception {
-    var options = StartedServer.SHORT_LIVED.get("COFFER_JAVA_OPTS") + " -Dcoffer.repair.quiet.ms=0";
+    var options = "-Dcoffer.repair.quiet.ms=0";
     var second = folder.resolve("second");
     var third = folder.resolve("third");
     try (var server = StartedServer.startWith(Map.of("COFFER_JAVA_OPTS", options));
@@ -64,7 +62,7 @@ final class RebuildIT {
       assertTrue(server.metric("coffer_bytes_healed_total") > 20_000_000);
 
       Files.move(third, folder.resolve("lost too"));
-      server.killAndRestart();
+      server.killAndRestartEmbedded();
       for (int length : LENGTHS) {
         assertArrayEquals(
             bytes(length),
@@ -107,16 +105,13 @@ final class RebuildIT {
   private static void await(StartedServer server, BooleanSupplier condition) throws Exception {
     long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
     while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadline, () -> String.join("\n", server.output()));
+      assertTrue(System.nanoTime() < deadline, () -> server.log());
       Thread.sleep(50);
     }
   }
 
   private static void drive(StartedServer server, String action, Path drive) throws Exception {
-    var words = List.of("drive", action, drive.toString(), "--data", server.data().toString());
-    var process =
-        new ProcessBuilder(StartedServer.command(words)).redirectErrorStream(true).start();
-    var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, process.waitFor(), said);
+    var said = Coffer.run("drive", action, drive.toString(), "--data", server.data().toString());
+    assertTrue(said.endsWith("exit 0"), said);
   }
 }

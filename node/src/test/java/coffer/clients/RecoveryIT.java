@@ -66,10 +66,10 @@ final class RecoveryIT {
       readAll(cluster, 3);
 
       var old = cluster.data(1, 2).toString();
-      assertSays(StoredData.coffer("serve", "--data", old, "--port", "0"), "fenced", "exit 1");
+      assertSays(Coffer.launch("serve", "--data", old, "--port", "0"), "fenced", "exit 1");
       // It remembers, also while nobody could tell it.
       cluster.stop(1, 3);
-      assertSays(StoredData.coffer("serve", "--data", old, "--port", "0"), "fenced", "exit 1");
+      assertSays(Coffer.launch("serve", "--data", old, "--port", "0"), "fenced", "exit 1");
 
       rejoinEmpty(cluster, survivor);
     }
@@ -83,7 +83,7 @@ final class RecoveryIT {
     var voter = Files.readString(data.resolve("raft/peer"));
     Folders.delete(data.resolve("index"));
     var impatient = Map.of("COFFER_JAVA_OPTS", "-Dcoffer.peers.wait.ms=3000");
-    var said = StoredData.coffer(impatient, "serve", "--data", data.toString(), "--port", "0");
+    var said = Coffer.launch(impatient, "serve", "--data", data.toString(), "--port", "0");
     assertSays(said, "no quorum without this one", "nothing was deleted", "exit 1");
     assertEquals(voter, Files.readString(data.resolve("raft/peer")));
   }
@@ -118,11 +118,11 @@ final class RecoveryIT {
   private void rejoinEmpty(StartedCluster cluster, Path survivor) throws Exception {
     var copy = Files.createTempDirectory("coffer-survivor").resolve("data");
     Files.move(survivor, copy);
-    try (var first = StartedServer.startIn(copy)) {
-      var token = StoredData.coffer("token", "--data", copy.toString()).lines().findFirst();
+    try (var first = StartedServer.embeddedIn(copy)) {
+      var token = Coffer.launch("token", "--data", copy.toString()).lines().findFirst();
       var place = DataFolder.openUnlocked(copy);
       try (var joined =
-          StartedServer.startWith(
+          StartedServer.embeddedWith(
               Map.of("COFFER_JOIN_TOKEN", token.orElseThrow()),
               "--cluster-host",
               "127.0.0.1",
@@ -192,8 +192,7 @@ final class RecoveryIT {
   /** Runs the command and types the answer; returns what it prints, and its exit status. */
   private static String recover(Path data, String answer) throws Exception {
     var words = List.of("recover", "--data", data.toString(), "--wait", "4s");
-    var process =
-        new ProcessBuilder(StartedServer.command(words)).redirectErrorStream(true).start();
+    var process = Coffer.process(Map.of(), words).start();
     try (var input = process.getOutputStream()) {
       input.write((answer + "\n").getBytes(StandardCharsets.UTF_8));
     }

@@ -34,16 +34,15 @@ final class RootCredentialsIT {
       var old = credentials(server);
       var ended = List.of(old, session(server, old));
 
-      var said =
-          StoredData.coffer("root-credentials", "rotate", "--data", server.data().toString());
+      var said = Coffer.launch("root-credentials", "rotate", "--data", server.data().toString());
       var rotated = credentials(server);
       ended.forEach(credentials -> assertRefused(server, credentials));
       var session = session(server, rotated);
 
       var place = folder.resolve("backup").toString();
       var restored = folder.resolve("restored");
-      StoredData.coffer("backup", "--to", place, "--data", server.data().toString());
-      StoredData.coffer(
+      Coffer.run("backup", "--to", place, "--data", server.data().toString());
+      Coffer.run(
           "restore",
           "--from",
           place,

@@ -52,8 +52,7 @@ final class RootKeyIT {
           "AWS_SECRET_ACCESS_KEY",
           StartedServer.SECRET,
           "COFFER_JAVA_OPTS",
-          StartedServer.SHORT_LIVED.get("COFFER_JAVA_OPTS")
-              + " -Dcoffer.seal.patience.ms=100 -Dcoffer.seal.check.ms=100");
+          "-Dcoffer.seal.patience.ms=100 -Dcoffer.seal.check.ms=100");
 
   @TempDir Path folder;
 
@@ -79,13 +78,7 @@ final class RootKeyIT {
 
   private Refusal refused(Map<String, String> environment, List<String> words) throws Exception {
     var output = folder.resolve("output-" + new Random().nextLong());
-    var builder =
-        new ProcessBuilder(StartedServer.command(words))
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    builder.environment().putAll(StartedServer.SHORT_LIVED);
-    builder.environment().putAll(environment);
-    var process = builder.start();
+    var process = Coffer.process(environment, words).redirectOutput(output.toFile()).start();
     try {
       assertTrue(process.waitFor(60, TimeUnit.SECONDS), "it goes on running");
     } finally {
@@ -139,7 +132,7 @@ final class RootKeyIT {
       put(store);
       assertGenerated(store);
       assertReason("another process", refused(store.data(), Map.of()));
-      assertEquals(0, store.stop());
+      store.stop();
 
       Files.writeString(config, "root-key-file = \"" + given + "\"");
       move(store, before, config);
@@ -274,9 +267,9 @@ final class RootKeyIT {
     var old = store.secrets();
     rotateUntil(lastCut, store, newKey(0));
 
-    try (var server = StartedServer.startIn(store.data())) {
+    try (var server = StartedServer.embeddedIn(store.data())) {
       StoredData.assertHeldBy(release, server);
-      assertEquals(0, server.stop());
+      server.stop();
       store.assertNoneLeft(old);
       assertTrue(store.status().endsWith("the rotation is finished"), store.status());
       assertEquals(List.of(), AuditFolder.verify(store.settings()).findings());
@@ -308,7 +301,7 @@ final class RootKeyIT {
       done("root-key", "rotate", "--data", data);
 
       store.assertNoneLeft(old);
-      server.startAgain();
+      server.startAgainEmbedded();
       Encrypted.assertFilled(s3, "unflushed");
       assertFalse(Encrypted.isValid(session, server.endpoint()));
       done("restore", "--from", place, "--data", data, "--bucket", "before", "--as", "copy");
@@ -317,22 +310,21 @@ final class RootKeyIT {
       var listed = done("backup", "list", "--to", place).lines().toList();
       assertTrue(listed.get(0).startsWith(older) && listed.get(0).contains(before), listed.get(0));
       var into = restored.data().toString();
-      var refused =
-          StoredData.coffer("restore", "--from", place, "--data", into, "--root-key", oldKey);
+      var refused = Coffer.run("restore", "--from", place, "--data", into, "--root-key", oldKey);
       assertTrue(refused.contains("it needs " + store.fingerprint()), refused);
       done("backup", "prune", "--to", place, "--keep", "1");
       done("restore", "--from", place, "--data", into, "--root-key", store.keyFile().toString());
       restored.assertNoneLeft(old);
       assertTrue(restored.status().contains("earlier keys: " + before), restored.status());
     }
-    try (var server = StartedServer.startIn(restored.data());
+    try (var server = StartedServer.embeddedIn(restored.data());
         var s3 = server.s3()) {
       List.of("before", "unflushed", "copy").forEach(bucket -> Encrypted.assertFilled(s3, bucket));
     }
   }
 
   private static String done(String... words) throws Exception {
-    var output = StoredData.coffer(words);
+    var output = Coffer.run(words);
     assertTrue(output.endsWith("exit 0"), output);
     return output;
   }

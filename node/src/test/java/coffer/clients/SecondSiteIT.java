@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 final class SecondSiteIT {
   @Test
   void firstSiteIsLostAndRefilled() throws Exception {
-    try (var second = StartedServer.start()) {
+    try (var second = StartedServer.embedded()) {
       var output = new PythonScript("test_second_site.py").run(second, second.endpoint(), 5);
       assertTrue(output.contains("Ran 1 test"), output);
     }

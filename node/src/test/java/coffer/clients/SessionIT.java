@@ -113,7 +113,7 @@ final class SessionIT {
   @Test
   void sessionSurvivesRestart() throws Exception {
     var session = raw.createSession(mine, Map.of());
-    server.killAndRestart();
+    server.killAndRestartEmbedded();
     assertEquals(
         200, raw.inSession(session, "PUT", "/" + mine + "/after", Map.of(), BODY).statusCode());
     assertEquals(

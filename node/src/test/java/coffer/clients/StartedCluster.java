@@ -1,5 +1,7 @@
 package coffer.clients;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.runtime.Folders;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -34,11 +37,8 @@ final class StartedCluster implements AutoCloseable {
   private final int nodes;
   private final int drives;
   private final int port;
-  private final String javaOptions;
 
-  private StartedCluster(
-      Path folder, int zones, int nodes, int drives, int port, String javaOptions) {
-    this.javaOptions = javaOptions;
+  private StartedCluster(Path folder, int zones, int nodes, int drives, int port) {
     this.folder = folder;
     this.zones = zones;
     this.nodes = nodes;
@@ -47,22 +47,14 @@ final class StartedCluster implements AutoCloseable {
   }
 
   static StartedCluster start(int zones, int nodes) throws Exception {
-    return start(zones, nodes, "");
-  }
-
-  static StartedCluster start(int zones, int nodes, String javaOptions) throws Exception {
-    return start(zones, nodes, 1, javaOptions);
+    return withDrives(zones, nodes, 1);
   }
 
   /**
    * @param drives of each node, with its data folder
    */
   static StartedCluster withDrives(int zones, int nodes, int drives) throws Exception {
-    return start(zones, nodes, drives, "");
-  }
 
-  private static StartedCluster start(int zones, int nodes, int drives, String javaOptions)
-      throws Exception {
     var cluster =
         new StartedCluster(
             Files.createTempDirectory("coffer-cluster"),
@@ -70,8 +62,7 @@ final class StartedCluster implements AutoCloseable {
             nodes,
             drives,
             // Three between nodes for each one for clients.
-            FreePorts.inARow(3 * zones * nodes),
-            javaOptions);
+            FreePorts.inARow(3 * zones * nodes));
     try {
       cluster.up();
       return cluster;
@@ -100,10 +91,9 @@ final class StartedCluster implements AutoCloseable {
     command.addAll(List.of(words));
     command.addAll(List.of("--data", folder.toString()));
     var log = folder.resolve("command.log").toFile();
-    var builder = new ProcessBuilder(StartedServer.command(command)).redirectErrorStream(true);
+    var builder = Coffer.process(Map.of(), command);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log));
-    builder.environment().putAll(StartedServer.SHORT_LIVED);
-    builder.environment().merge("COFFER_JAVA_OPTS", " " + javaOptions, String::concat);
+
     builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", StartedServer.ACCESS_KEY);
     builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", StartedServer.SECRET);
     var process = builder.start();
@@ -295,7 +285,8 @@ final class StartedCluster implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      run("down");
+      var said = Coffer.run("cluster", "down", "--data", folder.toString());
+      assertTrue(said.endsWith("exit 0"), said);
     } finally {
       Folders.delete(folder);
     }

@@ -1,18 +1,22 @@
 package coffer.clients;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
 import coffer.node.runtime.Folders;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -24,9 +28,11 @@ import software.amazon.awssdk.services.s3.S3AsyncClient;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * {@code coffer serve} as a process of its own, on loopback and a free port, in a data folder that
- * is removed with it. Clients are made as a user makes them: endpoint, region and credentials,
- * nothing else.
+ * A node on loopback and a free port, in a data folder that is removed with it. Clients are made as
+ * a user makes them: endpoint, region and credentials, nothing else.
+ *
+ * <p>An {@linkplain #embedded embedded} node starts in a fraction of the time. A test {@linkplain
+ * #start starts} a process if it kills the node, reads what it prints, or sets up its JVM.
  */
 final class StartedServer implements AutoCloseable {
   static final String ACCESS_KEY = "AKIDROOTEXAMPLE";
@@ -34,108 +40,118 @@ final class StartedServer implements AutoCloseable {
   static final String REGION = "us-east-1";
   static final String ACCOUNT = "000000000000";
 
-  /**
-   * For nodes that live for a minute, several to a core: the second compiler takes a third of the
-   * CPU then, and pays back only what it does for ciphers and digests. These are not compiled
-   * before the first requests either. The path is relative, as it must not contain a space.
-   */
-  static final Map<String, String> SHORT_LIVED =
-      Map.of(
-          "COFFER_JAVA_OPTS",
-          "-XX:+UnlockDiagnosticVMOptions"
-              + " -XX:CompilerDirectivesFile=../.ci/short-lived.json"
-              + " -Dcoffer.warming-rounds=0");
+  /** The node from one start to its end. */
+  sealed interface Run permits EmbeddedNode, ServeProcess {
+    /** Stops it as an operator does, and fails unless it ends well. */
+    void stop() throws InterruptedException;
+
+    /** Ends it in whatever state it is. */
+    void discard() throws InterruptedException;
+  }
+
+  private sealed interface Mode {
+    Mode EMBEDDED = new Embedded(Clock.systemUTC());
+    Mode PROCESS = new OwnProcess();
+
+    record Embedded(Clock clock) implements Mode {}
+
+    record OwnProcess() implements Mode {}
+  }
 
   private final Path data;
   private final List<String> arguments;
   private final Map<String, String> environment;
   private final int port;
-  private Process process;
   private final List<String> output = new ArrayList<>();
+  private Mode mode;
+  private Run run;
 
-  private StartedServer(Path data, List<String> arguments, Map<String, String> environment)
+  private StartedServer(Mode mode, Path data, Map<String, String> environment, String... arguments)
       throws Exception {
+    this.mode = mode;
     this.data = data;
-    this.arguments = arguments;
+    this.arguments = List.of(arguments);
     this.environment = environment;
     this.port = FreePorts.one();
-    this.process = launch();
+    this.run = launch();
   }
 
+  /** {@code coffer serve} as a process. */
   static StartedServer start(String... arguments) throws Exception {
-    return new StartedServer(Files.createTempDirectory("coffer-it"), List.of(arguments), Map.of());
+    return startWith(Map.of(), arguments);
   }
 
   static StartedServer startWith(Map<String, String> environment, String... arguments)
       throws Exception {
-    return new StartedServer(
-        Files.createTempDirectory("coffer-it"), List.of(arguments), environment);
+    return new StartedServer(Mode.PROCESS, newFolder(), environment, arguments);
   }
 
   /** On a folder that may hold data already. */
   static StartedServer startIn(Path data, String... arguments) throws Exception {
-    return new StartedServer(data, List.of(arguments), Map.of());
+    return new StartedServer(Mode.PROCESS, data, Map.of(), arguments);
   }
 
-  private Process launch() throws Exception {
-    var started = launched();
-    var ready = new CompletableFuture<Boolean>();
-    Thread.ofVirtual().start(() -> follow(started, ready));
+  /** In this JVM. */
+  static StartedServer embedded(String... arguments) throws Exception {
+    return embeddedWith(Map.of(), arguments);
+  }
+
+  static StartedServer embeddedWith(Map<String, String> environment, String... arguments)
+      throws Exception {
+    return new StartedServer(Mode.EMBEDDED, newFolder(), environment, arguments);
+  }
+
+  static StartedServer embeddedWith(InstantSource clock, String... arguments) throws Exception {
+    var mode = new Mode.Embedded(clock.withZone(ZoneOffset.UTC));
+    return new StartedServer(mode, newFolder(), Map.of(), arguments);
+  }
+
+  static StartedServer embeddedIn(Path data, String... arguments) throws Exception {
+    return new StartedServer(Mode.EMBEDDED, data, Map.of(), arguments);
+  }
+
+  private static Path newFolder() throws IOException {
+    return Files.createTempDirectory("coffer-it");
+  }
+
+  private Run launch() throws Exception {
+    if (mode instanceof Mode.Embedded(var clock)) {
+      return new EmbeddedNode(options(), variables(), clock);
+    }
+    var process = new ServeProcess(options(), variables(), this::printed);
     try {
-      if (!ready.get(60, TimeUnit.SECONDS)) {
-        throw new IllegalStateException(
-            "the server did not start:\n" + String.join("\n", output()));
+      if (!process.awaitReady()) {
+        throw new IllegalStateException("the server did not start:\n" + log());
       }
     } catch (TimeoutException late) {
-      started.destroyForcibly();
-      throw new IllegalStateException(
-          "the server was not ready in time:\n" + String.join("\n", output()), late);
+      process.kill();
+      throw new AssertionError("the server was not ready in time:\n" + log(), late);
     }
-    return started;
+    return process;
   }
 
-  private Process launched() throws IOException {
+  private List<String> options() {
     var words =
-        new ArrayList<>(
-            List.of("serve", "--data", data.toString(), "--port", Integer.toString(port)));
+        new ArrayList<>(List.of("--data", data.toString(), "--port", Integer.toString(port)));
     words.addAll(arguments);
-    var builder = new ProcessBuilder(command(words)).redirectErrorStream(true);
-    builder.environment().putAll(SHORT_LIVED);
-    builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", ACCESS_KEY);
-    builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", SECRET);
-    builder.environment().putAll(environment);
-    return builder.start();
+    return words;
   }
 
-  /** The process that {@code coffer} with those words is: what users start, as it was packaged. */
-  static List<String> command(List<String> words) {
-    var command = new ArrayList<String>();
-    // Not built again under the test when a source is changed meanwhile.
-    command.addAll(List.of("env", "COFFER_BUILD=never"));
-    command.add(System.getProperty("coffer.checkout") + "/deploy/bin/coffer");
-    command.addAll(words);
-    return command;
+  private Map<String, String> variables() {
+    var variables = new HashMap<>(environment);
+    variables.putIfAbsent("COFFER_ROOT_ACCESS_KEY_ID", ACCESS_KEY);
+    variables.putIfAbsent("COFFER_ROOT_SECRET_ACCESS_KEY", SECRET);
+    return variables;
   }
 
-  private void follow(Process started, CompletableFuture<Boolean> ready) {
-    try (var reader =
-        new BufferedReader(
-            new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8))) {
-      boolean announced = false;
-      for (var line = reader.readLine(); line != null; line = reader.readLine()) {
-        synchronized (output) {
-          output.add(line);
-        }
-        announced |= line.startsWith("coffer ready ");
-        // The hints come in the same write as the ready line, and tests read them at once.
-        if (announced && !reader.ready()) {
-          ready.complete(true);
-        }
-      }
-    } catch (IOException closed) {
-      // The process was killed while its output was read: its end is what the line below tells.
+  private void printed(String line) {
+    synchronized (output) {
+      output.add(line);
     }
-    ready.complete(false);
+  }
+
+  private ServeProcess process() {
+    return assertInstanceOf(ServeProcess.class, run, "this needs a node in a process of its own");
   }
 
   /** Waits until the server has printed that line. */
@@ -149,10 +165,25 @@ final class StartedServer implements AutoCloseable {
     }
   }
 
+  /** For the message of a failure. An embedded node has logged to the output of the test. */
+  String log() {
+    synchronized (output) {
+      return String.join("\n", output);
+    }
+  }
+
   List<String> output() {
+    assertEquals(Mode.PROCESS, mode, "the output of an embedded node is not collected");
     synchronized (output) {
       return List.copyOf(output);
     }
+  }
+
+  /** What {@code coffer token} prints. */
+  String joinToken() {
+    var lines = Coffer.run("token", "--data", data.toString()).lines().toList();
+    assertEquals("exit 0", lines.getLast(), lines::toString);
+    return lines.get(lines.size() - 2);
   }
 
   Path data() {
@@ -164,7 +195,7 @@ final class StartedServer implements AutoCloseable {
   }
 
   long pid() {
-    return process.pid();
+    return process().pid();
   }
 
   URI endpoint() {
@@ -221,18 +252,16 @@ final class StartedServer implements AutoCloseable {
     }
   }
 
-  /** SIGKILL, then the same command again on the same data. */
-  void killAndRestart() throws Exception {
-    process.destroyForcibly();
-    process.waitFor();
-    process = launch();
+  /** SIGKILL, then a start in this JVM with the same options and data. */
+  void killAndRestartEmbedded() throws Exception {
+    kill();
+    startAgainEmbedded();
   }
 
   /** Starts and kills again after {@code millis}, ready or not. */
   void killDuringStart(long millis) throws Exception {
     kill();
-    process = launched();
-    Thread.ofVirtual().start(() -> follow(process, new CompletableFuture<>()));
+    run = new ServeProcess(options(), variables(), this::printed);
     TimeUnit.MILLISECONDS.sleep(millis);
     kill();
   }
@@ -246,46 +275,43 @@ final class StartedServer implements AutoCloseable {
     synchronized (output) {
       output.clear();
     }
-    process = launch();
+    run = launch();
+  }
+
+  /** Starts it in this JVM, from now on. */
+  void startAgainEmbedded() throws Exception {
+    mode = Mode.EMBEDDED;
+    startAgain();
+  }
+
+  /** Starts it as a process, from now on. */
+  void startAgainAsProcess() throws Exception {
+    mode = Mode.PROCESS;
+    startAgain();
   }
 
   /** SIGKILL; the data folder stays until {@link #close}. */
   void kill() throws InterruptedException {
-    process.destroyForcibly();
-    process.waitFor();
+    process().kill();
   }
 
   void restart() throws Exception {
     stop();
-    process = launch();
+    run = launch();
   }
 
-  /** SIGTERM; what the server says on its way out is still heard. */
-  int stop() throws InterruptedException {
-    process.toHandle().destroy();
-    if (!process.waitFor(Duration.ofSeconds(30))) {
-      process.destroyForcibly();
-      throw new IllegalStateException("the server did not stop on SIGTERM");
-    }
-    return process.exitValue();
+  /** A process gets SIGTERM, and must exit with 0. */
+  void stop() throws InterruptedException {
+    run.stop();
   }
 
   @Override
   public void close() throws IOException {
-    process.destroy();
-    if (!exitsWithin(Duration.ofSeconds(20))) {
-      process.destroyForcibly();
-      exitsWithin(Duration.ofSeconds(20));
-    }
-    Folders.delete(data);
-  }
-
-  private boolean exitsWithin(Duration time) {
     try {
-      return process.waitFor(time);
+      run.discard();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      return false;
     }
+    Folders.delete(data);
   }
 }

@@ -1,7 +1,6 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -56,10 +55,10 @@ final class StopIT {
               Thread::startVirtualThread);
       HeldBody.await(body.half);
       var exit =
-          CompletableFuture.supplyAsync(
+          CompletableFuture.runAsync(
               () -> {
                 try {
-                  return server.stop();
+                  server.stop();
                 } catch (InterruptedException interrupted) {
                   throw new IllegalStateException(interrupted);
                 }
@@ -68,8 +67,8 @@ final class StopIT {
       server.awaitOutput("coffer: stopping");
       body.rest.countDown();
       put.get(20, TimeUnit.SECONDS);
-      assertEquals(0, exit.get(30, TimeUnit.SECONDS));
-      server.restart();
+      exit.get(30, TimeUnit.SECONDS);
+      server.startAgainEmbedded();
       assertArrayEquals(
           Bytes.of(5, BYTES), s3.getObjectAsBytes(b -> b.bucket(bucket).key("k")).asByteArray());
     }

@@ -46,17 +46,4 @@ final class StoredData {
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, process.waitFor(), output);
   }
-
-  /** Runs {@code coffer} with those words; returns what it prints, ending with its exit status. */
-  static String coffer(String... words) throws Exception {
-    return coffer(Map.of(), words);
-  }
-
-  static String coffer(Map<String, String> environment, String... words) throws Exception {
-    var builder = new ProcessBuilder(StartedServer.command(List.of(words)));
-    builder.environment().putAll(environment);
-    var process = builder.redirectErrorStream(true).start();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return output + "exit " + process.waitFor();
-  }
 }

@@ -192,7 +192,7 @@ final class TlsIT {
   private String backup(String bundle) throws Exception {
     var environment = new HashMap<>(PythonScript.clientOf(server.endpoint()));
     environment.put("AWS_CA_BUNDLE", bundle);
-    return StoredData.coffer(
+    return Coffer.launch(
         environment, "backup", "--to", "s3://place", "--data", server.data().toString());
   }
 
@@ -283,7 +283,7 @@ final class TlsIT {
   /** The exit code of the image's {@code ready}, whose {@code coffer} knows the data folder. */
   private static int containerHealthCheck(StartedServer node, Path data, Path bin)
       throws Exception {
-    var command = "'" + String.join("' '", StartedServer.command(List.of())) + "'";
+    var command = "'" + String.join("' '", Coffer.process(Map.of(), List.of()).command()) + "'";
     var script = "#!/bin/sh\nexec " + command + " \"$@\" --data '" + data + "'\n";
     assertTrue(Files.writeString(bin.resolve("coffer"), script).toFile().setExecutable(true));
     var builder = new ProcessBuilder("../deploy/container/ready", Integer.toString(node.port()));

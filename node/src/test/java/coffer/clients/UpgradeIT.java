@@ -22,7 +22,7 @@ final class UpgradeIT {
   @ParameterizedTest
   @ValueSource(strings = {"7904da4", "3bcc319"})
   void dataOfEarlierReleaseIsReadable(String release, @TempDir Path folder) throws Exception {
-    try (var server = StartedServer.startIn(StoredData.unpack(release, folder))) {
+    try (var server = StartedServer.embeddedIn(StoredData.unpack(release, folder))) {
       StoredData.assertHeldBy(release, server);
       for (var part : Part.values()) {
         assertTrue(Files.exists(part.in(server.data()).resolve("part")), part.name());
@@ -61,12 +61,12 @@ final class UpgradeIT {
             .mapToObj(number -> data.resolveSibling("drive" + number))
             .filter(Files::exists)
             .flatMap(drive -> Stream.of("--drive", drive.toString()));
-    return StartedServer.startIn(data, drives.toArray(String[]::new));
+    return StartedServer.embeddedIn(data, drives.toArray(String[]::new));
   }
 
   @Test
   void storedPoliciesAndGrantsMeanTheUsersOfTheUpgrade(@TempDir Path folder) throws Exception {
-    try (var server = StartedServer.startIn(StoredData.unpack("principals-3bcc319", folder))) {
+    try (var server = StartedServer.embeddedIn(StoredData.unpack("principals-3bcc319", folder))) {
       new PythonScript("bound_principals.py", Map.of(), List.of("judge"))
           .run(server, server.endpoint("127.0.0.1"), 1);
     }

@@ -79,7 +79,7 @@ final class UserKeysIT {
                 allow("s3:GetObject", "arn:aws:s3:::" + GENERAL + "/open/*"))
             + "]}]\n";
     var config = Files.writeString(folder.resolve("coffer.conf"), text);
-    server = StartedServer.start("--config", config.toString());
+    server = StartedServer.embedded("--config", config.toString());
     root = server.s3();
     kms = server.kms();
     root.createBucket(b -> b.bucket(GENERAL));

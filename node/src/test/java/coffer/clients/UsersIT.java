@@ -82,7 +82,7 @@ final class UsersIT {
             + entry("stranger", allow("*", "*"))
             + "], keys = [{ access-key-id = AKIDOTHER, secret-access-key = secret-of-other }] }]\n";
     var config = Files.writeString(folder.resolve("coffer.conf"), text);
-    server = StartedServer.start("--config", config.toString());
+    server = StartedServer.embedded("--config", config.toString());
     root = server.s3();
     root.createBucket(DirectoryBuckets.creation(BUCKET));
     root.putObject(b -> b.bucket(BUCKET).key("dir/there"), RequestBody.fromString("there"));

@@ -99,18 +99,18 @@ final class WebhooksIT {
       assertPrints("(2 waiting)", operator, "target remove webhook in");
       var place = folder.resolve("backup").toString();
       var data = server.data();
-      StoredData.coffer("backup", "--to", place, "--data", data.toString());
+      Coffer.run("backup", "--to", place, "--data", data.toString());
       down = false;
       assertEquals("ObjectCreated:Put a+%22b%22%0A%D0%BA%D0%BB%D1%8E%D1%87", nextChange());
       assertTrue(nextChange().startsWith("ObjectRemoved:Delete a+"));
 
       var key = data.resolve("root-key").toString();
-      StoredData.coffer("restore", "--from", place, "--data", restored, "--root-key", key);
+      Coffer.launch("restore", "--from", place, "--data", restored, "--root-key", key);
       var written = Files.readString(data.resolve("audit.log"), UTF_8) + server.output();
       assertTrue(written.contains("\"eventName\":\"CreateTarget\""));
       assertFalse(written.contains(TOKEN) || written.contains(PATH));
     }
-    try (var server = StartedServer.startIn(Path.of(restored));
+    try (var server = StartedServer.embeddedIn(Path.of(restored));
         var s3 = s3(server, operator(server))) {
       put(s3, "later");
       assertEquals("ObjectCreated:Put later", nextChange());
@@ -120,7 +120,7 @@ final class WebhooksIT {
 
   private static void tenantIsKeptOut(StartedServer server) throws Exception {
     var made =
-        JSON.readTree(StoredData.coffer(operator(server), "account", "create", "acme", "--json"));
+        JSON.readTree(Coffer.launch(operator(server), "account", "create", "acme", "--json"));
     var tenant = new HashMap<>(operator(server));
     tenant.put("AWS_ACCESS_KEY_ID", made.path("accessKeyId").asText());
     tenant.put("AWS_SECRET_ACCESS_KEY", made.path("secretAccessKey").asText());
@@ -157,7 +157,7 @@ final class WebhooksIT {
 
   private static void assertPrints(String part, Map<String, String> environment, String line)
       throws Exception {
-    var output = StoredData.coffer(environment, line.split(" "));
+    var output = Coffer.launch(environment, line.split(" "));
     assertTrue(output.contains(part), output);
   }
 

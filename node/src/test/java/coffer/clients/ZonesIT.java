@@ -86,14 +86,14 @@ final class ZonesIT {
     clients.getFirst().createBucket(bucket -> bucket.bucket("saved"));
     put(clients.getFirst(), "saved", "large", large);
     var place = folder.resolve("backups").toString();
-    var made = StoredData.coffer("backup", "--to", place, "--data", cluster.data(2, 1).toString());
+    var made = Coffer.run("backup", "--to", place, "--data", cluster.data(2, 1).toString());
     assertTrue(made.endsWith("exit 0"), made);
     var data = folder.resolve("data");
     var key = cluster.data(1, 1).resolve("root-key").toString();
     var restored =
-        StoredData.coffer("restore", "--from", place, "--data", data.toString(), "--root-key", key);
+        Coffer.run("restore", "--from", place, "--data", data.toString(), "--root-key", key);
     assertTrue(restored.endsWith("exit 0"), restored);
-    try (var server = StartedServer.startIn(data);
+    try (var server = StartedServer.embeddedIn(data);
         var client = server.s3()) {
       assertArrayEquals(large, get(client, "saved", "large"));
       for (var bucket : buckets) {
@@ -111,11 +111,10 @@ final class ZonesIT {
     put(clients.getFirst(), saved, "dir/large", large);
     var place = folder.toString();
     var data = cluster.data(2, 1).toString();
-    var made = StoredData.coffer("backup", "--to", place, "--data", data);
+    var made = Coffer.run("backup", "--to", place, "--data", data);
     assertTrue(made.endsWith("exit 0"), made);
     var restored =
-        StoredData.coffer(
-            "restore", "--from", place, "--data", data, "--bucket", saved, "--as", copy);
+        Coffer.run("restore", "--from", place, "--data", data, "--bucket", saved, "--as", copy);
     assertTrue(restored.endsWith("exit 0"), restored);
     clients.forEach(client -> assertArrayEquals(large, get(client, copy, "dir/large")));
   }

@@ -1,0 +1,37 @@
+package coffer.clients;
+
+import coffer.node.config.NodeOptions;
+import coffer.node.config.NodeSettings;
+import coffer.node.start.NodeSupervisor;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A node in the JVM of the tests, whose code is loaded and compiled already. It logs to the output
+ * of the test.
+ */
+final class EmbeddedNode implements StartedServer.Run {
+  private final NodeSupervisor supervisor;
+
+  /**
+   * Returns once the node serves.
+   *
+   * @param options those of {@code coffer serve}
+   */
+  EmbeddedNode(List<String> options, Map<String, String> environment, Clock clock) {
+    var settings = NodeSettings.of(NodeOptions.parse(options.toArray(String[]::new)), environment);
+    supervisor = new NodeSupervisor(settings, clock);
+    supervisor.start();
+  }
+
+  @Override
+  public void stop() {
+    supervisor.close();
+  }
+
+  @Override
+  public void discard() {
+    supervisor.close();
+  }
+}
