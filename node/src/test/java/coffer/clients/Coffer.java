@@ -1,6 +1,7 @@
 package coffer.clients;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import coffer.node.Main;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
  * The command {@code coffer}. A result is what it prints, followed by {@code exit} and its code.
  */
 final class Coffer {
+  /** Of a command's threads. Embedded nodes print meanwhile, from threads that have none. */
+  private static final ThreadLocal<OutputStream> OUTPUT = new InheritableThreadLocal<>();
+
   private Coffer() {}
 
   /** Runs a command in this JVM, which saves the seconds that a process takes to start. */
@@ -23,26 +27,18 @@ final class Coffer {
     var out = System.out;
     var err = System.err;
     var printed = new ByteArrayOutputStream();
-    // Embedded nodes print meanwhile, from threads that are not the command's.
-    var target =
-        new InheritableThreadLocal<OutputStream>() {
-          @Override
-          protected OutputStream initialValue() {
-            return out;
-          }
-        };
-    target.set(printed);
+    OUTPUT.set(printed);
     var byThread =
         new PrintStream(
             new OutputStream() {
               @Override
               public void write(int value) throws IOException {
-                target.get().write(value);
+                requireNonNullElse(OUTPUT.get(), out).write(value);
               }
 
               @Override
               public void write(byte[] bytes, int offset, int length) throws IOException {
-                target.get().write(bytes, offset, length);
+                requireNonNullElse(OUTPUT.get(), out).write(bytes, offset, length);
               }
             },
             true,
@@ -55,7 +51,7 @@ final class Coffer {
     } finally {
       System.setOut(out);
       System.setErr(err);
-      target.remove();
+      OUTPUT.remove();
     }
   }
 
