@@ -110,10 +110,10 @@ build_once() {
   } 9> "$root/target/build.lock"
 }
 
-# The brief training of deploy/bin/prepare is enough for a checkout.
+# Without the ahead-of-time cache, which would more than double the wait for a first start.
 build_node() {
   [[ "${COFFER_BUILD:-}" != never ]] || return 0
-  build_once "$root/node/target/lib/.complete" "kms-actor http-api node" node "-Dtrain=${COFFER_TRAIN:-brief}" package
+  build_once "$root/node/target/lib/.complete" "kms-actor http-api node" node "-Dtrain=${COFFER_TRAIN:-false}" package
 }
 
 # The installed Maven, or else the checkout's wrapper, which fetches one at its first run.

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class BuildScriptTest {
   private static final String BUILD =
       System.getProperty("java.home")
-          + " -B -Dstyle.color=never -DskipTests -pl node -am -Dtrain=brief package";
+          + " -B -Dstyle.color=never -DskipTests -pl node -am -Dtrain=false package";
   private static final String PROGRAMS =
       "basename dirname find flock grep mkdir readlink sleep tail tee touch";
 
