@@ -40,6 +40,9 @@ final class StartIT {
     var some = others.stream().filter(line -> !line.contains("Lambda")).limit(50).toList();
     assertTrue(others.size() < OTHERS_MAX, () -> others.size() + " classes: " + some);
     assertTrue(others.stream().noneMatch(line -> line.contains(" picocli.")));
+    // The first class from a signed jar makes the JVM check that jar's signature.
+    assertEquals(
+        List.of(), others.stream().filter(line -> line.contains(" org.bouncycastle.")).toList());
   }
 
   /** Its libraries' files too; and what a later release has written is left as it is. */

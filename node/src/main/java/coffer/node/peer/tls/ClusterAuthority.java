@@ -86,11 +86,11 @@ public final class ClusterAuthority {
 
   private static TlsIdentity create(IdentityFiles files, Instant now) {
     SecureRandom random = new SecureRandom();
-    KeyPair keys = Certificates.newKeyPair(random);
+    KeyPair keys = CertificateBuilder.newKeyPair(random);
     byte[] id = new byte[4];
     random.nextBytes(id);
     X509Certificate certificate =
-        Certificates.authority(
+        CertificateBuilder.authority(
             "Coffer authority " + HexFormat.of().formatHex(id),
             keys,
             now.minus(BACKDATED),
@@ -195,11 +195,11 @@ public final class ClusterAuthority {
       Set<SubjectName> names,
       KeyPurposeId[] purposes,
       Instant now) {
-    KeyPair keys = Certificates.newKeyPair(random);
+    KeyPair keys = CertificateBuilder.newKeyPair(random);
     Instant authorityEnd = certificate().getNotAfter().toInstant();
     Instant end = now.plus(CERTIFICATE_LIFE);
     X509Certificate certificate =
-        Certificates.issue(
+        CertificateBuilder.issue(
             authority,
             commonName,
             keys.getPublic(),

@@ -26,17 +26,18 @@ public record IssuedPem(KeyPair keys, X509Certificate certificate) {
   public static final String AUTHORITY = Pem.certificates(ISSUER.chain());
 
   private static TlsIdentity issuer() {
-    var keys = Certificates.newKeyPair(RANDOM);
+    var keys = CertificateBuilder.newKeyPair(RANDOM);
     var from = Instant.now().minus(Duration.ofDays(1));
     var until = from.plus(Duration.ofDays(365));
     return new TlsIdentity(
-        keys.getPrivate(), List.of(Certificates.authority("Public", keys, from, until, RANDOM)));
+        keys.getPrivate(),
+        List.of(CertificateBuilder.authority("Public", keys, from, until, RANDOM)));
   }
 
   /** Valid for 90 days, since an hour ago. */
   public static IssuedPem of(String... hosts) {
     var from = Instant.now().minus(Duration.ofHours(1));
-    return of(Certificates.newKeyPair(RANDOM), from, Duration.ofDays(90), hosts);
+    return of(CertificateBuilder.newKeyPair(RANDOM), from, Duration.ofDays(90), hosts);
   }
 
   static IssuedPem of(KeyPair keys, Instant from, Duration life, String... hosts) {
@@ -49,7 +50,7 @@ public record IssuedPem(KeyPair keys, X509Certificate certificate) {
     KeyPurposeId[] purposes = {purpose};
     return new IssuedPem(
         keys,
-        Certificates.issue(
+        CertificateBuilder.issue(
             ISSUER, "server", keys.getPublic(), names, purposes, from, from.plus(life), RANDOM));
   }
 

@@ -23,7 +23,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX500NameUtil;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -32,14 +32,26 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * The issuing of X.509 certificates (RFC 5280) for EC P-256 keys, signed with ECDSA and SHA-256.
+ *
+ * <p>As a subclass of one from a signed jar, it stays out of the ahead-of-time cache. A cached
+ * class that needs BouncyCastle's types to be verified makes every start check those jars'
+ * signatures.
  */
-final class Certificates {
+final class CertificateBuilder extends JcaX509v3CertificateBuilder {
   private static final String CURVE = "secp256r1";
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final String PROVIDER = "SunEC";
   private static final int SERIAL_BITS = 127;
 
-  private Certificates() {}
+  private CertificateBuilder(
+      X500Name issuer,
+      X500Name subject,
+      PublicKey key,
+      Instant from,
+      Instant until,
+      SecureRandom random) {
+    super(issuer, serial(random), Date.from(from), Date.from(until), subject, key);
+  }
 
   static KeyPair newKeyPair(SecureRandom random) {
     try {
@@ -55,9 +67,7 @@ final class Certificates {
   static X509Certificate authority(
       String commonName, KeyPair keys, Instant from, Instant until, SecureRandom random) {
     X500Name name = name(commonName);
-    X509v3CertificateBuilder builder =
-        new JcaX509v3CertificateBuilder(
-            name, serial(random), Date.from(from), Date.from(until), name, keys.getPublic());
+    var builder = new CertificateBuilder(name, name, keys.getPublic(), from, until, random);
     try {
       builder
           .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
@@ -67,7 +77,7 @@ final class Certificates {
               Extension.subjectKeyIdentifier,
               false,
               new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
-      return sign(builder, keys.getPrivate());
+      return builder.sign(keys.getPrivate());
     } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
       throw new TlsException("cannot create the authority's certificate", e);
     }
@@ -87,14 +97,8 @@ final class Certificates {
       Instant from,
       Instant until,
       SecureRandom random) {
-    X509v3CertificateBuilder builder =
-        new JcaX509v3CertificateBuilder(
-            authority.certificate(),
-            serial(random),
-            Date.from(from),
-            Date.from(until),
-            name(commonName),
-            key);
+    var issuer = JcaX500NameUtil.getSubject(authority.certificate());
+    var builder = new CertificateBuilder(issuer, name(commonName), key, from, until, random);
     GeneralName[] subjects =
         names.stream().map(SubjectName::toGeneralName).toArray(GeneralName[]::new);
     try {
@@ -110,16 +114,16 @@ final class Certificates {
               Extension.authorityKeyIdentifier,
               false,
               identifiers.createAuthorityKeyIdentifier(authority.certificate()));
-      return sign(builder, authority.key());
+      return builder.sign(authority.key());
     } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
       throw new TlsException("cannot create a certificate", e);
     }
   }
 
-  private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey key)
+  private X509Certificate sign(PrivateKey key)
       throws GeneralSecurityException, OperatorCreationException {
     var signer = new JcaContentSignerBuilder(SIGNATURE).setProvider(PROVIDER).build(key);
-    return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
+    return new JcaX509CertificateConverter().getCertificate(build(signer));
   }
 
   private static X500Name name(String commonName) {
