@@ -89,6 +89,7 @@
         <configuration>
           <skip>${slow.skip}</skip>
           <argLine>${jvm.flags} ${test.flags} -Xmx1g</argLine>
+          <forkCount>${forks}</forkCount>
           <systemPropertyVariables>
             <rig.checkout>${project.basedir}/../..</rig.checkout>
           </systemPropertyVariables>

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -78,8 +79,9 @@ final class MirrorIT {
 
   @Test
   void dataFolderThatHangsIsLeftForAMirror() throws Exception {
+    var hasty = Map.of("COFFER_JAVA_OPTS", "-Dcoffer.home.hung.ms=10000");
     try (var disk = LoopDisk.make(1L << 30);
-        var server = StartedServer.startIn(disk.folder().resolve("data"), furtherDrives());
+        var server = StartedServer.startIn(disk.folder().resolve("data"), hasty, furtherDrives());
         var s3 = server.s3()) {
       s3.createBucket(b -> b.bucket(BUCKET));
       put(s3, "before");

@@ -88,7 +88,12 @@ final class StartedServer implements AutoCloseable {
 
   /** On a folder that may hold data already. */
   static StartedServer startIn(Path data, String... arguments) throws Exception {
-    return new StartedServer(Mode.PROCESS, data, Map.of(), arguments);
+    return startIn(data, Map.of(), arguments);
+  }
+
+  static StartedServer startIn(Path data, Map<String, String> environment, String... arguments)
+      throws Exception {
+    return new StartedServer(Mode.PROCESS, data, environment, arguments);
   }
 
   /** In this JVM. */

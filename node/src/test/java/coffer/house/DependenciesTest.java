@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.house.FloorPlan.Use;
 import coffer.kms.stage.StageFailure;
 import coffer.store.Failure;
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -37,14 +38,20 @@ final class DependenciesTest {
       resideInAnyPackage("coffer.http.acl", "coffer.http.identity", "coffer.http.logfile");
 
   private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .withImportOption(location -> !location.contains("-tests.jar"))
-          .importPackages("coffer")
-          .that(not(FORMER_NAMES));
+      ArchConfiguration.withThreadLocalScope(DependenciesTest::importClasses);
 
   private static final Set<String> PACKAGES =
       CLASSES.stream().map(DependenciesTest::packageOf).collect(Collectors.toSet());
+
+  private static JavaClasses importClasses(ArchConfiguration configuration) {
+    // The rules need only the names of the libraries' classes.
+    configuration.setResolveMissingDependenciesFromClassPath(false);
+    return new ClassFileImporter()
+        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+        .withImportOption(location -> !location.contains("-tests.jar"))
+        .importPackages("coffer")
+        .that(not(FORMER_NAMES));
+  }
 
   private static String packageOf(JavaClass type) {
     return type.getPackageName().substring(PREFIX.length());

@@ -11,9 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** One round of the most frequent faults under load. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ShortRunIT {
   /**
    * Pauses the first leader for longer than its lease, and then isolates, kills and restarts that
@@ -43,7 +47,9 @@ final class ShortRunIT {
         "the second site must serve between two kills, or nothing is replicated under faults");
   }
 
+  /** First, beside {@link SoakIT} in the other JVM: the zone needs both cores. */
   @Test
+  @Order(1)
   void nodeSurvivesADriveThatIsGone() throws Exception {
     assertSurvivesEach(
         List.of("drive-gone"), DRIVE_SEED, new Topology(1, 1, 6), false, FOLDER.resolve("drive"));

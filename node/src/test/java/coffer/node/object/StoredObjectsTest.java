@@ -160,7 +160,7 @@ final class StoredObjectsTest {
     get(objects.put(put("key", body(bytes, OptionalLong.of(bytes.length), 70_001))));
     var random = new Random(1);
     var cuts = new ArrayList<Integer>(List.of(0, 1, SEGMENT, CHUNK, 2 * CHUNK, bytes.length));
-    for (int i = 0; i < 20; i++) {
+    for (int i = 0; i < (Boolean.getBoolean("coffer.long") ? 20 : 6); i++) {
       cuts.add(random.nextInt(bytes.length));
     }
     for (int from : cuts) {

@@ -12,15 +12,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /** An in-memory implementation of {@link coffer.node.storage.disk.LocalBlobs}. */
 public final class MemoryLocalBlobs implements LocalBlobs {
-  public final Map<String, List<byte[]>> blobs = new ConcurrentHashMap<>();
+  public final NavigableMap<String, List<byte[]>> blobs = new ConcurrentSkipListMap<>();
   public final Set<String> damaged = ConcurrentHashMap.newKeySet();
 
   /** By piece, a single chunk that is damaged. */
@@ -180,19 +182,17 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
   @Override
   public CompletionStage<Void> deleteAll(List<String> blobIds) {
-    var deleted = Set.copyOf(blobIds);
-    blobs.keySet().removeIf(piece -> deleted.contains(PieceId.blobOf(piece)));
+    blobIds.forEach(blobId -> piecesOf(blobId).clear());
     return CompletableFuture.completedFuture(null);
   }
 
   @Override
   public CompletionStage<List<HeldBlob>> pieces(List<String> blobIds) {
-    var asked = Set.copyOf(blobIds);
     return CompletableFuture.completedFuture(
-        blobs.entrySet().stream()
-            .filter(
-                piece ->
-                    asked.contains(PieceId.blobOf(piece.getKey())) && !piece.getValue().isEmpty())
+        blobIds.stream()
+            .distinct()
+            .flatMap(blobId -> piecesOf(blobId).entrySet().stream())
+            .filter(piece -> !piece.getValue().isEmpty())
             .map(
                 piece ->
                     new HeldBlob(
@@ -214,8 +214,8 @@ public final class MemoryLocalBlobs implements LocalBlobs {
     var piece = PieceId.parse(pieceId);
     return drives
         - (int)
-            blobs.keySet().stream()
-                .filter(held -> held.startsWith(piece.blobId()) && !surplus.contains(held))
+            piecesOf(piece.blobId()).keySet().stream()
+                .filter(held -> !surplus.contains(held))
                 .filter(held -> PieceId.parse(held).isSiblingOf(piece))
                 .count();
   }
@@ -244,6 +244,10 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   @Override
   public boolean isRoomScarce() {
     return false;
+  }
+
+  private Map<String, List<byte[]>> piecesOf(String blobId) {
+    return blobs.subMap(blobId, blobId + Character.MAX_VALUE);
   }
 
   private static <T> CompletionStage<T> failed(Kind kind) {

@@ -10,8 +10,12 @@ import java.time.Duration;
  * @param tick between two looks at all drives
  */
 record Patience(Duration drive, Duration home, Duration tick) {
+  /** A system property shortens the wait for a hung data folder in tests. */
   static final Patience USUAL =
-      new Patience(Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ofSeconds(1));
+      new Patience(
+          Duration.ofSeconds(5),
+          Duration.ofMillis(Long.getLong("coffer.home.hung.ms", 30_000)),
+          Duration.ofSeconds(1));
 
   /** For the first look at a drive, which may have to spin up. */
   Duration start() {
