@@ -5,16 +5,14 @@ import coffer.kms.durable.ProcessUser;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.runtime.Folders;
+import coffer.node.runtime.LockFile;
 import coffer.node.runtime.mark.LaterVersionException;
 import coffer.node.runtime.mark.StoredVersion;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -38,10 +36,10 @@ public final class DataFolder implements AutoCloseable {
   private static final String VERSION = "1";
 
   private final Path path;
-  private final Optional<FileChannel> lock;
+  private final Optional<LockFile> lock;
   private final FolderIdentity identity;
 
-  private DataFolder(Path path, Optional<FileChannel> lock, FolderIdentity identity) {
+  private DataFolder(Path path, Optional<LockFile> lock, FolderIdentity identity) {
     this.path = path;
     this.lock = lock;
     this.identity = identity;
@@ -129,18 +127,12 @@ public final class DataFolder implements AutoCloseable {
     }
   }
 
-  private static FileChannel locked(Path path) throws IOException {
-    var channel =
-        FileChannel.open(path.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    try {
-      if (channel.tryLock() != null) {
-        return channel;
-      }
-    } catch (OverlappingFileLockException held) {
-      // Locked by this process; reported below.
-    }
-    channel.close();
-    throw new StartException("the data folder " + path + " is in use by another process");
+  private static LockFile locked(Path path) throws IOException {
+    return LockFile.tryLock(path.resolve("lock"))
+        .orElseThrow(
+            () ->
+                new StartException(
+                    "the data folder " + path + " is in use by another process or node"));
   }
 
   /**

@@ -3,15 +3,11 @@ package coffer.node.config.mirror;
 import coffer.kms.stage.Reason;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.StartException;
+import coffer.node.runtime.LockFile;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -37,7 +33,7 @@ final class DriveThread {
           new LinkedBlockingQueue<>(),
           Thread.ofPlatform().name("coffer-roster").daemon().factory());
   private volatile CompletableFuture<?> last = CompletableFuture.completedFuture(true);
-  private final AtomicReference<@Nullable FileChannel> lock = new AtomicReference<>();
+  private final AtomicReference<@Nullable LockFile> lock = new AtomicReference<>();
 
   DriveThread(Path path) {
     this.path = path;
@@ -93,24 +89,9 @@ final class DriveThread {
   /** Takes the lock of a drive that has a roster, in a task; false if another process has it. */
   boolean lock() throws IOException {
     close(lock.getAndSet(null));
-    var channel =
-        FileChannel.open(
-            lockFile(),
-            Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    boolean locked = false;
-    try {
-      locked = channel.tryLock() != null;
-    } catch (OverlappingFileLockException held) {
-      // By this process.
-    } finally {
-      if (locked) {
-        lock.set(channel);
-      } else {
-        channel.close();
-      }
-    }
-    return locked;
+    var taken = LockFile.tryLock(lockFile());
+    taken.ifPresent(lock::set);
+    return taken.isPresent();
   }
 
   StartException inUse() {
@@ -127,9 +108,9 @@ final class DriveThread {
     return new DriveThread(path).ask(() -> close(held));
   }
 
-  private static boolean close(@Nullable FileChannel channel) throws IOException {
-    if (channel != null) {
-      channel.close();
+  private static boolean close(@Nullable LockFile held) throws IOException {
+    if (held != null) {
+      held.close();
     }
     return true;
   }

@@ -2,15 +2,13 @@ package coffer.node.storage.drive;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.node.runtime.LockFile;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Optional;
@@ -132,20 +130,8 @@ record DriveFolder(Path path, boolean isData) {
     if (isData) {
       return () -> {};
     }
-    var channel =
-        FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    try {
-      if (channel.tryLock() != null) {
-        return channel;
-      }
-    } catch (OverlappingFileLockException held) {
-      // By this process; reported below.
-    } catch (IOException failed) {
-      channel.close();
-      throw failed;
-    }
-    channel.close();
-    throw new IOException("it is still in use, by this or another process");
+    return LockFile.tryLock(path.resolve(LOCK))
+        .orElseThrow(() -> new IOException("it is still in use, by this or another process"));
   }
 
   /** Whether it has a mirror of the node's keys and index. */
