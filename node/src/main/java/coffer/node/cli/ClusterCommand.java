@@ -77,7 +77,9 @@ final class ClusterCommand implements Runnable {
         System.out.print(StatusPage.text(StatusPage.ask(URI.create(url))));
       }
       case "down" -> {
-        LocalCluster.in(folder).down();
+        for (var log : LocalCluster.in(folder).down()) {
+          System.err.println("coffer: a node did not stop in time and was killed: see " + log);
+        }
         System.out.println("coffer: stopped; the data remains in " + folder);
       }
       default -> throw new StartException(ACTIONS);

@@ -1,6 +1,5 @@
 package coffer.node.cluster.local;
 
-import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,10 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -243,32 +240,40 @@ public final class LocalCluster {
     }
   }
 
-  /** Stops all nodes in parallel and keeps their data. */
-  public void down() {
-    var stopping = new ArrayList<CompletableFuture<ProcessHandle>>();
-    for (var node : nodes()) {
-      running(node)
-          .ifPresent(
-              process -> {
-                process.destroy();
-                stopping.add(process.onExit());
-              });
-    }
-    try {
-      CompletableFuture.allOf(stopping.toArray(CompletableFuture[]::new))
-          .get(STOPPED_MAX.toSeconds(), TimeUnit.SECONDS);
-    } catch (TimeoutException late) {
-      nodes().forEach(node -> running(node).ifPresent(ProcessHandle::destroyForcibly));
-    } catch (InterruptedException | java.util.concurrent.ExecutionException failed) {
-      throw new StartException("cannot stop the cluster: " + Reason.of(failed));
+  /**
+   * Stops all nodes in parallel and keeps their data.
+   *
+   * @return the logs of the nodes that did not stop in time, and were killed
+   */
+  public List<Path> down() {
+    return down(STOPPED_MAX);
+  }
+
+  List<Path> down(Duration patience) {
+    var killed = signal(ProcessHandle::destroy, patience);
+    var left = signal(ProcessHandle::destroyForcibly, STOPPED_MAX);
+    if (!left.isEmpty()) {
+      throw new StartException("a node cannot be killed: see " + left.getFirst().log());
     }
     for (var node : nodes()) {
       try {
         Files.deleteIfExists(node.pid());
-      } catch (IOException left) {
-        throw new UncheckedIOException("cannot remove " + node.pid(), left);
+      } catch (IOException kept) {
+        throw new UncheckedIOException("cannot remove " + node.pid(), kept);
       }
     }
+    return killed.stream().map(LocalNode::log).toList();
+  }
+
+  /** Signals all running nodes, and returns those that have not ended in time. */
+  private List<LocalNode> signal(Consumer<ProcessHandle> signal, Duration patience) {
+    var processes = nodes().stream().flatMap(node -> running(node).stream()).toList();
+    processes.forEach(signal);
+    long deadline = System.nanoTime() + patience.toNanos();
+    while (processes.stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() < deadline) {
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+    return nodes().stream().filter(node -> running(node).isPresent()).toList();
   }
 
   /** The S3 endpoints of all nodes, ordered by zone. */
