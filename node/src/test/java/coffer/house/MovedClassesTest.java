@@ -84,6 +84,27 @@ final class MovedClassesTest {
     assertEquals("src: No such file or directory\nexit 1", rewrite("src"));
   }
 
+  @Test
+  void scriptFailsForWhatItCannotRewrite() throws Exception {
+    Files.writeString(folder.resolve("App.kt"), "import coffer.kms.policy.*\n");
+    assertEquals(".: no Java sources; name other files one by one\nexit 1", rewrite("."));
+    assertEquals(
+        "App.kt: import the classes of coffer.kms.policy one by one, and run this again\nexit 1",
+        rewrite("App.kt"));
+    Files.writeString(folder.resolve("App.java"), "class App {}", StandardCharsets.UTF_16);
+    assertEquals("App.java: binary or UTF-16; convert it to UTF-8\nexit 1", rewrite("."));
+  }
+
+  @Test
+  void classOfTheSamePackageHidesAWildcard() throws Exception {
+    Files.writeString(folder.resolve("Decision.java"), "class Decision {}");
+    var source =
+        Files.writeString(
+            folder.resolve("App.java"), "import coffer.kms.policy.*;record App(Decision a) {}");
+    assertEquals("changed App.java\nexit 0", rewrite("."));
+    assertEquals("record App(Decision a) {}", Files.readString(source));
+  }
+
   private static List<String> missing(String page) {
     return NEW_NAME
         .matcher(page)
