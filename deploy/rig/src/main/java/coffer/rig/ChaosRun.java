@@ -254,7 +254,8 @@ final class ChaosRun {
     say("comparing replicas");
     var differences = cluster.replicaDifferences();
     return differences.isEmpty()
-        ? Finding.notChecked(name, "unknown for an external cluster")
+        ? Finding.notChecked(
+            name, hasReplicas() ? "unknown for an external cluster" : "one drive has no replicas")
         : Finding.of(name, "compared", differences.get());
   }
 }
