@@ -272,6 +272,7 @@
             </goals>
             <configuration>
               <executable>${project.basedir}/../deploy/bin/prepare</executable>
+              <commandlineArgs>--from-maven</commandlineArgs>
               <environmentVariables>
                 <COFFER_TRAIN>${train}</COFFER_TRAIN>
               </environmentVariables>

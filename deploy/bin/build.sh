@@ -66,6 +66,7 @@ build() {
   shift
   mkdir -p "$root/target"
   say "building $module; the first build also downloads libraries (log: $log)"
+  trap 'say "the build was interrupted"; exit 130' INT
   if ! (
     set -o pipefail
     cd "$root" && maven -B -Dstyle.color=never -DskipTests -pl "$module" -am "${@:-package}" < /dev/null 2>&1 | tee "$log" | show_steps
@@ -73,6 +74,7 @@ build() {
     grep -m 20 -E '^\[(ERROR|WARNING)] .' "$log" >&2 || tail -n 20 "$log" >&2
     fail "the build failed; see $log"
   fi
+  trap - INT
 }
 
 show_steps() {
@@ -93,6 +95,11 @@ show_steps() {
   done
 }
 
+# The caller has opened target/build.lock as descriptor 9.
+await_build_lock() {
+  flock --nonblock 9 || { say "waiting for another build of this checkout" && flock 9; }
+}
+
 # build_once MARK "SOURCE MODULE..." ARGUMENT...: runs build with the arguments, unless the mark is newer than those modules.
 # A second command in the same checkout waits for the first one's build.
 build_once() {
@@ -101,7 +108,7 @@ build_once() {
   ! is_built "$mark" "${sources[@]}" || return 0
   mkdir -p "$root/target"
   {
-    flock --nonblock 9 || { say "waiting for another build of this checkout" && flock 9; }
+    await_build_lock
     ! is_built "$mark" "${sources[@]}" || return 0
     # Sources that are changed from now on are newer than this build.
     touch "$root/target/build.began"
@@ -112,8 +119,16 @@ build_once() {
 
 # Without the ahead-of-time cache, which would more than double the wait for a first start.
 build_node() {
-  [[ "${COFFER_BUILD:-}" != never ]] || return 0
+  if [[ "${COFFER_BUILD:-}" == never ]]; then
+    [[ -d "$root/node/target/lib" ]] || fail "nothing is built yet, and COFFER_BUILD is never"
+    return
+  fi
   build_once "$root/node/target/lib/.complete" "kms-actor http-api node" node "-Dtrain=${COFFER_TRAIN:-false}" package
+}
+
+# Without the cache, nine nodes on two cores take longer to start than the training does.
+train_node_once() {
+  [[ "${COFFER_BUILD:-}" == never || "${COFFER_TRAIN:-}" == false || -e "$root/node/target/trained" ]] || "$root/deploy/bin/prepare"
 }
 
 # The installed Maven, or else the checkout's wrapper, which fetches one at its first run.

@@ -98,6 +98,22 @@ final class BuildScriptTest {
   }
 
   @Test
+  void nodeIsTrainedOnceUnlessThatIsTurnedOff() throws Exception {
+    script("deploy/bin/prepare", "echo training >&2; touch node/target/trained");
+    assertEquals(
+        List.of(),
+        run(0, "COFFER_BUILD=never train_node_once; COFFER_TRAIN=false train_node_once"));
+    assertEquals(List.of("training"), run(0, "train_node_once; train_node_once"));
+  }
+
+  @Test
+  void missingBuildIsNamedWhereNoneMayRun() throws Exception {
+    Files.delete(folder.resolve("node/target/lib"));
+    assertLinesMatch(
+        List.of("bash: nothing is built yet.*"), run(1, "COFFER_BUILD=never build_node"));
+  }
+
+  @Test
   void stepsAreShown() throws Exception {
     script(
         "mvnw",
