@@ -1,6 +1,7 @@
 /** A table that shows hundreds of thousands of rows: only those in sight are in the page. */
 
 import {html, nothing} from 'lit';
+import {repeat} from 'lit/directives/repeat.js';
 import {PageElement} from './view.js';
 
 /**
@@ -169,7 +170,10 @@ export class DataTable extends PageElement {
       </thead>
       <tbody>
         <tr class="spacer" aria-hidden="true"><td></td></tr>
-        ${this.rows.slice(this.from, this.to).map(
+        ${repeat(
+          this.rows.slice(this.from, this.to),
+          // A link that has the focus or is being clicked must not become that of another row.
+          (row) => keyOf?.(row) ?? row,
           (row, i) =>
             html`<tr
               aria-rowindex=${this.from + i + 2}

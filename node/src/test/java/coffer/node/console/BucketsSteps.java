@@ -2,6 +2,7 @@ package coffer.node.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.clients.DirectoryBuckets;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.List;
 import java.util.Set;
@@ -64,6 +65,34 @@ final class BucketsSteps {
     page.getByRole(AriaRole.ALERT).waitFor();
     browser.picture("encryption-refused");
     assertEquals(List.of(), browser.barriers());
+  }
+
+  /** General purpose buckets arrive after the directory buckets, and one is sorted before them. */
+  void keepFocusWhileTheListGrows() {
+    var page = browser.page();
+    try (var s3 = browser.s3()) {
+      s3.createBucket(request -> request.bucket("arrives-late"));
+      var focused = DirectoryBuckets.create(s3, "focused");
+      browser.open("buckets/arrives-late");
+      browser.heading("arrives-late").waitFor();
+      page.evaluate(
+          """
+          () => {
+            const {fetch} = window;
+            const released = new Promise(resolve => window.release = resolve);
+            window.fetch = async (url, options) => {
+              await (url.includes('max-buckets') && released);
+              return fetch(url, options);
+            };
+          }
+          """);
+      browser.open("buckets");
+      browser.link(focused).focus();
+      assertEquals(0, browser.link("arrives-late").count());
+      page.evaluate("window.release()");
+      browser.link("arrives-late").waitFor();
+      assertEquals(focused, page.evaluate("document.activeElement.textContent"));
+    }
   }
 
   /** Each setting can be saved as a form and as text, and the form reads what the text says. */

@@ -141,6 +141,11 @@ final class ConsoleIT {
   }
 
   @Test
+  void rowsKeepTheirLinks() {
+    new BucketsSteps(browser).keepFocusWhileTheListGrows();
+  }
+
+  @Test
   void objectsAreLocked() throws Exception {
     try (var s3 = browser.s3()) {
       var steps = new LockSteps(browser, s3);
