@@ -62,7 +62,7 @@ final class QuarantineIT {
   @Test
   void nodeThatRemembersItsStoreRefusesAnEmptyMountPoint() throws Exception {
     var id = folder.resolve("cluster-id").toString();
-    try (var first = StartedServer.embedded("--cluster-id-file", id)) {
+    try (var first = StartedServer.start("--cluster-id-file", id)) {
       first.restart();
     }
     var empty = Files.createDirectory(folder.resolve("mount"));
