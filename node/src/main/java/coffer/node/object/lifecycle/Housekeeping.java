@@ -82,7 +82,8 @@ public final class Housekeeping implements AutoCloseable {
     sweep
         .map(
             into ->
-                new StandaloneSweep(local, into, held, settings.garbageGrace(), System::nanoTime))
+                new StandaloneSweep(
+                    local, into, held, settings.garbageGrace(), time.dates(), System::nanoTime))
         .ifPresent(search -> every(SOON, "sweep", search::run));
     every(settings.garbageInterval(), "garbage", garbage::collect);
     every(SCARCE_INTERVAL, "garbage while room is scarce", garbage::collectIfScarce);

@@ -3,16 +3,19 @@ package coffer.node.object.lifecycle;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
  * A standalone node's search for blobs that no row names, which it hands to the {@link Quarantine}.
- * A crash leaves them behind. Only those that no writer of this process can have begun are
- * considered, so that none belongs to a write in progress. Blocks.
+ * A crash leaves them behind, and so does a drive that was away while objects were deleted. Only
+ * blobs that were begun before the start, or before drives last came or went, are considered.
+ * Blocks.
  */
 final class StandaloneSweep {
   /** Between two looks at the index while blobs are in quarantine. */
@@ -26,7 +29,12 @@ final class StandaloneSweep {
   private final LongSupplier nanoTime;
 
   /** New writes must not make a loss look small. */
-  private final long blobsAtStart;
+  private long blobsBefore;
+
+  private final Duration delay;
+  private final InstantSource clock;
+  private final AtomicBoolean drivesChanged = new AtomicBoolean();
+  private long drivesChangedMillis = Long.MIN_VALUE;
 
   private boolean looked;
   private long lookedAt;
@@ -35,20 +43,24 @@ final class StandaloneSweep {
 
   /**
    * @param held whether a backup or restore needs blobs that no row names
-   * @param delay of the first look, in favour of requests
+   * @param delay of the first look, in favour of requests, and of the look after a change of the
+   *     drives
    */
   StandaloneSweep(
       LocalBlobs local,
       Quarantine quarantine,
       BooleanSupplier held,
       Duration delay,
+      InstantSource clock,
       LongSupplier nanoTime) {
+    this.delay = delay;
+    this.clock = clock;
     this.local = local;
     this.quarantine = quarantine;
     this.held = held;
     this.nanoTime = nanoTime;
-    var catalogue = local.catalogue();
-    blobsAtStart = catalogue.complete() ? catalogue.totals().blobs() : Long.MAX_VALUE;
+    blobsBefore = blobs();
+    local.onServiceChange(() -> drivesChanged.set(true));
     lookedAt = nanoTime.getAsLong();
     // The operator may have put the right index back, and waits for the alert to end.
     pause = quarantine.state().paused() ? Duration.ZERO : delay;
@@ -56,6 +68,16 @@ final class StandaloneSweep {
 
   /** Compares the blobs with the index, if it is time to. */
   void run() {
+    if (drivesChanged.getAndSet(false)) {
+      drivesChangedMillis = clock.millis();
+      blobsBefore = blobs();
+      // A drive that keeps coming and going must not put off a look that is planned.
+      if (looked) {
+        looked = false;
+        lookedAt = nanoTime.getAsLong();
+        pause = delay;
+      }
+    }
     if (!isTime() || held.getAsBoolean()) {
       return;
     }
@@ -68,7 +90,7 @@ final class StandaloneSweep {
     lookedAt = nanoTime.getAsLong();
     pause = RETRY;
     var found = quarantine.compare();
-    long blobs = Math.min(blobsAtStart, catalogue.totals().blobs());
+    long blobs = Math.min(blobsBefore, catalogue.totals().blobs());
     quarantine.sweep(found, (partition, unnamed) -> earlier(unnamed), blobs, held);
     if (!held.getAsBoolean()) {
       looked = true;
@@ -79,7 +101,9 @@ final class StandaloneSweep {
   }
 
   private Set<String> earlier(List<String> blobs) {
-    return blobs.stream().filter(blob -> !local.mayBeNew(blob)).collect(Collectors.toSet());
+    return blobs.stream()
+        .filter(blob -> !local.mayBeNew(blob) || LocalBlobs.millisOf(blob) <= drivesChangedMillis)
+        .collect(Collectors.toSet());
   }
 
   private boolean isTime() {
@@ -88,5 +112,10 @@ final class StandaloneSweep {
     }
     return Duration.ofNanos(nanoTime.getAsLong() - lookedAt).compareTo(pause) >= 0
         || (!failed && quarantine.isDue());
+  }
+
+  private long blobs() {
+    var catalogue = local.catalogue();
+    return catalogue.complete() ? catalogue.totals().blobs() : Long.MAX_VALUE;
   }
 }

@@ -119,7 +119,12 @@ final class StandaloneSweepTest {
   private StandaloneSweep start() {
     disk.made.clear();
     return new StandaloneSweep(
-        disk, quarantine, () -> held, DELAY, () -> Duration.between(Instant.EPOCH, now).toNanos());
+        disk,
+        quarantine,
+        () -> held,
+        DELAY,
+        Clock.systemUTC(),
+        () -> Duration.between(Instant.EPOCH, now).toNanos());
   }
 
   private void runAfter(StandaloneSweep sweep, Duration time) {
