@@ -55,6 +55,10 @@ public final class DriveTable {
               ? note
               : note + "\n  To go on without it: coffer drive remove " + named);
     }
+    if (drive.is(State.FULL) && !drive.reason().isEmpty()) {
+      return Optional.of(
+          drive.folder() + " has " + drive.reason() + ": delete files on it, or exchange it");
+    }
     if (drive.is(State.DRAINED) && !drive.dataFolder()) {
       return Optional.of(drive.folder() + " holds no data: coffer drive remove " + named);
     }

@@ -257,8 +257,8 @@ final class ChunkStore implements AutoCloseable {
     freeSpace.require(bytes);
   }
 
-  boolean isFull() {
-    return freeSpace.isFull();
+  FreeSpace freeSpace() {
+    return freeSpace;
   }
 
   boolean isRoomScarce() {

@@ -288,7 +288,12 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   /** Whether new objects are refused for lack of room. */
   public boolean isFull() {
-    return store.isFull();
+    return store.freeSpace().isFull();
+  }
+
+  /** Whether it {@link #isFull} for lack of inodes. */
+  public boolean isOutOfInodes() {
+    return store.freeSpace().isOutOfInodes();
   }
 
   /** The state of the database; fails when it is closed. */

@@ -3,6 +3,7 @@ package coffer.node.storage.disk;
 import coffer.kms.stage.Reason;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.file.Inodes;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -33,14 +34,20 @@ public final class FreeSpace {
   /** What must be freed before a full disk takes objects again, or a quarter of the reserve. */
   private static final long RELIEF_BYTES_MAX = 64L << 20;
 
+  /** Kept for the files of the databases and logs, or a tenth of few. */
+  private static final long RESERVE_INODES_MAX = 1024;
+
+  private final Path folder;
   private final FileStore disk;
   private final long reserveBytes;
   private final long scarceBytes;
   private volatile long usableBytes;
   private volatile long checkedAtNanos;
   private volatile boolean full;
+  private volatile boolean outOfInodes;
 
-  private FreeSpace(FileStore disk, long totalBytes) throws IOException {
+  private FreeSpace(Path folder, FileStore disk, long totalBytes) throws IOException {
+    this.folder = folder;
     this.disk = disk;
     this.reserveBytes = reserveOf(totalBytes);
     this.scarceBytes = Math.min(SCARCE_BYTES_MAX, totalBytes / SCARCE_PART);
@@ -56,7 +63,7 @@ public final class FreeSpace {
   /** The guard of the disk that contains the folder. */
   public static FreeSpace of(Path folder) throws IOException {
     var disk = Files.getFileStore(folder);
-    return new FreeSpace(disk, disk.getTotalSpace());
+    return new FreeSpace(folder, disk, disk.getTotalSpace());
   }
 
   /**
@@ -81,7 +88,12 @@ public final class FreeSpace {
     if (now != was) {
       full = now;
     }
-    return now;
+    return now || outOfInodes;
+  }
+
+  /** Whether it was found full for lack of inodes. */
+  boolean isOutOfInodes() {
+    return outOfInodes;
   }
 
   /**
@@ -110,6 +122,12 @@ public final class FreeSpace {
       } catch (IOException failed) {
         throw new ChunkStoreException(ChunkStoreException.Kind.FAILED, Reason.of(failed));
       }
+      outOfInodes =
+          Inodes.of(folder)
+              .filter(
+                  inodes ->
+                      inodes.free() < Math.min(RESERVE_INODES_MAX, inodes.total() / SCARCE_PART))
+              .isPresent();
       checkedAtNanos = System.nanoTime();
     }
     return usableBytes;

@@ -38,6 +38,7 @@ final class Drive implements DriveChoice.Seat {
   record Gauge(
       Hardware.Space space,
       boolean full,
+      boolean outOfInodes,
       boolean scarce,
       String fileSystem,
       Optional<DatabaseState> database) {}
@@ -66,7 +67,8 @@ final class Drive implements DriveChoice.Seat {
     folder = new DriveFolder(known.path(), isData);
     seed = HexFormat.fromHexDigitsToLong(known.seed());
     gauge =
-        new Gauge(new Hardware.Space(known.totalBytes(), 0), false, false, "", Optional.empty());
+        new Gauge(
+            new Hardware.Space(known.totalBytes(), 0), false, false, false, "", Optional.empty());
     condition = new Condition(present(), "", set.setup.clock().instant());
     watch = new DriveWatch(this, set);
   }
@@ -252,7 +254,11 @@ final class Drive implements DriveChoice.Seat {
         known.path(),
         folder.isData(),
         now.state(),
-        now.state() == State.DRAINING ? stuck : now.reason(),
+        switch (now.state()) {
+          case DRAINING -> stuck;
+          case FULL -> measured.outOfInodes() ? DriveStatus.NO_INODES : "";
+          default -> now.reason();
+        },
         now.since(),
         known.role().isLeaving(),
         measured.space().totalBytes(),

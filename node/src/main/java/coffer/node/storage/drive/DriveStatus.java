@@ -1,5 +1,7 @@
 package coffer.node.storage.drive;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
@@ -9,7 +11,7 @@ import java.util.Locale;
  * last that were seen; those never seen since the start are 0, except for its size.
  *
  * @param id 8 hex digits
- * @param reason why it is out of service, or why its drain has to wait; else empty
+ * @param reason why it is out of service or full, or why its drain has to wait; else empty
  * @param since when it got this state, or when the node started
  * @param leaving whether an operator has drained it, whatever its state is now
  * @param totalBytes the size of its file system
@@ -32,6 +34,14 @@ public record DriveStatus(
     String fileSystem,
     long errors,
     boolean stuck) {
+
+  /** The reason of a drive that is full although it may have free bytes. */
+  public static final String NO_INODES = "no inodes left";
+
+  /** The {@link #fileSystem} that a file is on. Blocks. */
+  public static String fileSystemOf(Path file) throws IOException {
+    return Hardware.name(Files.getFileStore(file), file);
+  }
 
   /** The state of a drive. */
   public enum State {

@@ -252,6 +252,7 @@ final class DriveWatch {
         new Drive.Gauge(
             set.hardware.space(drive.folder.path(), measured),
             disk.filter(Disk::isFull).isPresent(),
+            disk.filter(Disk::isOutOfInodes).isPresent(),
             disk.filter(Disk::isRoomScarce).isPresent(),
             fileSystemName,
             disk.filter(_ -> set.isSeveral()).map(Disk::state)));
