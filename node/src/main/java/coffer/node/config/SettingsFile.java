@@ -52,6 +52,7 @@ final class SettingsFile {
           UpkeepSettings.REPAIR,
           UpkeepSettings.SCRUB,
           UpkeepSettings.KEPT_LOG,
+          UpkeepSettings.MIN_REDUNDANCY,
           "strict-sessions",
           "new-buckets-unblocked",
           OWNERSHIP,

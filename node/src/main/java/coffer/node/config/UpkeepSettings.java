@@ -1,6 +1,7 @@
 package coffer.node.config;
 
 import coffer.kms.stage.Reason;
+import coffer.node.peer.placement.Code;
 import coffer.node.runtime.pace.PaceLimits;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,17 +13,21 @@ import java.util.Set;
  * @param pace the limits of repair and scrub
  * @param keptLogBytes limit of the Raft log that a group keeps for replicas that catch up
  * @param outAfter how long a node may be away before its data is rebuilt on the others
+ * @param minRedundancy number of drives whose loss each new object must survive
  */
-public record UpkeepSettings(PaceLimits pace, long keptLogBytes, Duration outAfter) {
+public record UpkeepSettings(
+    PaceLimits pace, long keptLogBytes, Duration outAfter, int minRedundancy) {
   static final UpkeepSettings DEFAULT =
       new UpkeepSettings(
           PaceLimits.USUAL,
           16L << 30,
-          Duration.ofMillis(Long.getLong("coffer.out.after.ms", 1_800_000)));
+          Duration.ofMillis(Long.getLong("coffer.out.after.ms", 1_800_000)),
+          0);
 
   static final String REPAIR = "repair";
   static final String SCRUB = "scrub";
   static final String KEPT_LOG = "kept-log-size";
+  static final String MIN_REDUNDANCY = "min-redundancy";
 
   static final Set<String> REPAIR_NAMES = Set.of("floor", "cap", "out-after");
   static final Set<String> SCRUB_NAMES = Set.of("floor", "cap", "period");
@@ -48,7 +53,10 @@ public record UpkeepSettings(PaceLimits pace, long keptLogBytes, Duration outAft
         repair
             .flatMap(group -> group.find("out-after"))
             .map(UpkeepSettings::outAfter)
-            .orElse(DEFAULT.outAfter));
+            .orElse(DEFAULT.outAfter),
+        file.find(MIN_REDUNDANCY)
+            .map(setting -> setting.number(0, Code.PARITY_MAX))
+            .orElse(DEFAULT.minRedundancy));
   }
 
   private static Duration outAfter(Setting setting) {

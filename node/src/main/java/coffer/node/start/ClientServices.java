@@ -236,6 +236,8 @@ final class ClientServices {
     if (base.others().isPresent()) {
       return base.others().get().health();
     }
+    mirrors.ifPresent(
+        all -> base.blobs().minRedundancy().includeMirrors(() -> all.status().current().size()));
     var repair = base.repair().orElseThrow();
     var health =
         new StandaloneHealth(

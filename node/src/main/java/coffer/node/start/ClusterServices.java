@@ -23,7 +23,7 @@ import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
-import coffer.node.storage.BlobStore;
+import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.KeptQuarantine;
 import coffer.node.storage.quarantine.Quarantine;
@@ -123,7 +123,7 @@ final class ClusterServices implements AutoCloseable {
             HealingSettings.usual(settings.lifecycle().garbageGrace()),
             steady);
     repaired = new RepairProgress(healing, members);
-    blobs = ClusterBlobs.of(index, disk, peering.calls(), chunkCalls, healing);
+    blobs = ClusterBlobs.of(index, disk, peering.calls(), chunkCalls, healing, settings.upkeep());
     var status =
         new ClusterStatusSource(
             members,
@@ -346,7 +346,7 @@ final class ClusterServices implements AutoCloseable {
     return peering.tls().identity().certificate();
   }
 
-  BlobStore blobs() {
+  LayoutBlobStore blobs() {
     return blobs.store();
   }
 

@@ -7,7 +7,7 @@ import coffer.node.cluster.layout.Layouts;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.runtime.clock.NodeClock;
-import coffer.node.storage.BlobStore;
+import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.drive.Drives;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -30,7 +30,7 @@ record NodeComponents(
     BucketActors buckets,
     IndexNode index,
     Drives disk,
-    BlobStore blobs,
+    LayoutBlobStore blobs,
     Optional<ClusterAuthority> authority,
     Optional<ClusterServices> others,
     Optional<StandaloneHealing> repair,
@@ -44,7 +44,7 @@ record NodeComponents(
       BucketActors buckets,
       IndexNode index,
       Drives disk,
-      BlobStore blobs,
+      LayoutBlobStore blobs,
       Optional<ClusterAuthority> authority,
       Optional<ClusterServices> others,
       Optional<StandaloneHealing> repair,

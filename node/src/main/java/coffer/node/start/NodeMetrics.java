@@ -5,7 +5,6 @@ import coffer.kms.actor.OpenedKeys;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.metrics.Metrics;
 import coffer.node.peer.tls.EndpointTls;
-import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.Healing.Progress;
 import java.security.cert.X509Certificate;
@@ -32,17 +31,15 @@ final class NodeMetrics {
                     Collectors.toMap(
                         replica -> replica.group(),
                         replica -> replica.log().leadership().leader() ? 1L : 0L)));
-    if (base.blobs() instanceof LayoutBlobStore blobs) {
-      metrics.counter(
-          "coffer_coded_writes_total",
-          "Blobs that were to be erasure-coded, by the form in which this node wrote them.",
-          "form",
-          blobs.counts()::writes);
-      metrics.counter(
-          "coffer_decoded_reads_total",
-          "Stripes that this node decoded for clients.",
-          blobs.counts()::decodings);
-    }
+    metrics.counter(
+        "coffer_coded_writes_total",
+        "Blobs that were to be erasure-coded, by the form in which this node wrote them.",
+        "form",
+        base.blobs().counts()::writes);
+    metrics.counter(
+        "coffer_decoded_reads_total",
+        "Stripes that this node decoded for clients.",
+        base.blobs().counts()::decodings);
     metrics.gauge(
         "coffer_feature_level",
         "The stored feature level of the cluster.",

@@ -9,6 +9,7 @@ import coffer.node.peer.PeerCalls;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.drive.Drives;
+import coffer.node.storage.replica.MinRedundancy;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -89,7 +90,11 @@ final class StandaloneStart {
         StandaloneBuckets.start(system, index.index(), opened.clock()),
         index,
         disk,
-        LayoutBlobStore.standalone(disk, index.view(), repair),
+        LayoutBlobStore.standalone(
+            disk,
+            index.view(),
+            repair,
+            new MinRedundancy(opened.settings().upkeep().minRedundancy())),
         StartupFutures.on(certifying),
         Optional.empty(),
         Optional.of(repair),

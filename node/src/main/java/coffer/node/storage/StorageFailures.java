@@ -17,6 +17,9 @@ public final class StorageFailures {
       "The data of this object is lost: every stored copy is missing or damaged. Restore the object"
           + " from a backup, or upload it again.";
 
+  /** The message for a write to a full disk. */
+  public static final String NO_ROOM = "There is not enough free disk space to store the object.";
+
   private StorageFailures() {}
 
   /** Translates the failures of a stage into those of the store. */
@@ -61,9 +64,7 @@ public final class StorageFailures {
 
   public static StoreException refused(ChunkStoreException storage) {
     return switch (storage.kind()) {
-      case FULL ->
-          new StoreException(
-              Failure.UNAVAILABLE, "There is not enough free disk space to store the object.");
+      case FULL -> new StoreException(Failure.UNAVAILABLE, NO_ROOM);
       case BUSY -> new StoreException(Failure.BUSY);
       case CLOSED -> new StoreException(Failure.UNAVAILABLE);
       case MISSING, DAMAGED -> {

@@ -21,6 +21,7 @@ import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.repair.LocalCopies;
+import coffer.node.storage.replica.MinRedundancy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -121,7 +122,9 @@ final class LocalHealth implements AutoCloseable {
     return new Findings(
         // A standalone node with one drive has no other copies: its census shows them as lost.
         index.members().isPresent() || !map.layouts().isEmpty() ? copies.damaged().size() : 0,
-        !room.forChanges() || disk.filter(Drives::isFull).isPresent(),
+        !room.forChanges()
+            || disk.filter(Drives::isFull).isPresent()
+            || MinRedundancy.lacksRoom(blobs, map),
         disk.filter(Drives::isOpened).filter(Drives::isRoomScarce).isPresent(),
         !index.writable(),
         damage.contains(GroupRows.Damage.LASTING),

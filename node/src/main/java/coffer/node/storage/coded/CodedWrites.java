@@ -9,6 +9,7 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.erasure.Stripes;
+import coffer.node.storage.replica.MinRedundancy;
 import coffer.node.storage.replica.PieceWriter;
 import coffer.node.storage.replica.PieceWriters;
 import coffer.node.storage.replica.Replication;
@@ -24,11 +25,13 @@ final class CodedWrites {
   private static final Logger LOG = LoggerFactory.getLogger(CodedWrites.class);
 
   private final Parts parts;
+  private final MinRedundancy minimum;
 
   /** What the writers of all blobs share. */
   record Parts(CodingResources resources, Stragglers stragglers, Setbacks setbacks) {}
 
-  CodedWrites(CodingResources resources) {
+  CodedWrites(CodingResources resources, MinRedundancy minimum) {
+    this.minimum = minimum;
     parts =
         new Parts(
             resources,
@@ -38,7 +41,7 @@ final class CodedWrites {
 
   BlobWriter begin(
       PieceWriters writers, ClusterMap map, Scope scope, String blobId, OptionalLong storedBytes) {
-    var replication = new Replication(writers, parts.stragglers);
+    var replication = new Replication(writers, parts.stragglers, minimum);
     if (map.code(scope).isEmpty() || !PieceId.isCodable(blobId)) {
       return replication.begin(map, scope, blobId, storedBytes);
     }
@@ -48,8 +51,8 @@ final class CodedWrites {
           counts.asCopies.increment();
           return replication.begin(map, scope, blobId, storedBytes);
         };
-    var plan = ShardPlan.of(map, scope, blobId, node -> room(writers, node));
-    if (plan.isEmpty()) {
+    var plan = ShardPlan.of(map, scope, blobId, minimum.spare(), node -> room(writers, node));
+    if (plan.isEmpty() || lacksRoom(writers, plan.get())) {
       return copies.get();
     }
     var code = plan.get().code();
@@ -74,6 +77,12 @@ final class CodedWrites {
       memory.release(bytes);
       throw failed;
     }
+  }
+
+  /** Whether all shards belong on this node, and one is left out because a drive is full. */
+  private static boolean lacksRoom(PieceWriters writers, ShardPlan plan) {
+    return plan.shards().stream().allMatch(shard -> Placement.same(shard.node(), writers.self()))
+        && MinRedundancy.lacksRoom(writers.local(), plan.code().width());
   }
 
   /** Other nodes tell of a lack of drives only by refusing shards. */

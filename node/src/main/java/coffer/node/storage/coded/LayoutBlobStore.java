@@ -15,6 +15,7 @@ import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.disk.StandaloneBlobStore;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.FileSupport;
+import coffer.node.storage.replica.MinRedundancy;
 import coffer.node.storage.replica.PieceWriters;
 import coffer.node.storage.replica.Pieces;
 import coffer.store.Failure;
@@ -46,6 +47,7 @@ public final class LayoutBlobStore implements BlobStore {
   private final ClusterView view;
   private final FileSupport files;
   private final DamageReports suspects;
+  private final MinRedundancy minimum;
   private final CodedWrites writes;
   private final PieceReader.Parts reads;
 
@@ -58,8 +60,9 @@ public final class LayoutBlobStore implements BlobStore {
       ChunkCalls calls,
       ClusterView view,
       FileSupport files,
-      DamageReports suspects) {
-    this(local, calls, view, files, suspects, CodingResources.ofProcess());
+      DamageReports suspects,
+      MinRedundancy minimum) {
+    this(local, calls, view, files, suspects, minimum, CodingResources.ofProcess());
   }
 
   LayoutBlobStore(
@@ -68,22 +71,25 @@ public final class LayoutBlobStore implements BlobStore {
       ClusterView view,
       FileSupport files,
       DamageReports suspects,
+      MinRedundancy minimum,
       CodingResources resources) {
+    this.minimum = minimum;
     this.local = local;
     this.calls = calls;
     this.view = view;
     this.files = files;
     this.suspects = suspects;
     disk = new StandaloneBlobStore(local);
-    writes = new CodedWrites(resources);
+    writes = new CodedWrites(resources, minimum);
     var pieces = new Pieces(local, calls, view);
     reads = new PieceReader.Parts(local, pieces, view, this::report, new ReadTimes(), resources);
   }
 
   /** The store of a standalone node, with any number of drives. */
   public static LayoutBlobStore standalone(
-      LocalBlobs local, ClusterView view, DamageReports suspects) {
-    return new LayoutBlobStore(local, ChunkCalls.none(), view, FileSupport.alone(view), suspects);
+      LocalBlobs local, ClusterView view, DamageReports suspects, MinRedundancy minimum) {
+    return new LayoutBlobStore(
+        local, ChunkCalls.none(), view, FileSupport.alone(view), suspects, minimum);
   }
 
   @Override
@@ -95,11 +101,12 @@ public final class LayoutBlobStore implements BlobStore {
   }
 
   private BlobWriter begin(ClusterMap map, Scope scope, OptionalLong storedBytes, boolean codable) {
+    minimum.require(local, map);
     if (isAlone(map, scope)) {
       return disk.begin(scope, storedBytes);
     }
     // As for small objects, although other nodes may have room: the row has to be stored here too.
-    requireRoom(0);
+    disk.requireRoom(0);
     // Only nodes that know all kinds of ids agree on a layout.
     boolean laidOut = map.layout(scope).isPresent();
     var blobId = local.newBlobId(storedBytes, laidOut || files.amongAll(map.members()));
@@ -137,6 +144,7 @@ public final class LayoutBlobStore implements BlobStore {
 
   @Override
   public void requireRoom(long bytes) {
+    minimum.require(local, view.map());
     disk.requireRoom(bytes);
   }
 
@@ -151,6 +159,10 @@ public final class LayoutBlobStore implements BlobStore {
       throw new StoreException(Failure.UNAVAILABLE);
     }
     return new PieceReader(reads, scope, blobId, storedBytes);
+  }
+
+  public MinRedundancy minRedundancy() {
+    return minimum;
   }
 
   public CodingCounts counts() {

@@ -99,6 +99,11 @@ final class ShardLanes {
   }
 
   private void answered(ShardLane lane) {
+    var full = lane.failure().filter(ReplicaFailures::isFull);
+    // The quorum of a single node is below the redundancy that it promises.
+    if (full.isPresent() && quorum.domain() == ShardQuorum.Domain.DRIVE && !durable.isDone()) {
+      fail(ReplicaFailures.error(List.of(full.get())));
+    }
     if (lane.failure().orElse(null) instanceof PeerException peer
         && peer.kind() != PeerException.Kind.REFUSED) {
       pause(lane);

@@ -30,7 +30,7 @@ record ShardPlan(List<PlacedPiece> shards, ShardQuorum quorum) {
    * @return empty if the quorum is out of reach
    */
   static Optional<ShardPlan> of(
-      ClusterMap map, Scope scope, String blobId, ToIntFunction<Member> room) {
+      ClusterMap map, Scope scope, String blobId, int spare, ToIntFunction<Member> room) {
     var copies = Placement.plan(scope, blobId, map.members());
     var ranked = Stream.concat(copies.targets().stream(), copies.spares().stream()).toList();
     var taken = new HashMap<String, Integer>();
@@ -57,7 +57,7 @@ record ShardPlan(List<PlacedPiece> shards, ShardQuorum quorum) {
         shards.add(new PlacedPiece(standIn.get(), slot.piece()));
       }
     }
-    var quorum = ShardQuorum.like(copies, map.code(scope).orElseThrow());
+    var quorum = ShardQuorum.like(copies, map.code(scope).orElseThrow(), spare);
     return quorum.holds(shards.stream().map(PlacedPiece::node).toList())
         ? Optional.of(new ShardPlan(shards, quorum))
         : Optional.empty();

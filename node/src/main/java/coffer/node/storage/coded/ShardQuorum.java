@@ -8,8 +8,10 @@ import java.util.List;
 
 /**
  * The flushed shards that make a blob durable: those that leave k after the loss of any one domain.
+ *
+ * @param spare the least number of shards beyond k, from the setting {@code min-redundancy}
  */
-record ShardQuorum(Code code, Domain domain) {
+record ShardQuorum(Code code, Domain domain, int spare) {
 
   /** What an acknowledged write survives the loss of. */
   enum Domain {
@@ -19,18 +21,18 @@ record ShardQuorum(Code code, Domain domain) {
   }
 
   /** The quorum that keeps the promise of copies among the same nodes. */
-  static ShardQuorum like(Placement.Plan copies, Code code) {
+  static ShardQuorum like(Placement.Plan copies, Code code, int spare) {
     if (copies.ackZones() > 1) {
-      return new ShardQuorum(code, Domain.ZONE);
+      return new ShardQuorum(code, Domain.ZONE, spare);
     }
-    return new ShardQuorum(code, copies.acks() > 1 ? Domain.NODE : Domain.DRIVE);
+    return new ShardQuorum(code, copies.acks() > 1 ? Domain.NODE : Domain.DRIVE, spare);
   }
 
   /**
    * @param holders the node of each of some distinct shards
    */
   boolean holds(List<Member> holders) {
-    int most = 0;
+    int most = spare;
     var counts = new HashMap<String, Integer>();
     for (var holder : holders) {
       int together =

@@ -94,6 +94,11 @@ public interface LocalBlobs {
     return 1;
   }
 
+  /** The names of the drives that would take writes if they had room; none for a single drive. */
+  default List<String> fullDrives() {
+    return List.of();
+  }
+
   /**
    * Number of drives that take writes now, and have no sibling of the piece but those in {@code
    * surplus}. Blocks.

@@ -257,6 +257,17 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   }
 
   @Override
+  public List<String> fullDrives() {
+    return !set.isSeveral()
+        ? List.of()
+        : set.all().stream()
+            .filter(drive -> drive.state() == State.FULL)
+            .map(
+                drive -> drive.folder.isData() ? "the data folder" : drive.folder.path().toString())
+            .toList();
+  }
+
+  @Override
   public int drivesAbsent() {
     return (int) set.all().stream().filter(Drive::isAbsent).count();
   }

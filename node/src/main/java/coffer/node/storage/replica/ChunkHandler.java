@@ -366,7 +366,10 @@ public final class ChunkHandler implements PeerHandler {
       case Refusal refusal -> new Answer.Refused(refusal.status, "refused");
       case IllegalArgumentException malformed ->
           new Answer.Refused(ChunkPaths.MALFORMED, "malformed");
-      case ChunkStoreException storage -> new Answer.Refused(status(storage.kind()), "storage");
+      case ChunkStoreException storage ->
+          new Answer.Refused(
+              status(storage.kind()),
+              storage.kind() == ChunkStoreException.Kind.FULL ? ChunkPaths.FULL : "storage");
       default -> {
         LOG.error("a chunk call failed", failed);
         yield new Answer.Refused(500, "failed");

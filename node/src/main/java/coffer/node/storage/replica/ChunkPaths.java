@@ -27,6 +27,9 @@ final class ChunkPaths {
   /** Limit of blobs in a call of {@link #DELETE}, {@link #HELD} or {@link #PIECES}. */
   static final int BLOBS_MAX = 4096;
 
+  /** The reason that tells a full drive from one out of service; up to 0.3.0, none does. */
+  static final String FULL = "storage full";
+
   static final int FULL_OR_CLOSED = 503;
   static final int BUSY = 429;
   static final int MISSING = 404;

@@ -91,4 +91,10 @@ record CopyPlan(List<Member> targets, List<Member> spares, CopyQuorum quorum) {
     }
     return new CopyPlan(kept, spares, lowered);
   }
+
+  /** With a quorum that leaves at least so many copies to spare. */
+  CopyPlan sparing(int spare) {
+    return new CopyPlan(
+        targets, spares, new CopyQuorum(quorum.possible(), quorum.nodes(), quorum.zones(), spare));
+  }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 
 /** The meaning of failed writes and reads of pieces. */
 public final class ReplicaFailures {
+
   private ReplicaFailures() {}
 
   /**
@@ -27,6 +28,8 @@ public final class ReplicaFailures {
         case ChunkStoreException local when local.kind() == Kind.BUSY -> {
           return new StoreException(Failure.BUSY);
         }
+        case PeerException peer when isFull(peer) ->
+            error = new StoreException(Failure.UNAVAILABLE, StorageFailures.NO_ROOM);
         case ChunkStoreException local -> error = StorageFailures.refused(local);
         default -> {}
       }
@@ -34,12 +37,24 @@ public final class ReplicaFailures {
     return error;
   }
 
-  /** Whether the node has no drive that takes the piece. This node counts its drives beforehand. */
-  static boolean isWithoutRoom(Throwable cause) {
+  /** Whether a piece was refused for lack of room. */
+  public static boolean isFull(Throwable cause) {
     return switch (cause) {
-      case PeerException peer -> peer.status() == ChunkPaths.FULL_OR_CLOSED;
+      case PeerException peer ->
+          peer.status() == ChunkPaths.FULL_OR_CLOSED
+              && String.valueOf(peer.getMessage()).contains(ChunkPaths.FULL);
       case ChunkStoreException local -> local.kind() == Kind.FULL;
       default -> false;
     };
+  }
+
+  /**
+   * Whether another node has no drive in service for the piece. This node counts its own
+   * beforehand.
+   */
+  static boolean isWithoutDrive(Throwable cause) {
+    return cause instanceof PeerException peer
+        && peer.status() == ChunkPaths.FULL_OR_CLOSED
+        && !isFull(peer);
   }
 }

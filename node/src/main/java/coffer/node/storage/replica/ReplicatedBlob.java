@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * at a time to each. A chunk is acknowledged, and the blob durable, once a quorum confirms it; the
  * other replicas continue. A replica that fails, or lags for longer than {@link Stragglers} allows,
  * is dropped, and later restored by its node; before the second chunk, another node replaces it.
- * Where a node has several copies, the end waits for all of them, with the same patience.
+ * Where a node has several copies, the end waits for all of them, with the same patience. Where it
+ * has all, a full drive fails the blob.
  */
 final class ReplicatedBlob implements BlobWriter {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedBlob.class);
@@ -272,7 +273,7 @@ final class ReplicatedBlob implements BlobWriter {
         "blob {}: replica on node {} failed: {}", blobId, copy.member.nodeId(), Reason.of(cause));
     causes.add(cause);
     copy.stop();
-    if (delivery.number == 0 && ReplicaFailures.isWithoutRoom(cause) && hasSibling(copy)) {
+    if (delivery.number == 0 && ReplicaFailures.isWithoutDrive(cause) && hasSibling(copy)) {
       quorum = quorum.withoutDrive();
     }
     if (!delivery.last) {
@@ -284,7 +285,12 @@ final class ReplicatedBlob implements BlobWriter {
       replace(copy.member, replay);
     }
     boolean ended = ending != null && enough(ending.acks);
-    if (!ended && !enough(copies.stream().filter(one -> !one.dropped).map(Copy::member).toList())) {
+    if (quorum.nodes() == 1
+        && ReplicaFailures.isFull(cause)
+        && (ending == null || unsettled.contains(ending))) {
+      failAll(ReplicaFailures.error(List.of(cause)));
+    } else if (!ended
+        && !enough(copies.stream().filter(one -> !one.dropped).map(Copy::member).toList())) {
       failAll(ReplicaFailures.error(causes));
     }
   }

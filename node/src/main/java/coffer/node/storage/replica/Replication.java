@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The writing of blobs as copies, on the nodes that a {@link CopyPlan} chooses. */
-public record Replication(PieceWriters writers, Stragglers stragglers) {
+public record Replication(PieceWriters writers, Stragglers stragglers, MinRedundancy minimum) {
   private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
 
   /**
@@ -41,7 +41,12 @@ public record Replication(PieceWriters writers, Stragglers stragglers) {
           int number = opened.merge(node.nodeId(), 1, Integer::sum) - 1;
           return writers.open(node, new PieceId.Copy(blobId, number), storedBytes);
         };
-    var now = plan.limited(writers.self(), writers.local().drives()).among(writers::usable);
+    // A full drive counts, so that it refuses its copy.
+    int drives = writers.local().drives() + writers.local().fullDrives().size();
+    var now = plan.sparing(minimum.spare()).limited(writers.self(), drives).among(writers::usable);
+    if (now.targets().size() <= minimum.spare()) {
+      throw minimum.unmet();
+    }
     return new ReplicatedBlob(blobId, chunks, now, opener, stragglers);
   }
 }

@@ -28,6 +28,7 @@ import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.ChunkHandler;
 import coffer.node.storage.replica.FileSupport;
+import coffer.node.storage.replica.MinRedundancy;
 import coffer.store.StoreException;
 import java.time.Clock;
 import java.time.Duration;
@@ -104,7 +105,9 @@ final class CodedCluster {
       handler = new ChunkHandler(disk, reports, () -> now, 64 << 20);
       var view = ClusterView.of(this, CodedCluster.this::map);
       var calls = new ChunkCalls(new Calls(), () -> now, 64 << 20);
-      blobs = new LayoutBlobStore(disk, calls, view, FileSupport.alone(this), reports, resources);
+      blobs =
+          new LayoutBlobStore(
+              disk, calls, view, FileSupport.alone(this), reports, new MinRedundancy(0), resources);
     }
 
     @Override

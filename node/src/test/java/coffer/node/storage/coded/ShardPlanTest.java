@@ -19,7 +19,7 @@ final class ShardPlanTest {
 
   private static Optional<ShardPlan> plan(CodedCluster cluster, Integer... away) {
     var absent = Stream.of(away).map(number -> cluster.node(number).member).toList();
-    return ShardPlan.of(cluster.map(), REGION, BLOB, node -> absent.contains(node) ? 0 : 16);
+    return ShardPlan.of(cluster.map(), REGION, BLOB, 0, node -> absent.contains(node) ? 0 : 16);
   }
 
   @ParameterizedTest

@@ -51,7 +51,9 @@ public final class MemoryCluster {
       handler = new ChunkHandler(disk, suspects, System::nanoTime, 64 << 20);
       calls = new ChunkCalls(new Calls(), System::nanoTime, 64 << 20);
       files = new FileSupport(MemoryCluster.this::supportsFiles, this);
-      blobs = new LayoutBlobStore(disk, calls, ClusterView.hashed(this), files, suspects);
+      blobs =
+          new LayoutBlobStore(
+              disk, calls, ClusterView.hashed(this), files, suspects, new MinRedundancy(0));
     }
 
     @Override
