@@ -49,10 +49,12 @@
 
 /** @typedef {{name: string, leader: string, applied: number, voters: string[], listeners: string[]}} Group */
 /** @typedef {{name: string, severity: string, count: number, summary: string, next: string}} Condition */
+/** @typedef {{zones: number, nodes: number, drives: number}} Tolerance */
+/** @typedef {{now: Tolerance | null, target: Tolerance, limit: string | null, scopes: {freeBytes: number | null}[]}} CanFail */
 /** @typedef {{target: string, events: number, bytes: number, oldestSeconds: number, dropped: number, refusesWrites: boolean}} Backlog */
 
 /**
- * The answer of `/-/status`. Behind a load balancer it may come from an earlier release, without the last three.
+ * The answer of `/-/status`. Behind a load balancer it may come from an earlier release, without the last four.
  *
  * @typedef {object} Status
  * @property {string} cluster
@@ -63,6 +65,7 @@
  * @property {Condition[]} [conditions] the worst first
  * @property {{degraded: number | null, unavailable: number | null, lost: number | null}} [blobs] null while unknown
  * @property {Backlog[]} [backlogs]
+ * @property {CanFail} [canFail]
  */
 
 /** @returns {Promise<Status>} */

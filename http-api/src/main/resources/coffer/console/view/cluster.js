@@ -9,6 +9,7 @@ import {backlogPanel} from './cluster/backlogs.js';
 import {driveList} from './cluster/drives.js';
 import {activityText, conditionsOf, groupTitle, lastCheck, nameOf, stateOf} from './cluster/health.js';
 import './cluster/plot.js';
+import {redundancyPanel} from './cluster/redundancy.js';
 
 /** @typedef {import('../api/status.js').Status} Status */
 /** @typedef {import('../api/status.js').Node} Node */
@@ -92,7 +93,8 @@ class ClusterView extends View {
     const all = conditionsOf(status);
     const of = (/** @type {string[]} */ ...severities) => all.filter(({severity}) => severities.includes(severity));
     return html`${status.healthy ? this.allWell(status) : nothing} ${this.conditions(of('ERROR'), 'error')}
-    ${this.conditions(of('WARNING', 'UNKNOWN'), 'warning')} ${this.conditions(of('INFO'), '')} ${this.blobs(status)}`;
+    ${this.conditions(of('WARNING', 'UNKNOWN'), 'warning')} ${this.conditions(of('INFO'), '')}
+    ${redundancyPanel(status)} ${this.blobs(status)}`;
   }
 
   /** @param {Status} status */

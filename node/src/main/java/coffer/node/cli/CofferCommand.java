@@ -61,6 +61,7 @@ public final class CofferCommand {
           "check",
           "drive",
           "layout",
+          "ok-to-stop",
           "maintenance",
           "decommission",
           "recover",
@@ -134,6 +135,7 @@ public final class CofferCommand {
       case "drive" -> Optional.of(new DriveCommand());
       case "check" -> Optional.of(new CheckCommand());
       case "layout" -> Optional.of(new LayoutCommand());
+      case "ok-to-stop" -> Optional.of(new OkToStopCommand());
       case "maintenance" -> Optional.of(new MaintenanceCommand());
       case "decommission" -> Optional.of(new DecommissionCommand());
       case "recover" -> Optional.of(new RecoverCommand());

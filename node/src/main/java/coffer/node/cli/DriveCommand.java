@@ -9,6 +9,7 @@ import coffer.node.cluster.check.Question.Drive.Action;
 import coffer.node.cluster.check.ServingNode;
 import coffer.node.cluster.status.DriveReport;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.cluster.status.StopCheck;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.config.mirror.Home;
@@ -61,7 +62,9 @@ final class DriveCommand implements Runnable {
 
   @Option(
       names = "--force",
-      description = "replace, remove: gives the drive up even if objects may be lost with it")
+      description =
+          "replace, remove: gives the drive up even if objects may be lost with it; drain: starts"
+              + " even if not all data will fit")
   private boolean force;
 
   @Override
@@ -111,7 +114,7 @@ final class DriveCommand implements Runnable {
     }
     require(words.stream().noneMatch(String::isBlank), "got an empty name");
     require(!json || action == Action.LIST, "does not take --json");
-    require(!force || action == Action.REPLACE || action == Action.REMOVE, "does not take --force");
+    require(!force || (action != Action.LIST && action != Action.ADD), "does not take --force");
     return action;
   }
 
@@ -134,7 +137,7 @@ final class DriveCommand implements Runnable {
     };
   }
 
-  private static String drive(String word, Path data) {
+  static String drive(String word, Path data) {
     return word.matches("[0-9a-f]{8}")
         ? word
         : absolute(word.equals(DriveReport.DATA_FOLDER) ? data.toString() : word);
@@ -203,6 +206,12 @@ final class DriveCommand implements Runnable {
           ask(data, LIST)
               .find(drive.id())
               .orElseThrow(() -> new StartException(drive.folder() + " has been removed"));
+    }
+    if (!drive.dataFolder()) {
+      OkToStopCommand.require(
+          "drive " + drive.folder(),
+          () -> new StopCheck(LayoutCommand.status(data), true).drive(drive.id(), Optional.empty()),
+          Duration.ZERO);
     }
     System.out.println(
         drive.dataFolder()

@@ -4,12 +4,14 @@ import coffer.kms.stage.Reason;
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.ServingNode;
+import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.peer.planner.Coding;
 import coffer.node.runtime.Count;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,13 +67,20 @@ final class LayoutCommand implements Runnable {
 
   @Mixin private FolderOptions folder = new FolderOptions();
 
+  /** The JSON of {@code show}. */
+  record Shown(@JsonUnwrapped LayoutReport report, @Nullable CanFail canFail) {}
+
   @Override
   public void run() {
     var question = question();
     var data = folder.settings().data();
     var report = ask(data, question);
     if (json) {
-      System.out.println(StatusPage.json(report));
+      System.out.println(
+          StatusPage.json(
+              question instanceof Question.Layout
+                  ? report
+                  : new Shown(report, status(data).canFail())));
     } else if (question instanceof Question.Layout asked) {
       System.out.print(LayoutText.change(report, asked));
     } else {
@@ -141,7 +150,7 @@ final class LayoutCommand implements Runnable {
     }
   }
 
-  private static ClusterStatus status(Path data) {
+  static ClusterStatus status(Path data) {
     try (var node = serving(data)) {
       return node.status();
     } catch (IOException failed) {

@@ -4,15 +4,16 @@ import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.status.Activity;
 import coffer.node.cluster.status.ActivityText;
+import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.peer.planner.Survival;
-import coffer.node.runtime.Count;
+import coffer.node.cluster.status.Tolerance;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports about layouts as text for a terminal. */
 final class LayoutText {
@@ -23,12 +24,14 @@ final class LayoutText {
 
   /** The stored layouts, and how far the data is from them. */
   static String show(LayoutReport report, ClusterStatus status) {
-    return layouts(report, false) + maintenance(report) + progress(report, status);
+    return layouts(report, false, scope -> present(scope, status))
+        + maintenance(report)
+        + progress(report, status);
   }
 
   /** A plan, or one that has been applied. */
   static String change(LayoutReport report, Question.Layout asked) {
-    var text = layouts(report, report.changed());
+    var text = layouts(report, report.changed(), LayoutText::planned);
     if (!report.changed()) {
       return text
           + "coffer: the layout "
@@ -54,7 +57,8 @@ final class LayoutText {
             : "coffer: this is a preview; nothing was changed\n");
   }
 
-  private static String layouts(LayoutReport report, boolean flows) {
+  private static String layouts(
+      LayoutReport report, boolean flows, Function<LayoutReport.OfScope, String> survival) {
     var text = new StringBuilder();
     if (report.coding() == null) {
       text.append("no layout: blobs are kept as copies, and all nodes get the same share\n");
@@ -72,7 +76,7 @@ final class LayoutText {
       var region = report.scopes().getFirst();
       // The only zone has the region's nodes, and so its figures.
       if (scope.equals(region) || !scope.layout().nodes().equals(region.layout().nodes())) {
-        text.append(scope(scope));
+        text.append(scope(scope)).append(survival.apply(scope));
       }
     }
     text.append(ROW.formatted("NODE", "STATE", "DRIVES", "CAPACITY", "USED", "SHARE"));
@@ -106,28 +110,46 @@ final class LayoutText {
     boolean strands = scope.strandedBytes() > scope.usableBytes() * scope.rawPerByte() / 20;
     return String.format(
         Locale.ROOT,
-        "%s: version %d, %s\n  usable    %s, at %.2f raw bytes per byte%s\n  survives  %s\n",
+        "%s: version %d, %s\n  usable    %s, at %.2f raw bytes per byte%s\n",
         layout.scope(),
         layout.version(),
         layout.redundancy(),
         ActivityText.size(scope.usableBytes()),
         scope.rawPerByte(),
-        strands ? "; " + ActivityText.size(scope.strandedBytes()) + " cannot be used" : "",
-        survives(scope.survives()));
+        strands ? "; " + ActivityText.size(scope.strandedBytes()) + " cannot be used" : "");
   }
 
-  private static String survives(Survival survival) {
-    var losses = new ArrayList<String>();
-    if (survival.zone()) {
-      losses.add("1 zone");
-    }
-    if (survival.nodes() > 0) {
-      losses.add(Count.of(survival.nodes(), "node"));
-    }
-    if (survival.drives() > 0) {
-      losses.add(Count.of(survival.drives(), "drive"));
-    }
-    return losses.isEmpty() ? "no loss" : "the loss of " + String.join(", or ", losses);
+  /** What can fail now, beside the target. */
+  private static String present(LayoutReport.OfScope scope, ClusterStatus status) {
+    return Stream.ofNullable(status.canFail())
+        .flatMap(all -> all.scopes().stream())
+        .filter(one -> one.scope().equals(scope.layout().scope()))
+        .findAny()
+        .map(LayoutText::present)
+        .orElseGet(() -> planned(scope));
+  }
+
+  private static String present(CanFail.OfScope scope) {
+    return (scope.freeBytes() == null
+            ? ""
+            : "  free      " + ActivityText.size(scope.freeBytes()) + "\n")
+        + "  survives  %s%s\n  target    %s\n"
+            .formatted(
+                scope.now() == null ? "unknown" : loss(scope.now()),
+                scope.limit() == null ? "" : " right now, because " + scope.limit(),
+                loss(scope.target()));
+  }
+
+  private static String planned(LayoutReport.OfScope scope) {
+    var blobs = scope.survives();
+    return "  survives  %s\n            once all blobs are in place%s\n"
+        .formatted(
+            loss(new Tolerance(blobs.zone() ? 1 : 0, blobs.nodes(), blobs.drives())),
+            scope.layout().nodes().size() > 1 ? ", and while a majority of the voters runs" : "");
+  }
+
+  private static String loss(Tolerance tolerance) {
+    return tolerance.equals(Tolerance.NONE) ? "no loss" : "the loss of " + tolerance.text();
   }
 
   static String maintenance(LayoutReport report) {

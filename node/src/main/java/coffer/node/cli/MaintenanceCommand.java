@@ -1,6 +1,7 @@
 package coffer.node.cli;
 
 import coffer.node.cluster.check.Question;
+import coffer.node.cluster.status.StopCheck;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import java.time.Duration;
@@ -60,6 +61,9 @@ final class MaintenanceCommand implements Runnable {
               one ->
                   System.out.println(
                       "coffer: " + one.name() + " is out already, and stays out until it is back"));
+      if (node != null) {
+        tellWhetherToStop(node);
+      }
     }
   }
 
@@ -85,5 +89,14 @@ final class MaintenanceCommand implements Runnable {
       throw new StartException("--for is at most 7d; start maintenance again to extend it");
     }
     return new Question.Maintenance(node, action.equals("start") ? duration.toSeconds() : 0);
+  }
+
+  /** Maintenance itself stops nothing, and scripts rely on its exit code, so this only warns. */
+  private void tellWhetherToStop(String name) {
+    var objections = new StopCheck(LayoutCommand.status(folder.settings().data()), true).node(name);
+    System.out.println(
+        objections.isEmpty()
+            ? "coffer: ok to stop node " + name
+            : "coffer: warning: " + OkToStopCommand.refusal("node " + name, objections));
   }
 }

@@ -128,7 +128,8 @@ final class ClientServices {
                 new DriveRequests(
                     base.disk(),
                     settings.drives(),
-                    () -> health.status().toCompletableFuture().join().blobs()),
+                    () -> health.status().toCompletableFuture().join().blobs(),
+                    base.layouts()::objectionToDraining),
                 health::pace,
                 base.layouts()::answer,
                 keys::rotateRootCredentials));

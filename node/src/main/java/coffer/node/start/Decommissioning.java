@@ -4,6 +4,7 @@ import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.cluster.status.StopCheck;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -116,7 +117,8 @@ public final class Decommissioning {
       List<Member> others, String nodeId, SSLContext trust, boolean acceptLoss) {
     var reported = new Remainder(false, -1, 0, 0);
     for (int polls = 1; ; polls++) {
-      var now = Remainder.of(status(others, trust), nodeId);
+      var status = status(others, trust);
+      var now = Remainder.of(status, nodeId);
       if (now.lost() > reported.lost()) {
         out.accept(
             "coffer: %s lost, with or without this node; \"coffer check\" lists the objects"
@@ -124,9 +126,15 @@ public final class Decommissioning {
       }
       if (now.left() == 0) {
         requireNoLoss(now.stranded(), nodeId, acceptLoss);
-        return;
-      }
-      if (now.unplanned() && polls == POLLS_FOR_A_LAYOUT) {
+        var objections = objectionsToStop(status, nodeId);
+        if (objections.isEmpty()) {
+          return;
+        }
+        if (reported.left() != 0) {
+          out.accept(
+              "coffer: waiting until it is ok to stop the node: " + String.join("; ", objections));
+        }
+      } else if (now.unplanned() && polls == POLLS_FOR_A_LAYOUT) {
         out.accept(
             "coffer: the layout still has slots on this node; \"coffer layout show\" tells whether"
                 + " the other nodes can take them");
@@ -137,6 +145,15 @@ public final class Decommissioning {
       reported = now;
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
+  }
+
+  /** Nodes of earlier releases cannot tell, and go by the remainder alone. */
+  static List<String> objectionsToStop(ClusterStatus status, String nodeId) {
+    boolean known =
+        status.canFail() != null
+            && status.canFail().now() != null
+            && status.nodes().stream().anyMatch(node -> node.id().equals(nodeId));
+    return known ? new StopCheck(status, true).node(nodeId) : List.of();
   }
 
   static void requireNoLoss(long stranded, String nodeId, boolean acceptLoss) {

@@ -72,7 +72,8 @@ class DecommissioningTest {
     var nodes = List.of(node("leaving", alive, 0), node("staying", true, missing));
     var blobs = new BlobCounts(0L, 0L, lost, 0L, 0L);
     return Remainder.of(
-        new ClusterStatus("", false, 0, nodes, List.of(), conditions, blobs, null, null, List.of()),
+        new ClusterStatus(
+            "", false, 0, nodes, List.of(), conditions, blobs, null, null, List.of(), null),
         "leaving");
   }
 
@@ -87,7 +88,17 @@ class DecommissioningTest {
             .sum();
     return Remainder.of(
         new ClusterStatus(
-            "", false, incomplete, nodes, List.of(), List.of(), blobs, null, layout, List.of()),
+            "",
+            false,
+            incomplete,
+            nodes,
+            List.of(),
+            List.of(),
+            blobs,
+            null,
+            layout,
+            List.of(),
+            null),
         "leaving");
   }
 

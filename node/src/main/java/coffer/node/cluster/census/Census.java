@@ -2,12 +2,14 @@ package coffer.node.cluster.census;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The count of a group's blobs that are not as they should be; exchanged as JSON. It is all that
@@ -20,6 +22,7 @@ import java.util.stream.Collectors;
  *     serve since it does not answer
  * @param estimated whether the count is still running: the readable blobs are extrapolated, and of
  *     the others there are at least so many
+ * @param margin of the readable blobs in {@code states}; absent from earlier versions
  */
 public record Census(
     String group,
@@ -27,7 +30,8 @@ public record Census(
     long blobs,
     Map<Holding.State, Long> states,
     Map<String, Long> lacking,
-    boolean estimated) {
+    boolean estimated,
+    @Nullable Margin margin) {
 
   /**
    * The nodes of a group at the time of a count.

@@ -29,6 +29,7 @@ public final class CensusTaker implements AutoCloseable {
   private final CensusPauses pauses;
   private final Semaphore wake = new Semaphore(0);
   private final AtomicLong doubts = new AtomicLong();
+  private final AtomicLong restarts = new AtomicLong();
   private final KnownMoves known = new KnownMoves();
   private final Thread thread;
   private volatile Optional<Duty> duty = Optional.empty();
@@ -74,6 +75,16 @@ public final class CensusTaker implements AutoCloseable {
     }
   }
 
+  /**
+   * Drops the last count and a running one, since drives have changed in a way that the basis may
+   * not show.
+   */
+  public synchronized void restart() {
+    restarts.incrementAndGet();
+    last = Optional.empty();
+    wake.release();
+  }
+
   /** Says that a blob is damaged or missing, which ends a count that found no trouble. */
   public void doubt() {
     doubts.incrementAndGet();
@@ -116,27 +127,34 @@ public final class CensusTaker implements AutoCloseable {
   private Duration countOnce(Duty order) throws InterruptedException {
     long start = System.nanoTime();
     long doubtsBefore = doubts.get();
+    var listener = new Order(order.basis());
     Optional<Census> census;
     try {
-      census = count(order);
+      census = count(order, listener);
     } catch (RuntimeException failed) {
       LOG.warn("cannot count the blobs of {}: {}", group(), Reason.of(failed));
       last = Optional.empty();
       return rows.damage() == GroupRows.Damage.LASTING ? AFTER_DAMAGE : CensusPauses.MIN;
     }
-    last = census.map(counted -> new Counted(counted, doubtsBefore));
+    synchronized (this) {
+      last =
+          census
+              .filter(_ -> listener.isWanted())
+              .map(counted -> new Counted(counted, doubtsBefore));
+    }
     return pauses.after(Duration.ofNanos(System.nanoTime() - start), latest());
   }
 
   /** Empty if the basis has changed meanwhile, or a node has failed to answer. */
-  private Optional<Census> count(Duty order) throws InterruptedException {
+  private Optional<Census> count(Duty order, Order listener) throws InterruptedException {
     // Damaged rows of a small store are known along with its blobs; the scrub finds the others.
     audit.glance();
-    return new Count(rows, nodes, order, known, new Order(order.basis())).take();
+    return new Count(rows, nodes, order, known, listener).take();
   }
 
   private final class Order implements Count.Listener {
     private final Census.Basis basis;
+    private final long restartsBefore = restarts.get();
 
     Order(Census.Basis basis) {
       this.basis = basis;
@@ -144,7 +162,8 @@ public final class CensusTaker implements AutoCloseable {
 
     @Override
     public boolean isWanted() {
-      return duty.filter(now -> now.basis().equals(basis)).isPresent();
+      return restarts.get() == restartsBefore
+          && duty.filter(now -> now.basis().equals(basis)).isPresent();
     }
 
     @Override

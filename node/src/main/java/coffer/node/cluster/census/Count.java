@@ -35,6 +35,7 @@ final class Count {
   private final Listener listener;
   private final Scope scope;
   private final Agreements agreements;
+  private final Verdict verdict;
 
   /** The partitions that need no walk, apart from the blobs that the nodes have named. */
   private final Map<Integer, Tally> told = new HashMap<>();
@@ -67,6 +68,7 @@ final class Count {
     this.listener = listener;
     scope = Scope.parse(rows.group());
     agreements = new Agreements(scope, duty);
+    verdict = new Verdict(duty.map(), scope);
   }
 
   /** Empty if the basis has changed meanwhile. */
@@ -136,7 +138,8 @@ final class Count {
       }
       tally.add(
           holding.get(),
-          count - named.stream().filter(id -> PieceId.isCodable(id) == coded).count());
+          count - named.stream().filter(id -> PieceId.isCodable(id) == coded).count(),
+          verdict);
     }
     return Optional.of(tally);
   }
@@ -172,7 +175,8 @@ final class Count {
       var blob = page.get(at);
       var holding = holdings.get(at);
       if (holding.state() != Holding.State.WHOLE && isNeeded(blob, holding)) {
-        into.computeIfAbsent(Partitions.of(blob.blobId()), _ -> new Tally()).add(holding, 1);
+        into.computeIfAbsent(Partitions.of(blob.blobId()), _ -> new Tally())
+            .add(holding, 1, verdict);
         if (!holding.state().isReadable()) {
           listener.unreadable(blob.blobId());
         }

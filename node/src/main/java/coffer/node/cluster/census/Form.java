@@ -1,10 +1,10 @@
 package coffer.node.cluster.census;
 
 import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Slot;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,23 +41,10 @@ record Form(Optional<Code> code, List<Slot> pieces) {
     return pieces.size() - code.map(Code::data).orElse(1);
   }
 
-  /**
-   * Number of failure domains that may be lost, whichever they are.
-   *
-   * @param domainOf gives that of a node, by its id
-   */
-  int survives(UnaryOperator<String> domainOf) {
-    var sizes =
-        pieces.stream()
-            .collect(
-                Collectors.groupingBy(
-                    slot -> domainOf.apply(slot.nodeId()), Collectors.counting()));
-    long spare = spare();
-    int lost = 0;
-    for (long size : sizes.values().stream().sorted(Comparator.reverseOrder()).toList()) {
-      spare -= size;
-      lost += spare >= 0 ? 1 : 0;
-    }
-    return lost;
+  Margin margin(UnaryOperator<String> zoneOf) {
+    return Margin.of(
+        pieces.stream().collect(Collectors.toMap(Slot::nodeId, _ -> 1, Integer::sum)),
+        code.map(Code::data).orElse(1),
+        zoneOf);
   }
 }

@@ -1,6 +1,7 @@
 package coffer.node.cluster.census;
 
 import coffer.node.cluster.census.Holding.State;
+import coffer.node.peer.placement.Margin;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,10 +11,12 @@ import java.util.Set;
 final class Tally {
   private final Map<State, Long> states = new EnumMap<>(State.class);
   private final Map<String, Long> lacking = new HashMap<>();
+  private Margin margin = Margin.UNLIMITED;
 
   /** Counts so many blobs that are held alike. */
-  void add(Holding blob, long times) {
+  void add(Holding blob, long times, Verdict verdict) {
     if (times > 0 && blob.state() != State.WHOLE) {
+      margin = margin.and(verdict.margin(blob));
       states.merge(blob.state(), times, Long::sum);
       blob.lacking().forEach(slot -> lacking.merge(slot.nodeId(), times, Long::sum));
     }
@@ -23,6 +26,7 @@ final class Tally {
    * @param factor by which a sample is extrapolated; unreadable blobs never are
    */
   void add(Tally other, double factor) {
+    margin = margin.and(other.margin);
     other.states.forEach(
         (state, blobs) ->
             states.merge(
@@ -38,6 +42,6 @@ final class Tally {
   }
 
   Census census(String group, Census.Basis basis, long blobs, boolean estimated) {
-    return new Census(group, basis, blobs, states, lacking, estimated);
+    return new Census(group, basis, blobs, states, lacking, estimated, margin);
   }
 }

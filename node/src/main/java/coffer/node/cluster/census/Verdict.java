@@ -5,13 +5,13 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
+import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,9 +64,7 @@ public final class Verdict {
    * @param unasked whether a node or drive that may have a piece does not answer
    */
   State of(String blobId, List<Slot> slots, List<Slot> sound, boolean unasked) {
-    var forms =
-        Form.of(
-            sound.stream().sorted(Comparator.comparing(slot -> !slots.contains(slot))).toList());
+    var forms = forms(slots, sound);
     int spare = forms.stream().mapToInt(Form::spare).max().orElse(-1);
     if (spare < 0) {
       return unasked ? State.UNAVAILABLE : State.LOST;
@@ -92,6 +90,10 @@ public final class Verdict {
       return State.MISPLACED;
     }
     var planned = Stream.of(slots, copies).flatMap(all -> Form.of(all).stream()).toList();
+    // A complete set of shards may be that of a weaker code, from before the store has grown.
+    if (planned.stream().allMatch(plan -> spare < plan.spare())) {
+      return State.DEGRADED;
+    }
     return full.stream().anyMatch(form -> isSpreadLike(form, planned))
         ? State.MOVING
         : State.MISPLACED;
@@ -99,11 +101,28 @@ public final class Verdict {
 
   /** Whether it survives as many nodes and zones as the weakest of the planned forms. */
   private boolean isSpreadLike(Form form, List<Form> planned) {
-    return Stream.<UnaryOperator<String>>of(node -> node, node -> zones.getOrDefault(node, node))
-        .allMatch(
-            domain -> {
-              int survived = form.survives(domain);
-              return planned.stream().anyMatch(plan -> survived >= plan.survives(domain));
-            });
+    var own = margin(form);
+    var plans = planned.stream().map(this::margin).toList();
+    return plans.stream().anyMatch(plan -> own.nodes() >= plan.nodes())
+        && plans.stream().anyMatch(plan -> own.zones() >= plan.zones());
+  }
+
+  /** What a blob survives; one that cannot be read has nothing left to lose. */
+  Margin margin(Holding blob) {
+    return forms(blob.slots(), blob.sound()).stream()
+        .filter(form -> form.spare() >= 0)
+        .map(this::margin)
+        .reduce(Margin::or)
+        .orElse(Margin.UNLIMITED);
+  }
+
+  private Margin margin(Form form) {
+    return form.margin(node -> zones.getOrDefault(node, node));
+  }
+
+  /** Of a shard that several nodes have, the one in its slot counts. */
+  private static List<Form> forms(List<Slot> slots, List<Slot> sound) {
+    return Form.of(
+        sound.stream().sorted(Comparator.comparing(slot -> !slots.contains(slot))).toList());
   }
 }

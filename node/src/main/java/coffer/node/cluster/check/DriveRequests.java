@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,18 @@ public final class DriveRequests {
   private final Drives drives;
   private final List<Path> configured;
   private final Supplier<BlobCounts> blobs;
+  private final Function<String, Optional<String>> objectionToDraining;
 
   /**
    * @param configured the further drives that the settings name
    * @param blobs the state of the store's blobs now
    */
-  public DriveRequests(Drives drives, List<Path> configured, Supplier<BlobCounts> blobs) {
+  public DriveRequests(
+      Drives drives,
+      List<Path> configured,
+      Supplier<BlobCounts> blobs,
+      Function<String, Optional<String>> objectionToDraining) {
+    this.objectionToDraining = objectionToDraining;
     this.drives = drives;
     this.configured = configured;
     this.blobs = blobs;
@@ -58,7 +65,17 @@ public final class DriveRequests {
     }
     var drive = found.get();
     if (asked.action() == Question.Drive.Action.DRAIN) {
-      return answer(drives.drain(drive.id()), null);
+      boolean begins = drive.state().inService() && !drive.leaving();
+      var objection =
+          begins && !asked.force()
+              ? objectionToDraining.apply(drive.id())
+              : Optional.<String>empty();
+      return objection.isPresent()
+          ? answer(
+              null,
+              "without %s, %s, or start the drain anyway with --force"
+                  .formatted(drive.path(), objection.get()))
+          : answer(drives.drain(drive.id()), null);
     }
     if (drive.state().isFault() && !asked.force()) {
       var risk = risk(drive);

@@ -1,6 +1,7 @@
 package coffer.node.cluster.health;
 
 import coffer.node.cluster.census.Census;
+import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Layout;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * layouts and counts have the id of its folder.
  */
 final class AloneReport {
-  static final String ID = "self";
+  static final String ID = ClusterStatus.Node.STANDALONE;
 
   private Optional<Renamed> last = Optional.empty();
 
@@ -51,7 +52,8 @@ final class AloneReport {
             census.blobs(),
             census.states(),
             Map.of(ID, lacking),
-            census.estimated()));
+            census.estimated(),
+            census.margin()));
   }
 
   static Census.Basis basis(ClusterMap map, Scope scope, int drivesAbsent) {

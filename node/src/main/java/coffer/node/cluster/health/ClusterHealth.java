@@ -20,6 +20,7 @@ import coffer.node.cluster.status.Reachability;
 import coffer.node.cluster.status.Readiness;
 import coffer.node.cluster.status.RecentReports;
 import coffer.node.cluster.status.Reports;
+import coffer.node.cluster.status.Safeguards;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.IndexNode;
@@ -179,7 +180,11 @@ public final class ClusterHealth implements NodeHealth {
   }
 
   private ClusterStatus status(Reports reports) {
-    return ClusterStatus.of(parts.cluster(), reports).with(parts.layouts().get());
+    return ClusterStatus.of(
+            parts.cluster(),
+            reports,
+            Safeguards.ofCluster(parts.settings().upkeep().minRedundancy()))
+        .with(parts.layouts().get());
   }
 
   @Override

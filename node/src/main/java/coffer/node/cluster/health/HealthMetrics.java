@@ -2,9 +2,11 @@ package coffer.node.cluster.health;
 
 import coffer.metrics.Metrics;
 import coffer.node.cluster.status.BlobCounts;
+import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.Tolerance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +46,17 @@ public final class HealthMetrics {
             + " unknown.",
         "state",
         () -> health.recent().map(status -> blobs(status.blobs())).orElse(Map.of()));
+    metrics.gauge(
+        "coffer_can_fail",
+        "Zones, nodes or drives that may fail now with every object still served; absent while"
+            + " unknown.",
+        "domain",
+        () -> domains(health.recent().map(ClusterStatus::canFail).map(CanFail::now)));
+    metrics.gauge(
+        "coffer_can_fail_target",
+        "Zones, nodes or drives that may fail once all data is in place.",
+        "domain",
+        () -> domains(health.recent().map(ClusterStatus::canFail).map(CanFail::target)));
     metrics.gauge(
         "coffer_runs_missing",
         "Blobs that are missing on this node, plus those that it has counted for nodes that are"
@@ -86,5 +99,19 @@ public final class HealthMetrics {
     Optional.ofNullable(counts.moving()).ifPresent(count -> series.put("moving", count));
     Optional.ofNullable(counts.lost()).ifPresent(count -> series.put("lost", count));
     return series;
+  }
+
+  private static Map<String, Long> domains(Optional<Tolerance> tolerance) {
+    return tolerance
+        .map(
+            of ->
+                Map.of(
+                    "zone",
+                    (long) of.zones(),
+                    "node",
+                    (long) of.nodes(),
+                    "drive",
+                    (long) of.drives()))
+        .orElse(Map.of());
   }
 }

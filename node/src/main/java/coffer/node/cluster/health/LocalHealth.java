@@ -71,6 +71,7 @@ final class LocalHealth implements AutoCloseable {
         groups.stream()
             .map(rows -> new CensusTaker(rows, nodes, reads::withoutCopy, recount))
             .toList();
+    blobs.onServiceChange(() -> takers.forEach(CensusTaker::restart));
   }
 
   List<GroupRows> groups() {

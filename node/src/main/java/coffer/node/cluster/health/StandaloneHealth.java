@@ -1,5 +1,6 @@
 package coffer.node.cluster.health;
 
+import coffer.kms.rootkey.RootKeySource;
 import coffer.node.cluster.census.CensusTaker;
 import coffer.node.cluster.census.OwnCopies;
 import coffer.node.cluster.census.OwnShare;
@@ -16,6 +17,7 @@ import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.cluster.status.Reports;
+import coffer.node.cluster.status.Safeguards;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.mirror.Mirrors;
@@ -25,10 +27,12 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.SuspectChunks;
+import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.LocalCopies;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -74,6 +78,7 @@ public final class StandaloneHealth implements NodeHealth {
   private final Pacing pacing;
   private final Supplier<Optional<Healing>> healing;
   private final Optional<Mirrors> mirrors;
+  private final Optional<String> keyFileSystem;
   private final RepairEstimate estimate = new RepairEstimate();
   private final AtomicBoolean wasRepairing = new AtomicBoolean();
 
@@ -103,6 +108,7 @@ public final class StandaloneHealth implements NodeHealth {
     this.store = store;
     this.layouts = layouts;
     this.mirrors = mirrors;
+    keyFileSystem = fileSystemOf(settings.rootKey());
     this.settings = settings;
     this.index = index;
     this.time = time;
@@ -172,10 +178,25 @@ public final class StandaloneHealth implements NodeHealth {
 
   private ClusterStatus statusNow() {
     var map = index.view().map();
-    var status =
-        ClusterStatus.of(store, new Reports(named.of(map), Map.of(ID, own(map)), Set.of()))
-            .with(layouts.get());
-    return mirrors.map(Mirrors::status).map(status::with).orElse(status);
+    var reports = new Reports(named.of(map), Map.of(ID, own(map)), Set.of());
+    var mirrored = mirrors.map(Mirrors::status);
+    boolean keyOnDrive =
+        disk.status().stream()
+            .anyMatch(drive -> keyFileSystem.equals(Optional.of(drive.fileSystem())));
+    var own = new Safeguards(settings.upkeep().minRedundancy(), mirrored, keyOnDrive);
+    var status = ClusterStatus.of(store, reports, own).with(layouts.get());
+    return mirrored.map(status::with).orElse(status);
+  }
+
+  private static Optional<String> fileSystemOf(RootKeySource key) {
+    try {
+      return key instanceof RootKeySource.KeyFile(var file)
+          ? Optional.of(DriveStatus.fileSystemOf(file))
+          : Optional.empty();
+    } catch (IOException notOnDisk) {
+      // A pipe, or a file that was removed once it had been read.
+      return Optional.empty();
+    }
   }
 
   private NodeStatus own(ClusterMap map) {

@@ -42,11 +42,7 @@ record Draft(List<Member> members, StoredLayouts rows, Map<String, NodeCapacity>
   static Member find(List<Member> members, String name) {
     var found =
         members.stream()
-            .filter(
-                node ->
-                    node.nodeId().equals(name)
-                        || StatusPage.place(node).equals(name)
-                        || StatusPage.place(node).equals(node.zone() + "/" + name))
+            .filter(node -> StatusPage.isNamed(node.zone(), node.nodeId(), name))
             .toList();
     if (found.size() != 1) {
       throw new Refusal(

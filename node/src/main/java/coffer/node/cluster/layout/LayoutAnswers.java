@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.check.Question;
 import coffer.node.index.record.LayoutBasis;
+import coffer.node.index.record.NodeCapacity;
 import coffer.node.peer.Member;
 import coffer.node.peer.planner.Coding;
 import java.time.InstantSource;
@@ -67,6 +68,23 @@ record LayoutAnswers(Region region, Planning planning, InstantSource clock) {
                 then.roomRefusal(now)
                     .map(
                         reason -> "without this node, " + reason + ": first add a node or drives"));
+  }
+
+  /** Why the data would not fit if a node had this capacity, if so. */
+  Optional<String> objectionToShrinking(Member node, NodeCapacity less) {
+    // The drives have their own refusal for the last one.
+    if (less.workingDrives() == 0) {
+      return Optional.empty();
+    }
+    var now = now();
+    var answers = new HashMap<>(now.answers());
+    answers.put(node.nodeId(), less);
+    try {
+      var then = Draft.of(now.members(), now.rows(), answers).planned(planning);
+      return DrainFit.objection(then, node, less, scope -> region.bytes(scope, answers.keySet()));
+    } catch (Refusal unplannable) {
+      return DrainFit.onNode(less);
+    }
   }
 
   private Draft now() {

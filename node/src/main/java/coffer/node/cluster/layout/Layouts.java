@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.check.Question;
+import coffer.node.cluster.status.DriveCapacity;
 import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
@@ -41,6 +42,7 @@ public final class Layouts implements AutoCloseable {
   private static final long ROUND_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final IndexNode index;
+  private final Supplier<List<DriveStatus>> drives;
   private final Planning planning;
   private final InstantSource clock;
   private final CapacityCalls calls;
@@ -72,6 +74,7 @@ public final class Layouts implements AutoCloseable {
   public Layouts(Parts parts) {
     index = parts.index();
     clock = parts.clock();
+    drives = parts.drives();
     planning = new Planning(parts.codedFromBirth(), index.members().isEmpty());
     calls =
         new CapacityCalls(
@@ -156,6 +159,12 @@ public final class Layouts implements AutoCloseable {
   /** Why a node must not be decommissioned, if so. Blocks. */
   public Optional<String> objectionToLeaving(String nodeId) {
     return answers.objectionToLeaving(nodeId);
+  }
+
+  /** Why the drain of one of this node's drives could not finish, if so. Blocks. */
+  public Optional<String> objectionToDraining(String driveId) {
+    return answers.objectionToShrinking(
+        index.view().self(), DriveCapacity.without(driveId, drives.get()));
   }
 
   /** Adds the metrics of layouts. */

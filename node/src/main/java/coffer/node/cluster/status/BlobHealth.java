@@ -3,11 +3,13 @@ package coffer.node.cluster.status;
 import coffer.node.cluster.census.Census;
 import coffer.node.cluster.census.Holding.State;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,6 +18,13 @@ import java.util.stream.Stream;
  * The state of a store's blobs, from the censuses that hold now and the nodes' own counts. Pure.
  */
 final class BlobHealth {
+  private static final Set<ConditionKind> REPAIRED =
+      Set.of(
+          ConditionKind.BLOBS_AT_RISK,
+          ConditionKind.BLOBS_DEGRADED,
+          ConditionKind.BLOBS_MISPLACED,
+          ConditionKind.BLOBS_MOVING);
+
   private final Reports reports;
   private final List<Census> censuses = new ArrayList<>();
 
@@ -66,8 +75,31 @@ final class BlobHealth {
         : BlobCounts.UNKNOWN;
   }
 
+  /** What the blobs of a scope survive that are not whole; empty while that is unknown. */
+  Optional<Margin> margin(Scope scope) {
+    if (uncounted.contains(scope)) {
+      return Optional.empty();
+    }
+    var counted = censusOf(scope).filter(census -> census.incomplete() > 0);
+    // Writes that a node has missed since the count had a quorum, which survives one loss.
+    boolean missed =
+        scope.among(reports.members()).stream().anyMatch(node -> missingOn(node) > counted(node));
+    var newer = missed ? Margin.atMost(1) : Margin.UNLIMITED;
+    return counted.isEmpty() ? Optional.of(newer) : counted.map(Census::margin).map(newer::and);
+  }
+
+  long unreadable(Scope scope) {
+    return censusOf(scope)
+        .map(census -> census.in(State.LOST) + census.in(State.UNAVAILABLE))
+        .orElse(0L);
+  }
+
+  private Optional<Census> censusOf(Scope scope) {
+    return censuses.stream().filter(census -> census.group().equals(scope.id())).findAny();
+  }
+
   private boolean isEstimated(Scope scope) {
-    return censuses.stream().anyMatch(census -> census.group().equals(scope.id()));
+    return censusOf(scope).isPresent();
   }
 
   private long in(State state) {
@@ -150,7 +182,31 @@ final class BlobHealth {
                 in(State.MOVING),
                 "yet to be moved or converted, with full redundancy until then."),
             unknown())
-        .flatMap(part -> part);
+        .flatMap(part -> part)
+        .map(this::withObstacle);
+  }
+
+  /** Replaces the advice to wait for the repair, where that cannot finish. */
+  private Condition withObstacle(Condition condition) {
+    if (!REPAIRED.contains(ConditionKind.valueOf(condition.name()))) {
+      return condition;
+    }
+    var stuck =
+        reports.scopes().stream()
+            .flatMap(scope -> new SlotMargins(scope, reports).shortOfDrives())
+            .distinct()
+            .filter(node -> missingOn(node) > 0)
+            .toList();
+    if (!stuck.isEmpty()) {
+      return condition.advising(
+          "Repair cannot finish on %s: no drive with room is left for some pieces. Bring back, replace or add drives, or free space."
+              .formatted(Reports.names(stuck)));
+    }
+    return sum(Census::onSilentNodes) == 0
+        ? condition
+        : condition.advising(
+            "Start or replace the nodes that are down, and stop no others. Their pieces are rebuilt"
+                + " elsewhere only once they are out.");
   }
 
   private static Stream<Condition> about(ConditionKind kind, long blobs, String rest) {

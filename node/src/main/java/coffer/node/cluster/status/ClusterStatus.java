@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The status of a cluster, combined from the reports of its nodes. Pure; serialized as JSON.
  *
  * @param cluster the id of the store
- * @param healthy whether no condition is above INFO: a node may be stopped
+ * @param healthy whether no condition is above INFO
  * @param underReplicated number of blobs with too few replicas, also for nodes that are down or
  *     full; at least so many while {@code blobs} is unknown
  * @param conditions the worst first; absent from earlier versions
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param featureLevel absent from earlier versions
  * @param layout absent from earlier versions
  * @param backlogs of the targets that have had events lately; absent from earlier versions
+ * @param canFail absent from earlier versions
  */
 public record ClusterStatus(
     String cluster,
@@ -35,7 +36,8 @@ public record ClusterStatus(
     BlobCounts blobs,
     @Nullable LevelStatus featureLevel,
     @Nullable LayoutStatus layout,
-    List<TargetBacklog> backlogs) {
+    List<TargetBacklog> backlogs,
+    @Nullable CanFail canFail) {
 
   /**
    * The status of a node.
@@ -65,6 +67,9 @@ public record ClusterStatus(
       DiskRoom disk,
       List<Activity> activities,
       List<DriveReport> drives) {
+    /** The id of a standalone node. */
+    public static final String STANDALONE = "self";
+
     public Node {
       activities = activities == null ? List.of() : List.copyOf(activities);
       drives = drives == null ? List.of() : List.copyOf(drives);
@@ -84,11 +89,11 @@ public record ClusterStatus(
    */
   public static ClusterStatus of(
       String cluster, List<Member> members, Map<String, NodeStatus> reports) {
-    return of(cluster, new Reports(members, reports, Set.of()));
+    return of(cluster, new Reports(members, reports, Set.of()), Safeguards.ofCluster(0));
   }
 
   /** Decides the health of a store. */
-  public static ClusterStatus of(String cluster, Reports reports) {
+  public static ClusterStatus of(String cluster, Reports reports, Safeguards own) {
     var blobs = new BlobHealth(reports);
     var conditions =
         worstFirst(
@@ -96,7 +101,8 @@ public record ClusterStatus(
                     blobs.conditions(),
                     GroupConditions.of(reports),
                     NodeConditions.of(reports),
-                    DriveConditions.of(reports))
+                    DriveConditions.of(reports),
+                    own.conditions(reports))
                 .flatMap(part -> part));
     return new ClusterStatus(
         cluster,
@@ -111,7 +117,11 @@ public record ClusterStatus(
         blobs.counts(),
         reports.level().orElse(null),
         null,
-        List.of());
+        List.of(),
+        CanFail.of(
+            reports.scopes().stream()
+                .map(scope -> ScopeTolerance.of(scope, reports, blobs, own))
+                .toList()));
   }
 
   /** This status with the layouts, and the conditions that follow from them. */
@@ -145,7 +155,8 @@ public record ClusterStatus(
         blobs,
         featureLevel,
         layouts,
-        targets);
+        targets,
+        canFail);
   }
 
   private static List<Condition> worstFirst(Stream<Condition> conditions) {

@@ -21,4 +21,8 @@ public record Condition(String name, Severity severity, long count, String summa
     /** Requests fail, or data is lost. */
     ERROR
   }
+
+  Condition advising(String other) {
+    return new Condition(name, severity, count, summary, other);
+  }
 }

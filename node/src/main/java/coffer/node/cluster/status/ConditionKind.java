@@ -25,6 +25,9 @@ public enum ConditionKind {
   LOG_STOPPED(
       Severity.ERROR, "Look for a full or failing disk in the node's log, then restart the node."),
   DISK_FULL(Severity.ERROR, "Delete objects, enlarge the disk, or add drives or nodes."),
+  BELOW_MIN_REDUNDANCY(
+      Severity.ERROR,
+      "Bring back, replace or add drives or nodes, or lower the setting min-redundancy."),
   CERTIFICATE_EXPIRED(
       Severity.ERROR,
       "Renew it. The node reloads the files automatically; do not stop it before then."),
@@ -111,7 +114,9 @@ public enum ConditionKind {
   DISK_LOW(
       Severity.INFO, "Delete objects, enlarge the disk, or add drives or nodes before it is full."),
   DRIVES_FULL(
-      Severity.INFO, "New data goes to the other drives. Add a drive before they are full."),
+      Severity.INFO,
+      "Free space or inodes there, or add a drive. New objects are accepted only while the other"
+          + " drives can give them their redundancy."),
   DRIVES_DRAINING(Severity.INFO, "Wait: \"coffer drive list --data DIR\" shows what is left."),
   DATA_FOLDER_RESTORED(Severity.INFO, "The next start uses the data folder again."),
   SCRUB_BEHIND(

@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.peer.Member;
+import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.util.List;
 import java.util.function.Predicate;
@@ -18,6 +19,10 @@ final class DriveConditions {
       return name + " on " + StatusPage.place(node);
     }
 
+    String withLack() {
+      return name() + (drive.outOfInodes() ? " (" + DriveStatus.NO_INODES + ")" : "");
+    }
+
     String withState() {
       return name() + " (" + drive.state() + ")";
     }
@@ -25,9 +30,16 @@ final class DriveConditions {
 
   static Stream<Condition> of(Reports reports) {
     var all = reports.members().stream().flatMap(node -> drives(node, reports)).toList();
-    // DISK_FULL says more about these nodes.
+    // DISK_FULL says it all about a node with one drive.
     var refusing = reports.finding(Findings::diskFull);
-    var full = all.stream().filter(one -> !refusing.contains(one.node())).toList();
+    var full =
+        all.stream()
+            .filter(
+                one ->
+                    !refusing.contains(one.node())
+                        || one.drive().outOfInodes()
+                        || reports.drives(one.node().nodeId()).size() > 1)
+            .toList();
     return Stream.of(
             about(
                 ConditionKind.DRIVES_OUT_OF_SERVICE,
@@ -39,7 +51,7 @@ final class DriveConditions {
                 "The rest of the data cannot be moved off %s."),
             about(
                 ConditionKind.DRIVES_FULL,
-                which(full, drive -> drive.is(State.FULL)).map(Placed::name),
+                which(full, drive -> drive.is(State.FULL)).map(Placed::withLack),
                 "No new data fits on %s."),
             about(
                 ConditionKind.DRIVES_DRAINING,
@@ -49,8 +61,7 @@ final class DriveConditions {
   }
 
   private static Stream<Placed> drives(Member node, Reports reports) {
-    return reports.of(node).map(NodeStatus::drives).orElse(List.of()).stream()
-        .map(drive -> new Placed(node, drive));
+    return reports.drives(node.nodeId()).stream().map(drive -> new Placed(node, drive));
   }
 
   private static Stream<Placed> which(List<Placed> drives, Predicate<DriveReport> matches) {

@@ -2,6 +2,8 @@ package coffer.node.cluster.status;
 
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A drive as the status shows it. That is public, so it leaves out the path of the data folder and
@@ -14,6 +16,8 @@ import coffer.node.storage.drive.DriveStatus.State;
  * @param stuck whether its drain cannot go on
  * @param bytes the size of its file system, also while it is out of service; 0 if never seen
  * @param errors I/O errors since the node started
+ * @param fileSystem the same text for folders on one file system of a node; null if unknown
+ * @param outOfInodes whether that is why it is full
  */
 public record DriveReport(
     String id,
@@ -26,7 +30,9 @@ public record DriveReport(
     long freeBytes,
     long pieces,
     long storedBytes,
-    long errors) {
+    long errors,
+    @Nullable String fileSystem,
+    boolean outOfInodes) {
   /** The name of the data folder's drive. All other names are absolute paths. */
   public static final String DATA_FOLDER = "data";
 
@@ -42,10 +48,32 @@ public record DriveReport(
         drive.freeBytes(),
         drive.pieces(),
         drive.storedBytes(),
-        drive.errors());
+        drive.errors(),
+        drive.fileSystem().isEmpty() ? null : Integer.toHexString(drive.fileSystem().hashCode()),
+        drive.reason().equals(DriveStatus.NO_INODES));
   }
 
   public boolean is(State asked) {
     return state.equals(asked.label());
+  }
+
+  /** Whether its pieces can be read. */
+  boolean inService() {
+    return !outOfService && !is(State.DRAINED);
+  }
+
+  /** Whether new pieces go to it, if it has room. */
+  boolean stays() {
+    return !outOfService && !leaving;
+  }
+
+  /** The same for drives that fail together, and share their free space. */
+  String disk() {
+    return Objects.requireNonNullElse(fileSystem, "drive " + id);
+  }
+
+  /** Whether it is the data folder. */
+  boolean holdsIndex() {
+    return name.equals(DATA_FOLDER);
   }
 }

@@ -3,6 +3,7 @@ package coffer.node.cluster.status;
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Scope;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -57,6 +58,22 @@ public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String
   /** Empty if the node does not answer, or runs an earlier release. */
   Optional<Findings> findings(Member member) {
     return of(member).map(NodeStatus::findings);
+  }
+
+  /** Empty if the node does not answer, or runs an earlier release. */
+  List<DriveReport> drives(String nodeId) {
+    return Optional.ofNullable(byNode.get(nodeId)).map(NodeStatus::drives).orElse(List.of());
+  }
+
+  /**
+   * How many pieces of a blob can be on those drives of a node that match; any number if it has not
+   * told.
+   */
+  int drives(String nodeId, Predicate<DriveReport> matches) {
+    var drives = drives(nodeId);
+    return drives.isEmpty() && answers(nodeId)
+        ? Code.WIDTH_MAX
+        : (int) drives.stream().filter(matches).count();
   }
 
   /** The nodes that answer, and whose report matches. */

@@ -150,6 +150,15 @@ public final class StatusPage {
     return StatusText.place(node.zone(), node.nodeId());
   }
 
+  /**
+   * Whether an operator's word is a node's id, or the name that the status shows, with or without
+   * its zone.
+   */
+  public static boolean isNamed(String zone, String nodeId, String word) {
+    var place = StatusText.place(zone, nodeId);
+    return nodeId.equals(word) || place.equals(word) || place.equals(zone + "/" + word);
+  }
+
   /** Formats the status for a terminal. */
   public static String text(ClusterStatus status) {
     return StatusText.of(status);

@@ -47,6 +47,9 @@ final class StatusText {
     }
     status.backlogs().forEach(backlog -> text.append(backlog.text()));
     text.append(level(status.featureLevel(), places)).append(totals(status));
+    if (status.canFail() != null) {
+      text.append(status.canFail().text());
+    }
     for (var condition : status.conditions()) {
       text.append("%-7s %s: ".formatted(condition.severity(), condition.name()));
       text.append(condition.summary()).append('\n');

@@ -253,6 +253,7 @@ final class MirrorSet {
         !home.seat().isDataFolder(),
         home.seat().isDataFolder() || current.stream().anyMatch(Seat::isDataFolder),
         wanted,
-        current.stream().map(seat -> seat.folder().path()).sorted().toList());
+        current.stream().map(seat -> seat.folder().path()).sorted().toList(),
+        rosters.seats().size() / 2);
   }
 }

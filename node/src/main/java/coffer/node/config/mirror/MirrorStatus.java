@@ -10,9 +10,14 @@ import java.util.List;
  * @param dataFolderCurrent whether the data folder has every acknowledged write
  * @param wanted number of mirrors, beside the folder that the node runs from
  * @param current their folders
+ * @param spareDrives number of drives that the next start can do without, by the roster
  */
 public record MirrorStatus(
-    boolean fromMirror, boolean dataFolderCurrent, int wanted, List<Path> current) {
+    boolean fromMirror,
+    boolean dataFolderCurrent,
+    int wanted,
+    List<Path> current,
+    int spareDrives) {
   public MirrorStatus {
     current = List.copyOf(current);
   }

@@ -207,7 +207,7 @@ public final class Mirrors implements AutoCloseable {
   public MirrorStatus status() {
     int wanted = source.wanted.getAsInt();
     return set.map(mirrors -> mirrors.status(wanted))
-        .orElseGet(() -> new MirrorStatus(false, true, wanted, List.of()));
+        .orElseGet(() -> new MirrorStatus(false, true, wanted, List.of(), 0));
   }
 
   /** Ends the mirrors, and with them the writes to the index. Blocks. */

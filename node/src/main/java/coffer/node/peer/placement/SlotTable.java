@@ -4,8 +4,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,19 @@ public final class SlotTable {
 
   /** Positions in {@link #nodes}, partition by partition. */
   private final char[] slots;
+
+  private volatile @Nullable List<Spread> spreads;
+
+  /** So many partitions that have the same number of slots on each node. */
+  public record Spread(Map<String, Integer> slots, int partitions) {
+    /** The slots that have a drive, given the number of each node's. */
+    public Map<String, Integer> within(ToIntFunction<String> drives) {
+      var left = new HashMap<>(slots);
+      left.replaceAll((node, count) -> Math.min(count, drives.applyAsInt(node)));
+      left.values().removeIf(count -> count == 0);
+      return left;
+    }
+  }
 
   /** The source of a table's entries. */
   @FunctionalInterface
@@ -65,6 +81,32 @@ public final class SlotTable {
   /** The nodes of a partition, slot by slot. */
   public List<String> row(int partition) {
     return IntStream.range(0, width).mapToObj(slot -> node(partition, slot)).toList();
+  }
+
+  /**
+   * The different ways in which partitions are spread over the nodes; few, unless these are many.
+   */
+  public List<Spread> spreads() {
+    var known = spreads;
+    if (known == null) {
+
+      var rows = new HashMap<List<String>, Integer>();
+      for (int partition = 0; partition < Partitions.COUNT; partition++) {
+        rows.merge(row(partition).stream().sorted().toList(), 1, Integer::sum);
+      }
+      known =
+          rows.entrySet().stream()
+              .map(
+                  row ->
+                      new Spread(
+                          row.getKey().stream()
+                              .collect(
+                                  Collectors.toUnmodifiableMap(node -> node, _ -> 1, Integer::sum)),
+                          row.getValue()))
+              .toList();
+      spreads = known;
+    }
+    return known;
   }
 
   @Override

@@ -65,10 +65,12 @@ public record Outlook(
   static Map<String, Double> loads(Layout layout) {
     var table = bulk(layout);
     var slots = new HashMap<String, Double>();
-    for (int partition = 0; partition < Partitions.COUNT; partition++) {
-      for (int slot = 0; slot < table.width(); slot++) {
-        slots.merge(table.node(partition, slot), 1.0, Double::sum);
-      }
+    for (var spread : table.spreads()) {
+      spread
+          .slots()
+          .forEach(
+              (node, count) ->
+                  slots.merge(node, (double) count * spread.partitions(), Double::sum));
     }
     slots.replaceAll((_, count) -> count / Partitions.COUNT / needed(layout));
     return slots;

@@ -18,7 +18,8 @@ final class CensusPausesTest {
   private static Optional<Census> degraded(long blobs) {
     var basis = new Census.Basis("", List.of(), List.of(), Map.of());
     return Optional.of(
-        new Census("region", basis, 9, Map.of(Holding.State.DEGRADED, blobs), Map.of(), false));
+        new Census(
+            "region", basis, 9, Map.of(Holding.State.DEGRADED, blobs), Map.of(), false, null));
   }
 
   private long secondsAfter(Duration took, Optional<Census> result) {

@@ -227,7 +227,9 @@ abstract class CountedCluster {
             id -> !silent.contains(id),
             id -> at(map.member(id).orElseThrow()).drivesAbsent);
     var expected = new Tally();
-    new Holders(new Calls(), REGION, map, silent).of(blobs).forEach(one -> expected.add(one, 1));
+    new Holders(new Calls(), REGION, map, silent)
+        .of(blobs)
+        .forEach(one -> expected.add(one, 1, new Verdict(map, REGION)));
     asked.clear();
     unreadable = 0;
     var duty = new CensusTaker.Duty(map, basis);

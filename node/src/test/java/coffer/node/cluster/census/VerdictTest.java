@@ -106,7 +106,7 @@ final class VerdictTest {
     map = map("a", "aaa", "4+2", "aaaaaa");
     assertEquals(State.WHOLE, of(shards("4+2", "aaaaaa")));
     assertEquals(State.AT_RISK, of(shards("4+2", "a-aa-a")));
-    assertEquals(State.MOVING, of(copies("aaa")));
+    assertEquals(State.MOVING, of(copies("aaa")));assertEquals(State.DEGRADED, of(shards("2+1", "aaa")), "complete, but in a weaker code");
     assertEquals(State.DEGRADED, of(copies("aa")));
     assertEquals(State.AT_RISK, of(copies("a")));
   }

@@ -15,7 +15,17 @@ final class HealthMetricsTest {
 
   private static ClusterStatus status(BlobCounts blobs, Condition... conditions) {
     return new ClusterStatus(
-        "c1", false, 0, List.of(), List.of(), List.of(conditions), blobs, null, null, List.of());
+        "c1",
+        false,
+        0,
+        List.of(),
+        List.of(),
+        List.of(conditions),
+        blobs,
+        null,
+        null,
+        List.of(),
+        null);
   }
 
   @Test

@@ -69,7 +69,7 @@ final class DriveConditionsTest {
   @Test
   void textShowsDrivesOnlyOfNodesWithSeveral() {
     give(drive(0, State.SERVING));
-    assertFalse(StatusPage.text(cluster.status()).contains("drive"));
+    assertFalse(StatusPage.text(cluster.status()).contains("    drive "));
     give(drive(0, State.SERVING), drive(1, State.MISSING), drive(2, State.DRAINING));
     var text = StatusPage.text(cluster.status());
     assertTrue(

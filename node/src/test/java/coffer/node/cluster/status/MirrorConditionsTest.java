@@ -16,16 +16,16 @@ final class MirrorConditionsTest {
 
   @Test
   void enoughMirrorsAreNoCondition() {
-    assertEquals(List.of(), of(new MirrorStatus(false, true, 0, List.of())));
-    assertEquals(List.of(), of(new MirrorStatus(false, true, 0, ONE)));
-    assertEquals(List.of(), of(new MirrorStatus(false, true, 1, ONE)));
+    assertEquals(List.of(), of(new MirrorStatus(false, true, 0, List.of(), 0)));
+    assertEquals(List.of(), of(new MirrorStatus(false, true, 0, ONE, 0)));
+    assertEquals(List.of(), of(new MirrorStatus(false, true, 1, ONE, 0)));
   }
 
   @Test
   void lostDataFolderIsAWarningUntilItIsCurrent() {
     assertEquals(
         List.of("MIRRORS_MISSING 2", "RUNNING_FROM_MIRROR 1"),
-        of(new MirrorStatus(true, false, 3, ONE)));
-    assertEquals(List.of("DATA_FOLDER_RESTORED 1"), of(new MirrorStatus(true, true, 1, ONE)));
+        of(new MirrorStatus(true, false, 3, ONE, 0)));
+    assertEquals(List.of("DATA_FOLDER_RESTORED 1"), of(new MirrorStatus(true, true, 1, ONE, 0)));
   }
 }

@@ -7,6 +7,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Layout;
+import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.CertificateState;
 import coffer.node.runtime.clock.ClockReading;
@@ -31,6 +32,8 @@ final class ReportingNodes {
   final Set<String> out = new HashSet<>();
   final Map<Scope, Layout> layouts = new HashMap<>();
   List<String> voters = IDS;
+  Margin margin = Margin.UNLIMITED;
+  Safeguards safeguards = Safeguards.ofCluster(0);
   Levels levels = new Levels(3, Map.of("a", 3, "b", 3, "c", 3));
 
   /** What a node reports. */
@@ -134,11 +137,12 @@ final class ReportingNodes {
 
   void counted(Map<State, Long> states, Map<String, Long> lacking, boolean estimated) {
     var basis = CensusDuties.basis(new Scope.Region(), reports());
-    node("a").censuses = List.of(new Census("region", basis, 100, states, lacking, estimated));
+    node("a").censuses =
+        List.of(new Census("region", basis, 100, states, lacking, estimated, margin));
   }
 
   ClusterStatus status() {
-    return ClusterStatus.of("c1", reports());
+    return ClusterStatus.of("c1", reports(), safeguards);
   }
 
   /** Each condition as its name and count. */

@@ -1,4 +1,4 @@
-package coffer.node.cluster.layout;
+package coffer.node.cluster.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -45,7 +45,7 @@ final class DriveCapacityTest {
   void failedDriveStaysInTheTopologyAndADrainingOneDoesNot() {
     var drives =
         List.of(drive(State.FULL, "a"), drive(State.HUNG, "b"), drive(State.DRAINING, "c"));
-    assertEquals(new NodeCapacity(List.of(30 * GIB), 20 * GIB, 2, true), DriveCapacity.of(drives));
+    assertEquals(new NodeCapacity(List.of(10 * GIB), 20 * GIB, 2, true), DriveCapacity.of(drives));
     assertEquals(
         new NodeCapacity(List.of(), 0, 1, false),
         DriveCapacity.of(List.of(drive(State.MISSING, ""))));

@@ -1,0 +1,73 @@
+package coffer.node.cluster.layout;
+
+import coffer.node.cluster.status.ActivityText;
+import coffer.node.index.record.NodeCapacity;
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.Layout;
+import coffer.node.peer.placement.Scope;
+import coffer.node.peer.planner.Outlook;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Whether the data fits once a node has a drive less. Pure; an objection ends with what to do. */
+final class DrainFit {
+  /** A conversion needs room for both forms of the blobs that it works on. */
+  private static final double FILL_MAX = 0.9;
+
+  private DrainFit() {}
+
+  /**
+   * @param then the store with the layouts that would follow
+   */
+  static Optional<String> objection(
+      Draft then, Member node, NodeCapacity less, Function<Scope, Optional<StoredBytes>> stored) {
+    double fill = 0;
+    long data = 0;
+    for (var scope : List.<Scope>of(new Scope.Region(), new Scope.Zone(node.zone()))) {
+      var layout = then.layout(scope).orElse(null);
+      var topology = then.topology(scope).orElse(null);
+      var bytes = stored.apply(scope).orElse(null);
+      if (layout == null || topology == null || bytes == null) {
+        return onNode(less);
+      }
+      if (bytes.codable() + bytes.copied() == 0) {
+        continue;
+      }
+      var table =
+          layout
+              .shards()
+              .filter(_ -> bytes.codable() > 0)
+              .map(Layout.Shards::table)
+              .orElse(layout.copies());
+      if (table.spreads().stream()
+          .anyMatch(
+              spread -> spread.slots().getOrDefault(node.nodeId(), 0) > less.workingDrives())) {
+        return Optional.of(
+            "too few drives would be in service for the pieces of an object: first bring back,"
+                + " replace or remove those that are out of service");
+      }
+      var outlook = Outlook.of(layout, topology);
+      double asLarge =
+          (double) bytes.codable()
+              + (double) bytes.copied() * layout.copies().width() / outlook.rawPerByte();
+      fill += asLarge / (double) Math.max(1, outlook.usableBytes());
+      data += bytes.codable() + bytes.copied();
+    }
+    return fill > FILL_MAX
+        ? Optional.of(tooMuch(data, Math.round((double) data / fill * FILL_MAX)))
+        : Optional.empty();
+  }
+
+  /** Without a layout, the node keeps all that it has. */
+  static Optional<String> onNode(NodeCapacity less) {
+    return less.usedBytes() > less.bytes()
+        ? Optional.of(tooMuch(less.usedBytes(), less.bytes()))
+        : Optional.empty();
+  }
+
+  private static String tooMuch(long data, long room) {
+    return "there would be room for about %s of the %s of data: first add a drive or delete objects"
+        .formatted(ActivityText.size(room), ActivityText.size(data));
+  }
+}

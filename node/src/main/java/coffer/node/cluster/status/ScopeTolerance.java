@@ -1,0 +1,215 @@
+package coffer.node.cluster.status;
+
+import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.config.mirror.MirrorStatus;
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.Margin;
+import coffer.node.peer.placement.Scope;
+import coffer.node.storage.drive.DriveStatus.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Decides what can fail in one scope. An object is served only if enough of its pieces, its row and
+ * the root key are left, so the figure is the least of the limits that these set. It errs only
+ * towards less. Pure.
+ */
+final class ScopeTolerance {
+  private static final int VOTERS = 3;
+  private static final String UNREADABLE = "objects could not be read";
+  private static final String REFUSED = "new objects would be refused";
+
+  private final Scope scope;
+  private final Reports reports;
+  private final Safeguards own;
+  private final SlotMargins slots;
+  private final List<Limit> limits = new ArrayList<>();
+  private final CanFail.Vital vital =
+      new CanFail.Vital(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+
+  private record Limit(Tolerance most, String reason) {}
+
+  private ScopeTolerance(Scope scope, Reports reports, Safeguards own) {
+    this.scope = scope;
+    this.reports = reports;
+    this.own = own;
+    slots = new SlotMargins(scope, reports);
+  }
+
+  static CanFail.OfScope of(Scope scope, Reports reports, BlobHealth blobs, Safeguards own) {
+    return new ScopeTolerance(scope, reports, own).decide(blobs);
+  }
+
+  private CanFail.OfScope decide(BlobHealth blobs) {
+    if (blobs.unreadable(scope) > 0
+        || !scope.among(reports.finding(Findings::indexDamaged)).isEmpty()) {
+      limits.add(new Limit(Tolerance.NONE, "some objects cannot be read already"));
+    }
+    var counted = blobs.margin(scope);
+    var stored = counted.orElse(Margin.UNLIMITED);
+    var target =
+        own.mirrors().map(mirrors -> standalone(stored, mirrors)).orElseGet(() -> cluster(stored));
+    var now = limits.stream().map(Limit::most).reduce(target, Tolerance::and);
+    var limit =
+        limits.stream()
+            .filter(one -> !one.most.reaches(target))
+            .min(Comparator.comparingInt(one -> one.most.drives()))
+            .map(Limit::reason);
+    boolean known = counted.isPresent() || reports.silent(scope);
+    return new CanFail.OfScope(
+        scope.id(),
+        scope instanceof Scope.Region || !reports.emptyGroups().contains(scope.id()),
+        known ? now : null,
+        target,
+        known ? limit.orElse(null) : "the blobs have not all been counted yet",
+        DriveCapacity.freeBytes(scope, reports).orElse(null),
+        vital);
+  }
+
+  /** Notes the limits, and returns the target. */
+  private Tolerance standalone(Margin stored, MirrorStatus mirrors) {
+    var node = reports.members().getFirst();
+    var drives = reports.drives(node.nodeId());
+    limitDrives(stored.pieces(), "some objects have too few copies or shards");
+    limitDrives(slots.reachable().pieces(), "too few drives are in service");
+    limitDrives(mirrors.current().size(), "keys and index have too few mirrors");
+    limitDrives(mirrors.spareDrives(), "a start needs half of the drives");
+    if (own.keyOnDrive()) {
+      limitDrives(0, "the file of the root key is on one of the drives, and has no mirror");
+    }
+    if (!reports.whose(NodeStatus::sealLost).isEmpty()) {
+      limitDrives(0, "a start from a mirror would fail while the root key cannot be unsealed");
+    }
+    int spare = limits.stream().mapToInt(limit -> limit.most.drives()).min().orElseThrow();
+    limitDrives(Margin.losses(disks(drives).values(), spare), "drives share a file system");
+    needDrives(node, spare, UNREADABLE);
+    needDrives(
+        node, reports.drives(node.nodeId(), DriveReport::stays) - 1 - own.minRedundancy(), REFUSED);
+    vital.nodes().put(node.nodeId(), "it is the only node");
+    vital.zones().put(node.zone(), "it is the only zone");
+    int staying =
+        (int) drives.stream().filter(drive -> !drive.leaving() || drive.holdsIndex()).count();
+    return new Tolerance(
+        0, 0, Math.min(slots.planned().pieces(), Math.min(mirrors.wanted(), staying / 2)));
+  }
+
+  private void limitDrives(int drives, String reason) {
+    limits.add(new Limit(new Tolerance(0, 0, drives), reason));
+  }
+
+  /** The number of drives on each file system. */
+  private static Map<String, Integer> disks(List<DriveReport> drives) {
+    return drives.stream()
+        .filter(ScopeTolerance::isUsed)
+        .collect(Collectors.toMap(DriveReport::disk, _ -> 1, Integer::sum));
+  }
+
+  private static boolean isUsed(DriveReport drive) {
+    return drive.inService() || (drive.holdsIndex() && drive.is(State.DRAINED));
+  }
+
+  /** Notes the drives whose file systems have more than {@code spare} drives. */
+  private void needDrives(Member node, int spare, String reason) {
+    var drives = reports.drives(node.nodeId());
+    var disks = disks(drives);
+    for (var drive : drives) {
+      int together = isUsed(drive) ? disks.getOrDefault(drive.disk(), 0) : 0;
+      if (together > Math.max(0, spare)) {
+        vital
+            .drives()
+            .putIfAbsent(
+                CanFail.Vital.key(node.nodeId(), drive),
+                together > 1
+                    ? reason + ", since " + together + " drives share its file system"
+                    : reason);
+      }
+    }
+  }
+
+  /** Notes the limits, and returns the target. */
+  private Tolerance cluster(Margin stored) {
+    limit(voters(), "the index has no voter to spare", "the index would have no quorum");
+    limit(stored, "some objects have too few copies or shards", UNREADABLE);
+    var reachable = slots.reachable();
+    limit(reachable, "too few nodes or drives are in service", UNREADABLE);
+    var blobs = stored.and(reachable);
+    var nodes = scope.among(reports.members());
+    nodes.stream()
+        .filter(node -> blobs.vitalNodes().contains(node.nodeId()))
+        .forEach(
+            node ->
+                needDrives(node, blobs.piecesByNode().getOrDefault(node.nodeId(), 0), UNREADABLE));
+    needRoom(nodes);
+    var staying = nodes.stream().filter(node -> node.state() != Member.State.LEAVING).toList();
+    int ofNodes = staying.size() >= VOTERS ? 1 : 0;
+    return new Tolerance(
+        staying.stream().map(Member::zone).distinct().count() >= VOTERS ? 1 : 0, ofNodes, ofNodes);
+  }
+
+  /** The worst drive of a node is its data folder, without which the node stops. */
+  private void limit(Margin margin, String reason, String otherwise) {
+    limits.add(new Limit(new Tolerance(margin.zones(), margin.nodes(), margin.nodes()), reason));
+    need(margin, otherwise);
+  }
+
+  private void need(Margin margin, String otherwise) {
+    margin.vitalNodes().forEach(node -> vital.nodes().putIfAbsent(node, otherwise));
+    margin.vitalZones().forEach(zone -> vital.zones().putIfAbsent(zone, otherwise));
+  }
+
+  private void needRoom(List<Member> nodes) {
+    var roomy =
+        nodes.stream()
+            .filter(node -> node.state() == Member.State.ACTIVE && reports.answers(node.nodeId()))
+            .filter(node -> reports.findings(node).filter(Findings::diskFull).isEmpty())
+            .collect(Collectors.toMap(Member::nodeId, _ -> 1));
+    int needed = Math.max(2, own.minRedundancy() + 1);
+    if (roomy.size() >= needed) {
+      need(slots.of(roomy, needed), REFUSED);
+    }
+  }
+
+  private Margin voters() {
+    return reports.groups().stream()
+        .filter(group -> group.name().equals(scope.id()))
+        .findAny()
+        .map(
+            group ->
+                slots.of(
+                    group.voters().stream()
+                        .filter(id -> votes(id, group))
+                        .distinct()
+                        .collect(Collectors.toMap(id -> id, _ -> 1)),
+                    group.leader().isEmpty()
+                        ? group.voters().size()
+                        : group.voters().size() / 2 + 1))
+        .orElse(Margin.atMost(0));
+  }
+
+  /** Whether a voter could confirm the next write at once. */
+  private boolean votes(String nodeId, Group group) {
+    return reports
+            .replica(nodeId, group.name())
+            .filter(
+                replica ->
+                    replica.voters().contains(nodeId)
+                        && group.applied() - replica.applied() <= Reports.LAG_MAX)
+            .filter(replica -> group.leader().isEmpty() || replica.leader().equals(group.leader()))
+            .isPresent()
+        && reports
+            .map()
+            .member(nodeId)
+            .filter(node -> !NodeConditions.joining(node, reports))
+            .filter(
+                node ->
+                    reports
+                        .findings(node)
+                        .filter(found -> found.logStopped() || found.indexRepairing())
+                        .isEmpty())
+            .isPresent();
+  }
+}

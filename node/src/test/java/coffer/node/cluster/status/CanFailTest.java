@@ -1,0 +1,208 @@
+package coffer.node.cluster.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.config.StartException;
+import coffer.node.config.mirror.MirrorStatus;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.Layout;
+import coffer.node.peer.placement.Margin;
+import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.SlotTable;
+import coffer.node.storage.drive.DriveStatus.State;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class CanFailTest {
+  private static final Tolerance ONE = new Tolerance(1, 1, 1);
+  private static final List<String> OK = List.of();
+
+  private final ReportingNodes cluster = new ReportingNodes();
+
+  CanFailTest() {
+    SlotTable.Entries inTurn = (_, slot) -> ReportingNodes.IDS.get(slot % 3);
+    cluster.layouts.put(
+        new Scope.Region(),
+        new Layout(
+            1,
+            SlotTable.of(3, inTurn),
+            Optional.of(new Layout.Shards(new Code(5, 4), SlotTable.of(9, inTurn)))));
+    ReportingNodes.IDS.forEach(id -> drives(id, State.SERVING, State.SERVING, State.SERVING));
+  }
+
+  @Test
+  void twoDrivesAreNotPromisedSinceBothMayBeDataFolders() {
+    assertEquals(ONE, figure().now());
+    assertEquals(ONE, figure().target());
+    assertEquals(OK, check().node("b"));
+    assertEquals(OK, check().zone("zb"));
+    assertEquals(OK, check().drive("data", Optional.of("b")));
+    assertEquals(5 * 59 * TestDrives.GIB, figure().scopes().getFirst().freeBytes());
+  }
+
+  @Test
+  void withANodeDownOnlyAFurtherDriveMayStop() {
+    cluster.node("c").down = true;
+    assertNull(figure().now());
+    assertEquals(
+        List.of("the blobs have not all been counted yet"),
+        check().drive("/mnt/1", Optional.of("b")));
+
+    counted(Map.of("a", 3, "b", 3));
+    assertEquals(Tolerance.NONE, figure().now());
+    assertEquals(ONE, figure().target());
+    assertEquals(List.of("the index would have no quorum"), check().node("b"));
+    assertEquals(check().node("b"), check().drive("data", Optional.of("b")));
+    assertEquals(OK, check().drive("/mnt/1", Optional.of("b")));
+    assertEquals(OK, check().node("c"));
+
+    counted(Map.of("a", 2, "b", 3));
+    assertEquals(List.of("objects could not be read"), check().drive("/mnt/1", Optional.of("b")));
+  }
+
+  @Test
+  void whileANodeIsRefilledOnlyThatOneMayStop() {
+    cluster.node("c").missing = 3;
+    counted(Map.of("a", 3, "b", 3));
+    assertEquals(Tolerance.NONE, figure().now());
+    assertEquals("some objects have too few copies or shards", figure().limit());
+    assertEquals(List.of("objects could not be read"), check().zone("za"));
+    assertEquals(OK, check().node("c"));
+  }
+
+  @Test
+  void voterThatLagsIsNoSpare() {
+    cluster.node("c").applied = 1;
+    assertEquals(Tolerance.NONE, figure().now());
+    assertEquals(List.of("the index would have no quorum"), check().node("b"));
+    assertEquals(OK, check().node("c"));
+  }
+
+  @Test
+  void countOfAnEarlierReleaseTellsNothing() {
+    cluster.node("c").missing = 3;
+    cluster.margin = null;
+    cluster.counted(1, 0, 0, Map.of("c", 3L));
+    assertNull(figure().now());
+  }
+
+  @Test
+  void directoryBucketsNeedTheOnlyNodeOfTheirZone() {
+    cluster.emptyGroups.remove("zone/zb");
+    assertEquals(new Tolerance(1, 0, 0), figure().now());
+    assertEquals(figure().target(), figure().now());
+    assertEquals(
+        List.of("for the directory buckets of zb, the index would have no quorum"),
+        check().node("b"));
+    assertEquals(OK, new StopCheck(cluster.status(), false).node("b"));
+    assertEquals(OK, check().node("a"));
+  }
+
+  @Test
+  void stopMustLeaveEnoughNodesForWrites() {
+    cluster.node("c").full = true;
+    assertEquals(List.of("new objects would be refused"), check().node("a"));
+    cluster.node("c").full = false;
+    cluster.safeguards = Safeguards.ofCluster(2);
+    assertEquals(List.of("new objects would be refused"), check().node("a"));
+    assertEquals(List.of(), cluster.conditions());
+    cluster.node("c").down = true;
+    assertTrue(cluster.conditions().contains("BELOW_MIN_REDUNDANCY 1"));
+  }
+
+  @Test
+  void repairIsPromisedOnlyWhereADriveIsLeftForIt() {
+    cluster.node("c").missing = 3;
+    counted(Map.of("a", 3, "b", 3, "c", 2));
+    assertTrue(advice().contains("automatically"), advice());
+    drives("c", State.SERVING, State.SERVING, State.MISSING);
+    assertTrue(advice().startsWith("Repair cannot finish on zc/c"), advice());
+  }
+
+  @Test
+  void unknownNamesAreRefused() {
+    assertThrows(StartException.class, () -> check().node("x"));
+    assertThrows(StartException.class, () -> check().zone("x"));
+    assertThrows(StartException.class, () -> check().drive("/mnt/9", Optional.empty()));
+    assertThrows(StartException.class, () -> check().drive("/mnt/1", Optional.empty()));
+  }
+
+  @Test
+  void standaloneNodeIsLimitedByMirrorsRosterKeyAndFileSystems() {
+    assertEquals(2, alone("abcdef", 2, 3, false));
+    assertEquals(1, alone("abcdef", 1, 3, false));
+    assertEquals(1, alone("abcdef", 2, 1, false));
+    assertEquals(0, alone("abcdef", 2, 3, true));
+    assertEquals(1, alone("aabcde", 2, 3, false));
+    assertEquals(0, alone("aaaaaa", 2, 3, false));
+  }
+
+  /** The drives that can fail of six, given a letter for the file system of each. */
+  private int alone(String fileSystems, int mirrors, int byRoster, boolean keyOnDrive) {
+    cluster.layouts.put(new Scope.Region(), Layout.alone(1, "a", 3, Optional.of(new Code(4, 2))));
+    cluster.node("a").drives =
+        IntStream.range(0, 6)
+            .mapToObj(
+                at ->
+                    DriveReport.of(
+                        TestDrives.drive(
+                            at, State.SERVING, "", 1, fileSystems.substring(at, at + 1))))
+            .toList();
+    var map = new ClusterMap(cluster.map().members().subList(0, 1), Set.of(), cluster.layouts);
+    var mirrored =
+        new MirrorStatus(false, true, 2, Collections.nCopies(mirrors, Path.of("mirror")), byRoster);
+    var figure =
+        ClusterStatus.of(
+                "c1",
+                new Reports(map, cluster.reports().byNode(), cluster.emptyGroups),
+                new Safeguards(0, Optional.of(mirrored), keyOnDrive))
+            .canFail();
+    assertEquals(new Tolerance(0, 0, 2), figure.target());
+    return figure.now().drives();
+  }
+
+  private void drives(String node, State... states) {
+    cluster.node(node).drives =
+        IntStream.range(0, states.length)
+            .mapToObj(at -> DriveReport.of(TestDrives.drive(at, states[at])))
+            .toList();
+  }
+
+  /** A count that found one degraded blob, with so many shards on each node. */
+  private void counted(Map<String, Integer> shards) {
+    cluster.margin = Margin.of(shards, 5, node -> "z" + node);
+    cluster.counted(1, 0, 0, Map.of("c", 3L));
+  }
+
+  private String advice() {
+    return cluster.status().conditions().stream()
+        .filter(one -> one.name().equals("BLOBS_DEGRADED"))
+        .findAny()
+        .orElseThrow()
+        .next();
+  }
+
+  private CanFail figure() {
+    return cluster.status().canFail();
+  }
+
+  /** Of the status as a command gets it. */
+  private StopCheck check() {
+    return new StopCheck(
+        StatusPage.parse(
+            StatusPage.json(cluster.status()).getBytes(StandardCharsets.UTF_8),
+            ClusterStatus.class),
+        true);
+  }
+}
