@@ -1,5 +1,6 @@
 package coffer.node.cluster.census;
 
+import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.Optional;
 
 /** The pauses between the counts of one group. For one thread. */
 final class CensusPauses {
-  static final Duration MIN = Duration.ofSeconds(2);
+  static final Duration MIN = Intervals.seconds(2);
   private static final int FACTOR = 10;
 
   private final Duration ifWhole;

@@ -22,6 +22,8 @@ public final class CensusTaker implements AutoCloseable {
   /** Damage does not go away by itself, and each attempt would count it again. */
   private static final Duration AFTER_DAMAGE = Duration.ofHours(1);
 
+  private static final Duration CLOSING = Duration.ofSeconds(2);
+
   private final GroupRows rows;
   private final GroupRows.Audit audit;
   private final NodeCopies nodes;
@@ -185,7 +187,7 @@ public final class CensusTaker implements AutoCloseable {
   public void close() {
     thread.interrupt();
     try {
-      thread.join(CensusPauses.MIN.toMillis());
+      thread.join(CLOSING.toMillis());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -1,5 +1,6 @@
 package coffer.node.config.mirror;
 
+import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 
 /**
@@ -15,7 +16,7 @@ record Patience(Duration drive, Duration home, Duration tick) {
       new Patience(
           Duration.ofSeconds(5),
           Duration.ofMillis(Long.getLong("coffer.home.hung.ms", 30_000)),
-          Duration.ofSeconds(1));
+          Intervals.seconds(1));
 
   /** For the first look at a drive, which may have to spin up. */
   Duration start() {

@@ -7,6 +7,7 @@ import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.ObjectIndex;
 import coffer.node.runtime.clock.DurationText;
+import coffer.node.runtime.clock.Intervals;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.storage.BlobStore;
@@ -35,7 +36,7 @@ public final class Housekeeping implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
   /** Delay at start, in favour of requests. */
-  private static final Duration SOON = Duration.ofSeconds(2);
+  private static final Duration SOON = Intervals.seconds(2);
 
   /** Short, since a fast disk takes gigabytes in between. */
   private static final Duration SCARCE_INTERVAL = Duration.ofSeconds(5);

@@ -1,5 +1,6 @@
 package coffer.node.object.lifecycle;
 
+import coffer.node.runtime.clock.Intervals;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
 import java.time.Duration;
@@ -21,7 +22,7 @@ final class StandaloneSweep {
   /** Between two looks at the index while blobs are in quarantine. */
   private static final Duration INTERVAL = Duration.ofHours(1);
 
-  private static final Duration RETRY = Duration.ofMinutes(1);
+  private static final Duration RETRY = Intervals.seconds(60);
 
   private final LocalBlobs local;
   private final Quarantine quarantine;

@@ -1,6 +1,7 @@
 package coffer.node.storage.coded;
 
 import coffer.node.peer.Member;
+import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +13,7 @@ import java.util.function.LongSupplier;
  */
 final class Setbacks {
   /** Longer than clients wait before they retry. */
-  static final Duration PAUSE = Duration.ofSeconds(10);
+  static final Duration PAUSE = Intervals.seconds(10);
 
   private final LongSupplier nanoTime;
   private final Map<String, Long> failedAt = new ConcurrentHashMap<>();

@@ -1,5 +1,6 @@
 package coffer.node.storage.drive;
 
+import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 
 /**
@@ -16,7 +17,7 @@ record Patience(Duration look, Duration probe, Duration stall, Duration hung, Du
   /** A system property shortens the wait for a hung drive in tests. */
   static final Patience USUAL =
       new Patience(
-          Duration.ofSeconds(1),
+          Intervals.seconds(1),
           Duration.ofSeconds(15),
           Duration.ofSeconds(2),
           Duration.ofMillis(Long.getLong("coffer.drive.hung.ms", 30_000)),

@@ -2,6 +2,7 @@ package coffer.node.storage.repair;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * thread runs the comparisons.
  */
 final class ComparisonSchedule {
-  private static final Duration AGAIN = Duration.ofSeconds(15);
+  private static final Duration AGAIN = Intervals.seconds(15);
 
   private final Duration interval;
   private final Duration quiet;

@@ -6,6 +6,7 @@ import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.Count;
+import coffer.node.runtime.clock.Intervals;
 import coffer.node.storage.repair.Confirmation.Evidence;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +28,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Deletions {
   private static final Logger LOG = LoggerFactory.getLogger(Deletions.class);
-  private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
-  private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
+  private static final Duration PAUSE_MIN = Intervals.seconds(2);
+  private static final Duration PAUSE_MAX = Intervals.seconds(60);
 
   /** After a round, the next waits so many times as long as that one took. */
   private static final int REST = 2;

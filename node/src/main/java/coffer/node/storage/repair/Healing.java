@@ -9,6 +9,7 @@ import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.runtime.clock.Intervals;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.disk.DamageReports;
@@ -44,7 +45,7 @@ import java.util.function.Supplier;
  * are in place, and quarantines blobs that no row refers to.
  */
 public final class Healing implements DamageReports, AutoCloseable {
-  private static final Duration ROUTINE = Duration.ofMinutes(1);
+  private static final Duration ROUTINE = Intervals.seconds(60);
 
   private final Parts parts;
   private final ClusterView view;
@@ -205,7 +206,9 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   private void repeat(String name, Runnable work) {
-    threads.scheduleWithFixedDelay(new RepeatedTask(name, work), 1, 1, TimeUnit.SECONDS);
+    long pause = Intervals.seconds(1).toNanos();
+    threads.scheduleWithFixedDelay(
+        new RepeatedTask(name, work), pause, pause, TimeUnit.NANOSECONDS);
   }
 
   /** Reports that a row that refers to the blob was applied here. Never blocks. */

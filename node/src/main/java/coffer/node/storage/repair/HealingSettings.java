@@ -1,5 +1,6 @@
 package coffer.node.storage.repair;
 
+import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 
 /**
@@ -25,7 +26,7 @@ public record HealingSettings(
     return new HealingSettings(
         4,
         Duration.ofMillis(Long.getLong("coffer.scrub.pause.ms", 600_000)),
-        Duration.ofSeconds(5),
+        Intervals.seconds(5),
         Duration.ofHours(1),
         Duration.ofMillis(Long.getLong("coffer.repair.quiet.ms", 120_000)),
         grace);
