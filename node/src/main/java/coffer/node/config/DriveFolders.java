@@ -21,6 +21,13 @@ public final class DriveFolders {
 
   private DriveFolders() {}
 
+  /**
+   * The settings of a node whose data folder is at the path of a drive, and the other way round.
+   */
+  public static NodeSettings swapped(NodeSettings settings, Path drive) {
+    return settings.swappedWith(drive);
+  }
+
   /** A folder as it was written, and where. */
   private record Named(String place, String written) {
     Path folder() {

@@ -11,6 +11,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.UserPolicyReview;
 import coffer.node.config.mirror.Home;
+import coffer.node.config.mirror.LateMounts;
 import coffer.node.config.mirror.Mirrors;
 import coffer.node.config.part.Part;
 import coffer.node.config.part.PartRounds;
@@ -80,6 +81,12 @@ public final class Node implements AutoCloseable {
    * @throws RuntimeException when a part cannot start; started parts are stopped again
    */
   public static Started start(NodeSettings settings, Clock clock, Runnable restart) {
+    LateMounts.await(settings);
+    return startAtOnce(settings, clock, restart);
+  }
+
+  /** As {@link #start}, without waiting for drives that may be mounted late. */
+  static Started startAtOnce(NodeSettings settings, Clock clock, Runnable restart) {
     // Runs in the background, since it is needed only later.
     CompletableFuture.runAsync(Disk::loadLibrary, StartupFutures.ASIDE);
     var damaged = new HashSet<Path>();
@@ -151,6 +158,7 @@ public final class Node implements AutoCloseable {
         new OpenedFolder(
             settings,
             home.dataFolder(),
+            home.guard(),
             folder,
             parts,
             rootKey,

@@ -24,7 +24,7 @@ public final class NodeSupervisor implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
   private final Clock clock;
-  private final Path data;
+  private volatile Path data;
   private NodeSettings settings;
   private Optional<Node> node = Optional.empty();
   private boolean closed;
@@ -39,7 +39,11 @@ public final class NodeSupervisor implements AutoCloseable {
 
   /** Starts the node; blocks until it serves requests. */
   public synchronized Started start() {
-    var started = Node.start(settings, clock, this::restart);
+    return supervise(Node.start(settings, clock, this::restart));
+  }
+
+  private Started supervise(Started started) {
+    data = started.node().folder();
     node = Optional.of(started.node());
     standalone = started.node().isStandalone();
     // Clients know the port of the first start, which any free one was.
@@ -89,7 +93,7 @@ public final class NodeSupervisor implements AutoCloseable {
    */
   private boolean started(int attempt) {
     try {
-      start();
+      supervise(Node.startAtOnce(settings, clock, this::restart));
       return true;
     } catch (RuntimeException failed) {
       exitIfFenced();

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "event")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = CheckEvent.Unreadable.class, name = "unreadable"),
+  @JsonSubTypes.Type(value = CheckEvent.DamagedMirror.class, name = "damaged-mirror"),
   @JsonSubTypes.Type(value = CheckEvent.Gap.class, name = "gap"),
   @JsonSubTypes.Type(value = CheckEvent.Progress.class, name = "progress"),
   @JsonSubTypes.Type(value = CheckEvent.End.class, name = "end")
@@ -23,6 +24,9 @@ public sealed interface CheckEvent {
   record Unreadable(
       String bucket, String key, @Nullable String versionId, @Nullable String uploadId, Cause cause)
       implements CheckEvent {}
+
+  /** A mirror of a standalone node's keys, log and index, which is rebuilt. */
+  record DamagedMirror(String folder, String reason) implements CheckEvent {}
 
   /** Something that could not be looked at, as a sentence. */
   record Gap(String reason) implements CheckEvent {}

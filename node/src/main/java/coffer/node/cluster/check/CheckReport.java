@@ -2,6 +2,7 @@ package coffer.node.cluster.check;
 
 import coffer.node.cluster.check.CheckEvent.Unreadable;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.runtime.Count;
 import coffer.node.runtime.pace.Heartbeat;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -28,6 +29,7 @@ public final class CheckReport implements CheckEvent.Sink {
   private final PrintStream notes;
   private final Heartbeat heartbeat;
   private final List<String> gaps = new ArrayList<>();
+  private final List<String> mirrors = new ArrayList<>();
   private long buckets;
   private long objects;
   private long bytes;
@@ -63,6 +65,10 @@ public final class CheckReport implements CheckEvent.Sink {
           gaps.add(escaped(reason));
         }
       }
+      case CheckEvent.DamagedMirror(var folder, var reason) -> {
+        mirrors.add(folder);
+        notes.println(escaped("coffer: the mirror " + folder + " is being rebuilt: " + reason));
+      }
       case CheckEvent.Progress more -> {
         buckets += more.buckets();
         objects += more.objects();
@@ -85,16 +91,24 @@ public final class CheckReport implements CheckEvent.Sink {
     if (json) {
       out.print(unreadable == 0 ? "{\"unreadable\":[" : "\n");
       out.print("],\"objects\":" + objects + ",\"bytesRead\":" + bytes);
+      if (!mirrors.isEmpty()) {
+        out.print(",\"damagedMirrors\":" + StatusPage.json(mirrors));
+      }
       out.println(",\"complete\":" + gaps.isEmpty() + ",\"gaps\":" + StatusPage.json(gaps) + "}");
     }
     if (out.checkError()) {
       gaps.add("cannot write the list");
     }
-    var found = checked() + ", " + unreadable + " unreadable";
+    var found =
+        checked()
+            + ", "
+            + unreadable
+            + " unreadable"
+            + (mirrors.isEmpty() ? "" : ", " + Count.of(mirrors.size(), "damaged mirror"));
     if (!gaps.isEmpty()) {
       return Optional.of("the check is incomplete (" + found + "): " + String.join("; ", gaps));
     }
-    if (unreadable > 0) {
+    if (unreadable > 0 || !mirrors.isEmpty()) {
       return Optional.of(found);
     }
     notes.println(

@@ -3,6 +3,8 @@ package coffer.node.cluster.check;
 import coffer.node.cluster.census.Holders;
 import coffer.node.cluster.census.NodeCopies;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.mirror.MirrorCheck;
+import coffer.node.config.mirror.Mirrors;
 import coffer.node.index.GroupRows;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -39,6 +41,7 @@ public final class StoreCheck implements PeerHandler {
   private final NodeCopies copies;
   private final ClusterView members;
   private final Optional<Peers> peers;
+  private final Optional<Mirrors> mirrors;
 
   /**
    * What a node of a cluster needs besides.
@@ -51,7 +54,12 @@ public final class StoreCheck implements PeerHandler {
    * @param groups this node's: the region, then its zone
    */
   public StoreCheck(
-      List<GroupRows> groups, NodeCopies copies, ClusterView members, Optional<Peers> peers) {
+      List<GroupRows> groups,
+      NodeCopies copies,
+      ClusterView members,
+      Optional<Peers> peers,
+      Optional<Mirrors> mirrors) {
+    this.mirrors = mirrors;
     this.groups = List.copyOf(groups);
     this.copies = copies;
     this.members = members;
@@ -60,11 +68,28 @@ public final class StoreCheck implements PeerHandler {
 
   /** Sends all events but the end. Blocks. */
   void run(Question.Check question, CheckEvent.Sink sink) throws IOException {
+    if (mirrors.filter(kept -> kept.status().diverged()).isPresent()) {
+      sink.accept(new CheckEvent.Gap("a drive has another history; see coffer history"));
+    } else if (question.deep() && question.bucket() == null) {
+      verifyMirrors(sink);
+    }
     var own = groups.stream().filter(rows -> concerns(question, Scope.parse(rows.group())));
     here(own.toList(), question, sink);
     for (var zone : members.all().stream().map(Member::zone).distinct().sorted().toList()) {
       if (!zone.equals(members.self().zone()) && concerns(question, new Scope.Zone(zone))) {
         there(zone, question, sink);
+      }
+    }
+  }
+
+  private void verifyMirrors(CheckEvent.Sink sink) throws IOException {
+    for (var result : mirrors.map(Mirrors::verify).orElse(List.of())) {
+      switch (result) {
+        case MirrorCheck.Sound _ -> {}
+        case MirrorCheck.Damaged(var folder, var reason) ->
+            sink.accept(new CheckEvent.DamagedMirror(folder.toString(), reason));
+        case MirrorCheck.Unfinished(var folder, var reason) ->
+            sink.accept(new CheckEvent.Gap("cannot check the mirror " + folder + ": " + reason));
       }
     }
   }

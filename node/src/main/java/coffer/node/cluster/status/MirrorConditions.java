@@ -9,6 +9,10 @@ final class MirrorConditions {
   private MirrorConditions() {}
 
   static Stream<Condition> of(MirrorStatus mirrors) {
+    if (mirrors.diverged()) {
+      return ConditionKind.HISTORIES_DIVERGED.of(
+          1, "A drive has writes that the running node lacks. Nothing is written or deleted.");
+    }
     int current = mirrors.current().size();
     var missing =
         ConditionKind.MIRRORS_MISSING.of(

@@ -2,6 +2,7 @@ package coffer.node.config.mirror;
 
 import coffer.node.runtime.Count;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +35,13 @@ sealed interface Choice {
   /** Decides; {@code found} is not empty. */
   static Choice of(List<Sighting> found) {
     var newest = newest(found);
-    var apart = found.stream().filter(each -> each.file().roster().isApartFrom(newest)).toList();
-    if (!apart.isEmpty()) {
-      var others = found.stream().filter(each -> !apart.contains(each));
+    var histories = histories(found);
+    if (histories.size() > 1) {
       return new Split(
-          "the node has run with %s alone, and also with %s alone, so each has writes that the other lacks"
+          "the node has run with %s, and also with %s, so each has writes that the other lacks"
               .formatted(
-                  names(others.map(Sighting::drive)), names(apart.stream().map(Sighting::drive))));
+                  names(histories.get(0).stream().map(Sighting::drive)),
+                  names(histories.get(1).stream().map(Sighting::drive))));
     }
     var present = found.stream().map(Sighting::id).collect(Collectors.toSet());
     var missing = absent(newest, newest.drives().keySet(), present);
@@ -52,6 +53,28 @@ sealed interface Choice {
                   Count.of(newest.drives().size(), "drive"),
                   names(missing.stream())));
     }
+    return ofPresent(found);
+  }
+
+  /** The drives of each history, that with the newest roster first. */
+  static List<List<Sighting>> histories(List<Sighting> found) {
+    var histories = new ArrayList<List<Sighting>>();
+    var left = new ArrayList<>(found);
+    while (!left.isEmpty()) {
+      var newest = newest(left);
+      var same =
+          left.stream()
+              .filter(each -> !newest.isRivalledBy(each.file().roster(), each.reached()))
+              .toList();
+      histories.add(same);
+      left.removeAll(same);
+    }
+    return histories;
+  }
+
+  /** Decides among the drives of one history, however many are missing. */
+  static Choice ofPresent(List<Sighting> found) {
+    var newest = newest(found);
     var named = found.stream().filter(each -> isCurrent(each, newest)).toList();
     var current = named.stream().filter(Sighting::exists).toList();
     if (current.isEmpty()) {
@@ -62,7 +85,13 @@ sealed interface Choice {
                   names(absent(newest, newest.current(), Set.of()).stream()),
                   flaws.collect(Collectors.joining())));
     }
-    return among(current, newest);
+    var run = among(current, newest);
+    // A folder without entries is flawed, or an operator has given up its log.
+    long entries = run.home.entries();
+    return entries > 0 && entries < newest.lineage().reached()
+        ? new Outdated(
+            "%s is an older copy: other drives know of later writes".formatted(run.home.folder()))
+        : run;
   }
 
   private static boolean isCurrent(Sighting found, Roster newest) {
@@ -101,7 +130,7 @@ sealed interface Choice {
         .toList();
   }
 
-  private static String names(Stream<Path> drives) {
+  static String names(Stream<Path> drives) {
     return drives.map(Path::toString).sorted().collect(Collectors.joining(", "));
   }
 }

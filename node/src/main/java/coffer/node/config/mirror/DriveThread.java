@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -34,6 +35,8 @@ final class DriveThread {
           Thread.ofPlatform().name("coffer-roster").daemon().factory());
   private volatile CompletableFuture<?> last = CompletableFuture.completedFuture(true);
   private final AtomicReference<@Nullable LockFile> lock = new AtomicReference<>();
+
+  private volatile Optional<Object> lockedInode = Optional.empty();
 
   DriveThread(Path path) {
     this.path = path;
@@ -91,11 +94,20 @@ final class DriveThread {
     close(lock.getAndSet(null));
     var taken = LockFile.tryLock(lockFile());
     taken.ifPresent(lock::set);
+    lockedInode = Optional.of(Occupant.inode(lockFile()));
     return taken.isPresent();
   }
 
+  /** Notices, in a task, that a copy has taken the place of the drive whose files are open. */
+  void requireSame() throws IOException {
+    if (lockedInode.isPresent() && !lockedInode.get().equals(Occupant.inode(lockFile()))) {
+      throw new IOException("a copy or a snapshot has taken its place");
+    }
+  }
+
   StartException inUse() {
-    return new StartException("the drive " + path + " is in use by another process");
+    return new StartException(
+        "the drive " + path + " is in use by another process: stop the node that uses it");
   }
 
   /** Releases the lock, even while a task hangs, and again behind that task. */

@@ -11,6 +11,7 @@ import coffer.node.config.part.Part;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.standalone.LogExtent;
 import coffer.node.peer.tls.TlsException;
+import coffer.node.storage.drive.DriveGuard;
 import coffer.node.storage.drive.DriveIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,16 +33,18 @@ public final class Home implements AutoCloseable {
 
   private final NodeSettings configured;
   private final LockedDrives drives;
+  final HistoryGuard guard;
   private final Optional<Choice.Run> run;
 
   private Home(NodeSettings configured, LockedDrives drives, Optional<Choice.Run> run) {
     this.configured = configured;
     this.drives = drives;
     this.run = run;
+    guard = new HistoryGuard(drives.search().origin().fork(), drives.rosters());
   }
 
   /**
-   * Locks the node's drives, and chooses. Changes none of their content. Blocks.
+   * Locks the node's drives, and chooses. Writes only the marks of a copy. Blocks.
    *
    * @param failed folders in which this start has failed
    * @throws StartException when no folder is known to have all acknowledged writes
@@ -50,13 +53,15 @@ public final class Home implements AutoCloseable {
     return choose(settings, failed, Patience.USUAL);
   }
 
-  static Home choose(NodeSettings settings, Set<Path> failed, Patience patience) {
-    var drives = LockedDrives.of(settings, failed, patience);
+  static Home choose(NodeSettings given, Set<Path> failed, Patience patience) {
+    var drives = LockedDrives.of(given, failed, patience);
     try {
+      var settings = drives.search().placed(given);
       var run = drives.choice().map(choice -> runOf(choice, settings));
       if (run.isEmpty() && settings.cluster().flatMap(ClusterSettings::join).isEmpty()) {
         requireWholeOrNew(settings);
       }
+      drives.markCopies();
       return new Home(settings, drives, run);
     } catch (RuntimeException refused) {
       drives.close();
@@ -76,8 +81,8 @@ public final class Home implements AutoCloseable {
       case Choice.Split(var reason) ->
           throw new StartException(
               reason
-                  + ". Decide whose writes to give up, delete the file roster on those drives, and"
-                  + " start again; nothing was written");
+                  + ". Run coffer history with the same --data and --drive options to see both and"
+                  + " keep one; nothing was written");
     };
   }
 
@@ -123,13 +128,9 @@ public final class Home implements AutoCloseable {
       return settings;
     }
     if (found.drives().isEmpty() || found.isMember()) {
-      return settings;
+      return found.placed(settings);
     }
-    var newest =
-        found.drives().stream()
-            .map(drive -> drive.file().roster())
-            .max(Comparator.comparingLong(Roster::epoch))
-            .orElseThrow();
+    var newest = found.newest().orElseThrow();
     return found.drives().stream()
         .filter(drive -> newest.current().contains(drive.file().drive()))
         .max(Comparator.comparing(drive -> drive.file().drive().equals(newest.home())))
@@ -145,6 +146,11 @@ public final class Home implements AutoCloseable {
   /** The data folder of the settings, which is a drive whatever the node runs from. */
   public Path dataFolder() {
     return configured.data();
+  }
+
+  /** What keeps the node from the drives of other copies and histories. */
+  public DriveGuard guard() {
+    return guard;
   }
 
   LockedDrives drives() {
@@ -180,7 +186,10 @@ public final class Home implements AutoCloseable {
           drives.dataFolderFlaw());
     }
     try {
-      drives.rosters().begin(home.id(), current);
+      var lineage = Choice.newest(drives.sightings()).lineage();
+      // A log that an operator has given up is shorter than its index.
+      long position = Math.max(home.entries(), lineage.reached());
+      drives.rosters().begin(home.id(), current, lineage.startedAt(position));
     } catch (IOException failed) {
       throw new UncheckedIOException(
           "cannot write " + MirrorPaths.roster(home.drive()) + ": " + Reason.of(failed), failed);
@@ -213,6 +222,12 @@ public final class Home implements AutoCloseable {
               .formatted(dataFolder(), drives.dataFolderFlaw()));
     }
     begin(false);
+    try {
+      // The new data folder of a replaced node joins its drives.
+      guard.adopt(dataFolder());
+    } catch (IOException failed) {
+      throw new StartException("cannot write to " + dataFolder() + ": " + Reason.of(failed));
+    }
     for (var seat : drives.rosters().seats()) {
       try {
         if (!seat.isDataFolder()) {

@@ -96,6 +96,7 @@ final class HomeWatch {
   private KeyFiles look() throws IOException {
     var folder = seat.folder();
     folder.requireDrive();
+    seat.drive().requireSame();
     folder.requireFiles();
     return keys.reread(folder.path(), checkChanges);
   }

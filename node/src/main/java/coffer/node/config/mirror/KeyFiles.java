@@ -141,6 +141,15 @@ final class KeyFiles {
     }
   }
 
+  /** Throws unless a folder has these files. */
+  void requireIn(Path folder) throws IOException {
+    for (var name : files.keySet()) {
+      if (!has(name, read(folder, name))) {
+        throw new IOException(folder.resolve(name) + " is damaged or missing");
+      }
+    }
+  }
+
   /** Gives a folder exactly these files, each durably. The folder must exist. */
   void writeTo(Path folder) throws IOException {
     for (var file : files.entrySet()) {

@@ -14,14 +14,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The drives of a node that have its roster, locked, with what is on them.
  *
  * @param sightings none if the node has no choice: it has never had a roster, or is in a cluster
  */
-record LockedDrives(Rosters rosters, List<Sighting> sightings, Patience patience)
+record LockedDrives(
+    Rosters rosters, List<Sighting> sightings, Patience patience, RosterSearch.Result search)
     implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LockedDrives.class);
 
   /**
    * Blocks.
@@ -39,7 +43,8 @@ record LockedDrives(Rosters rosters, List<Sighting> sightings, Patience patience
     var found = search.drives();
     if (search.isMember() || settings.cluster().flatMap(ClusterSettings::join).isPresent()) {
       var own = search.isMember() ? found : List.<RosterSearch.Found>of();
-      return new LockedDrives(new Rosters(own, Optional.empty(), patience), List.of(), patience);
+      return new LockedDrives(
+          new Rosters(own, Optional.empty(), patience), List.of(), patience, search);
     }
     var answers = new LinkedHashMap<RosterSearch.Found, DriveThread.Answer<Optional<Sighting>>>();
     found.forEach(each -> answers.put(each, each.drive().ask(() -> look(each, settings, failed))));
@@ -63,7 +68,8 @@ record LockedDrives(Rosters rosters, List<Sighting> sightings, Patience patience
         sightings.stream()
             .map(each -> each.file().roster())
             .max(Comparator.comparingLong(Roster::epoch));
-    var drives = new LockedDrives(new Rosters(locked, newest, patience), sightings, patience);
+    var drives =
+        new LockedDrives(new Rosters(locked, newest, patience), sightings, patience, search);
     if (!inUse.isEmpty()) {
       drives.close();
       throw inUse.getFirst().inUse();
@@ -87,7 +93,42 @@ record LockedDrives(Rosters rosters, List<Sighting> sightings, Patience patience
   }
 
   Optional<Choice> choice() {
-    return sightings.isEmpty() ? Optional.empty() : Optional.of(Choice.of(sightings));
+    if (sightings.isEmpty()) {
+      return Optional.empty();
+    }
+    var choice = Choice.of(sightings);
+    var rival = Histories.recordedRival(sightings, patience);
+    return Optional.of(
+        choice instanceof Choice.Split || rival.isEmpty()
+            ? choice
+            : new Choice.Split(
+                "the node has found writes on %s that its other drives lack"
+                    .formatted(rival.get())));
+  }
+
+  /** Marks the folders of a copy, so that it and its original never take each other's drives. */
+  void markCopies() {
+    var origin = search.origin();
+    for (var path : origin.unmarked()) {
+      try {
+        new DriveThread(path).ask(() -> origin.fork().writeTo(path)).within(patience.start());
+      } catch (IOException failed) {
+        throw new StartException("cannot mark " + path + " as a copy: " + Reason.of(failed));
+      }
+      LOG.warn("{} is a copy, and shares no drive with its original from now on", path);
+    }
+  }
+
+  /** Makes this folder the only current one, and gives up what only the other drives here have. */
+  void keep(Sighting kept) throws IOException {
+    markCopies();
+    var lineage = kept.lineage().startedAt(kept.entries());
+    for (var other : sightings) {
+      if (kept.file().roster().with(lineage).isRivalledBy(other.file().roster(), other.reached())) {
+        lineage = lineage.givingUp(other.lineage());
+      }
+    }
+    rosters.begin(kept.id(), Set.of(kept.id()), lineage);
   }
 
   /** Why a mirror was chosen, as a clause. */

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,11 @@ final class Mirror {
   private volatile boolean discarded;
   private volatile @Nullable String failure;
   private @Nullable KeyFiles written;
+  private final Set<CompletableFuture<MirrorCheck>> checks = ConcurrentHashMap.newKeySet();
+
+  /** Whether the tables are those of an earlier run, and may be behind {@link Group#reached}. */
+  private boolean inherited;
+
   private long refreshedAt = System.nanoTime();
   private long verifiedAt = System.nanoTime();
   private long notBefore = System.nanoTime();
@@ -97,6 +105,33 @@ final class Mirror {
     return Optional.ofNullable(failure);
   }
 
+  /** Has it read in full. The result also comes if it is stopped meanwhile. Never blocks. */
+  CompletableFuture<MirrorCheck> verify() {
+    var check = new CompletableFuture<MirrorCheck>();
+    checks.add(check);
+    wake.release();
+    if (stopped || failure != null) {
+      endChecks();
+    }
+    return check;
+  }
+
+  private void endChecks() {
+    var reason = failure;
+    answer(
+        List.copyOf(checks),
+        reason == null
+            ? new MirrorCheck.Unfinished(folder.path(), "it was stopped")
+            : new MirrorCheck.Damaged(folder.path(), reason));
+  }
+
+  private void answer(List<CompletableFuture<MirrorCheck>> asked, MirrorCheck result) {
+    for (var check : asked) {
+      checks.remove(check);
+      check.complete(result);
+    }
+  }
+
   private void run(boolean resumes) {
     try {
       if (resumes) {
@@ -117,6 +152,7 @@ final class Mirror {
       if (!stopped) {
         failure = Reason.of(failed);
         onChange.run();
+        endChecks();
       }
     }
   }
@@ -128,6 +164,9 @@ final class Mirror {
       // A node that restarts often would otherwise never purge the log of its mirrors.
       group.reached = group.log.isLong() ? 0 : group.source.rows().durable().index();
     }
+    inherited = true;
+    refreshedAt -= folder.sinceRefresh(REFRESH).toNanos();
+    verifiedAt -= folder.sinceVerification(VERIFICATION).toNanos();
   }
 
   private void build() throws IOException {
@@ -143,15 +182,20 @@ final class Mirror {
     }
     proceed();
     folder.complete();
+    folder.noteVerification();
   }
 
   private void maintain() throws IOException {
     long now = System.nanoTime();
-    if (now - notBefore < 0) {
+    var asked = List.copyOf(checks);
+    if (now - notBefore < 0 && asked.isEmpty()) {
       return;
     }
     var keys = home.keys();
-    boolean verifies = now - verifiedAt >= VERIFICATION.toNanos();
+    boolean verifies = !asked.isEmpty() || now - verifiedAt >= VERIFICATION.toNanos();
+    if (verifies) {
+      readAll();
+    }
     boolean keysDue = verifies || !keys.equals(written);
     // The key files must not say that all rows are authenticated before those here are.
     boolean all = verifies || (keysDue && !keys.hasCheckOf(folder.path()));
@@ -159,8 +203,10 @@ final class Mirror {
     try {
       for (var group : groups) {
         var rows = group.source.rows();
-        if (all || (old ? rows.applied() : rows.durable()).index() > group.reached) {
-          refresh(group, verifies);
+        if (all
+            || (old && inherited)
+            || (old ? rows.applied() : rows.durable()).index() > group.reached) {
+          refresh(group, false);
         }
       }
     } catch (TableCopy.SourceException failed) {
@@ -170,6 +216,8 @@ final class Mirror {
         home.doubt();
       }
       notBefore = now + RETRY.toNanos();
+      verifiedAt = verifies ? now : verifiedAt;
+      answer(asked, new MirrorCheck.Unfinished(folder.path(), Reason.of(failed)));
       return;
     }
     if (keysDue) {
@@ -178,7 +226,23 @@ final class Mirror {
       written = keys;
     }
     refreshedAt = old ? now : refreshedAt;
-    verifiedAt = verifies ? now : verifiedAt;
+    inherited &= !old;
+    if (verifies) {
+      verifiedAt = now;
+      folder.noteVerification();
+      answer(asked, new MirrorCheck.Sound(folder.path()));
+    }
+  }
+
+  /** The refresh that follows writes the other files of the index anew, and any missing table. */
+  private void readAll() throws IOException {
+    if (written != null) {
+      written.requireIn(folder.path());
+    }
+    for (var group : groups) {
+      group.log.verify();
+      new TableCopy(true, this::proceed).verify(folder.rows(group.source.name()));
+    }
   }
 
   private void refresh(Group group, boolean verifies) throws IOException {
@@ -216,6 +280,7 @@ final class Mirror {
   /** Ends its work, and leaves it current. Never blocks. */
   void stop() {
     stopped = true;
+    endChecks();
     wake.release();
     groups.forEach(group -> group.log.stop());
   }

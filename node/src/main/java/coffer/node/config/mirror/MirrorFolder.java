@@ -11,7 +11,10 @@ import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -24,6 +27,7 @@ record MirrorFolder(Path drive, String id, boolean isDataFolder) {
   static final List<String> GROUPS = List.of("region", "zone");
 
   private static final String INCOMPLETE = "incomplete";
+  private static final String VERIFIED = "verified";
 
   Path path() {
     return isDataFolder ? drive : MirrorPaths.mirror(drive);
@@ -56,6 +60,31 @@ record MirrorFolder(Path drive, String id, boolean isDataFolder) {
         throw new IOException(path().resolve(name) + " is gone");
       }
     }
+  }
+
+  /** Records the time, as that of an empty file. */
+  void noteVerification() {
+    try {
+      var file = Files.write(path().resolve(VERIFIED), new byte[0]);
+      Files.setLastModifiedTime(file, FileTime.fromMillis(System.currentTimeMillis()));
+    } catch (IOException full) {
+      // The next start verifies it again.
+    }
+  }
+
+  Duration sinceVerification(Duration atMost) {
+    return age(path().resolve(VERIFIED), atMost);
+  }
+
+  Duration sinceRefresh(Duration atMost) {
+    return Collections.max(
+        GROUPS.stream().map(group -> age(rows(group).resolve("CURRENT"), atMost)).toList());
+  }
+
+  /** The limit for a file that is missing, or from the future. */
+  private static Duration age(Path file, Duration atMost) {
+    long millis = System.currentTimeMillis() - file.toFile().lastModified();
+    return millis < 0 || millis > atMost.toMillis() ? atMost : Duration.ofMillis(millis);
   }
 
   /** Whether there is anything for {@link #remove}. */
@@ -121,7 +150,7 @@ record MirrorFolder(Path drive, String id, boolean isDataFolder) {
   /** Makes this a copy of a folder that no node runs from. */
   void copy(MirrorFolder from, KeyFiles keys) throws IOException {
     reset(keys);
-    var copy = new TableCopy(false, this::requireDrive);
+    var copy = new TableCopy(true, this::requireDrive);
     for (var group : GROUPS) {
       copy.run(from.rows(group), rows(group));
     }

@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.mirror.MirrorDrive.Use;
 import coffer.node.config.mirror.MirrorPlan.Stage;
 import coffer.node.config.mirror.Rosters.Seat;
+import coffer.node.storage.drive.DriveGuard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The mirrors of a running node, and the steps that bring them in line with its drives. A mirror
  * enters the roster after it is complete, and leaves it before it misses an entry. Used by one
- * thread, except for {@link #status}. Methods block, and throw if no roster can be written.
+ * thread, except for {@link #status} and {@link #sound}. Methods block, and throw if no roster can
+ * be written.
  */
 final class MirrorSet {
   private static final Logger LOG = LoggerFactory.getLogger(MirrorSet.class);
@@ -32,6 +34,7 @@ final class MirrorSet {
   private static final long POLL_NS = 2_000_000;
 
   private final Rosters rosters;
+  private final DriveGuard guard;
   private final HomeWatch home;
   private final Patience patience;
   private final Runnable onChange;
@@ -44,7 +47,9 @@ final class MirrorSet {
   /** Drives that are known to have nothing of an earlier mirror. */
   private final Set<Path> clean = new HashSet<>();
 
-  MirrorSet(Rosters rosters, HomeWatch home, Patience patience, Runnable onChange) {
+  MirrorSet(
+      Rosters rosters, DriveGuard guard, HomeWatch home, Patience patience, Runnable onChange) {
+    this.guard = guard;
     this.rosters = rosters;
     this.home = home;
     this.patience = patience;
@@ -101,6 +106,9 @@ final class MirrorSet {
             .toList();
     setbacks.keepOnly(uses.keySet().stream().filter(path -> uses.get(path) != Use.OUT).toList());
     serving.forEach(this::admit);
+    if (guard.isFrozen()) {
+      return false;
+    }
     for (var mirror : mirrors.values()) {
       promote(mirror);
     }
@@ -143,6 +151,7 @@ final class MirrorSet {
 
   private boolean look(Seat seat) throws IOException {
     seat.folder().requireDrive();
+    seat.drive().requireSame();
     if (rosters.isCurrent(seat)) {
       seat.folder().requireFiles();
     }
@@ -173,7 +182,7 @@ final class MirrorSet {
     // A mirror that has lost its seat since the last look is discarded first.
     if (seatOf(path).isEmpty() && !setbacks.isResting(path) && !mirrors.containsKey(path)) {
       try {
-        rosters.admit(path, drive.isDataFolder());
+        rosters.admit(path, drive.isDataFolder(), guard);
       } catch (IOException failed) {
         setbacks.add(path, Reason.of(failed));
       }
@@ -231,7 +240,23 @@ final class MirrorSet {
 
   /** The drives whose mirrors have every acknowledged write. */
   List<Seat> current() {
-    return others().stream().filter(rosters::isCurrent).toList();
+    return sound().stream().map(Mirror::seat).toList();
+  }
+
+  /** The current mirrors, without those whose failure the roster has yet to record. */
+  List<Mirror> sound() {
+    return mirrors.values().stream()
+        .filter(mirror -> mirror.isReady() && rosters.isCurrent(mirror.seat()))
+        .toList();
+  }
+
+  /** Takes the mirrors that have failed since the last look out of the roster. */
+  void recordFailures() throws IOException {
+    for (var mirror : mirrors.values()) {
+      if (mirror.failure().isPresent()) {
+        rosters.set(mirror.seat(), false);
+      }
+    }
   }
 
   /** Refuses all further entries, and returns the current mirrors that no thread hangs in. */
@@ -239,8 +264,8 @@ final class MirrorSet {
     home.groups().forEach(group -> group.log().fence());
     mirrors.values().forEach(Mirror::stop);
     await(() -> mirrors.values().stream().allMatch(Mirror::isStopped), patience.drive());
-    return mirrors.values().stream()
-        .filter(mirror -> mirror.isStopped() && rosters.isCurrent(mirror.seat()))
+    return sound().stream()
+        .filter(Mirror::isStopped)
         .map(Mirror::seat)
         .sorted(Comparator.comparing(Seat::path))
         .toList();
@@ -253,6 +278,7 @@ final class MirrorSet {
         !home.seat().isDataFolder(),
         home.seat().isDataFolder() || current.stream().anyMatch(Seat::isDataFolder),
         wanted,
-        current.stream().map(seat -> seat.folder().path()).sorted().toList());
+        current.stream().map(seat -> seat.folder().path()).sorted().toList(),
+        guard.isFrozen());
   }
 }

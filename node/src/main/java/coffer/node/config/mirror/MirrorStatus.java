@@ -9,11 +9,22 @@ import java.util.List;
  * @param fromMirror whether the node runs from a mirror
  * @param dataFolderCurrent whether the data folder has every acknowledged write
  * @param wanted number of mirrors, beside the folder that the node runs from
- * @param current their folders
+ * @param current their folders, without those that are known to be damaged
+ * @param diverged whether a drive has another history, so that nothing is written or deleted
  */
 public record MirrorStatus(
-    boolean fromMirror, boolean dataFolderCurrent, int wanted, List<Path> current) {
+    boolean fromMirror,
+    boolean dataFolderCurrent,
+    int wanted,
+    List<Path> current,
+    boolean diverged) {
   public MirrorStatus {
     current = List.copyOf(current);
+  }
+
+  /** Of a node with one history. */
+  public MirrorStatus(
+      boolean fromMirror, boolean dataFolderCurrent, int wanted, List<Path> current) {
+    this(fromMirror, dataFolderCurrent, wanted, current, false);
   }
 }

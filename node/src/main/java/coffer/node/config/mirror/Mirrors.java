@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -86,6 +87,7 @@ public final class Mirrors implements AutoCloseable {
       if (mirrors.rosters.exist()) {
         mirrors.open().resume();
       }
+      home.guard.onFreeze(mirrors::stopWrites);
       mirrors.thread.start();
       if (mirrors.isNeeded()) {
         var _ = mirrors.settled.await(FIRST_MIRRORS.toMillis(), TimeUnit.MILLISECONDS);
@@ -107,8 +109,13 @@ public final class Mirrors implements AutoCloseable {
       var folder = DataFolder.openUnlocked(data);
       rosters.create(data, new Roster.Owner(folder.clusterId(), folder.nodeId()));
     }
+    rosters.follow(
+        () ->
+            source.groups.stream()
+                .mapToLong(group -> Math.max(0, group.rows().applied().index()))
+                .sum());
     var watch = new HomeWatch(rosters.home(), source.groups, source.unbound, patience);
-    var opened = new MirrorSet(rosters, watch, patience, this::wake);
+    var opened = new MirrorSet(rosters, home.guard, watch, patience, this::wake);
     set = Optional.of(opened);
     return opened;
   }
@@ -141,6 +148,11 @@ public final class Mirrors implements AutoCloseable {
     try {
       var mirrors = set.isPresent() ? set.get() : open();
       var failed = rosters.broken().or(mirrors.home()::failure);
+      // After that look, which takes the stopped log of a frozen node for a failure.
+      if (home.guard.isFrozen()) {
+        freeze(mirrors);
+        return;
+      }
       if (failed.isPresent()) {
         homeFailed(mirrors, failed.get());
         return;
@@ -157,6 +169,22 @@ public final class Mirrors implements AutoCloseable {
     } catch (IOException failed) {
       report("cannot mirror the index: " + Reason.of(failed));
     }
+  }
+
+  private void stopWrites() {
+    source.groups.forEach(group -> group.log().fence());
+    wake();
+  }
+
+  private void freeze(MirrorSet mirrors) throws IOException {
+    var rival = home.guard.rival().orElseThrow();
+    LOG.error(
+        "THE DRIVE {} HAS WRITES THAT THE RUNNING NODE LACKS. Nothing is written or deleted from"
+            + " now on; coffer history shows both histories, and keeps one",
+        rival);
+    left = true;
+    mirrors.stop();
+    rosters.dispute(rival);
   }
 
   private static boolean isLeaving(Rosters.Seat home, List<MirrorDrive> drives) {
@@ -210,6 +238,13 @@ public final class Mirrors implements AutoCloseable {
         .orElseGet(() -> new MirrorStatus(false, true, wanted, List.of()));
   }
 
+  /** Reads all current mirrors, side by side. A damaged one is dropped and rebuilt. Blocks. */
+  public List<MirrorCheck> verify() {
+    var asked =
+        set.stream().flatMap(mirrors -> mirrors.sound().stream()).map(Mirror::verify).toList();
+    return asked.stream().map(CompletableFuture::join).toList();
+  }
+
   /** Ends the mirrors, and with them the writes to the index. Blocks. */
   @Override
   public void close() {
@@ -219,8 +254,11 @@ public final class Mirrors implements AutoCloseable {
       if (thread.isAlive()) {
         thread.join(patience.start());
       }
-      if (set.isPresent() && !left) {
+      if (set.isPresent() && !left && home.guard.isFrozen()) {
+        freeze(set.get());
+      } else if (set.isPresent() && !left) {
         set.get().stop();
+        set.get().recordFailures();
         rosters.renew();
       }
     } catch (IOException failed) {

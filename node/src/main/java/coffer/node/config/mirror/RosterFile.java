@@ -46,6 +46,25 @@ record RosterFile(String drive, boolean isDataFolder, Roster roster) {
     }
   }
 
+  /** As {@link #in}, but empty for a damaged file too. */
+  static Optional<RosterFile> intactIn(Path drive) throws IOException {
+    try {
+      return in(drive);
+    } catch (Damaged damaged) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The position that this drive knows to be acknowledged.
+   *
+   * @param marks the sum of the watermarks in its folder, which may be of any history unless
+   *     current
+   */
+  long reached(long marks) {
+    return Math.max(roster.lineage().reached(), roster.current().contains(drive) ? marks : 0);
+  }
+
   /** Thrown for a file without a valid slot. */
   static final class Damaged extends IOException {
     private static final long serialVersionUID = 1L;
@@ -118,6 +137,7 @@ record RosterFile(String drive, boolean isDataFolder, Roster roster) {
       out.writeBoolean(roster.current().contains(each.getKey()));
       out.writeUTF(each.getValue().toString());
     }
+    roster.lineage().writeTo(out);
     var body = bytes.toByteArray();
     if (HEAD_BYTES + body.length > SLOT_BYTES) {
       throw new IOException("the paths of the drives are too long for the roster");
@@ -156,9 +176,10 @@ record RosterFile(String drive, boolean isDataFolder, Roster roster) {
       }
       drives.put(id, Path.of(in.readUTF()));
     }
+    var lineage = in.available() > 0 ? Lineage.read(in) : Lineage.NONE;
     return Optional.of(
         new RosterFile(
-            drive, isDataFolder, new Roster(owner, epoch, floor, home, current, drives)));
+            drive, isDataFolder, new Roster(owner, epoch, floor, home, current, drives, lineage)));
   }
 
   private static int checksum(byte[] bytes, int start, int length) {

@@ -3,6 +3,7 @@ package coffer.node.config.mirror;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.part.Part;
+import coffer.node.storage.drive.DriveGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +53,7 @@ final class Rosters implements AutoCloseable {
   private volatile List<Seat> seated = List.of();
   private volatile Optional<Roster> roster;
   private volatile Optional<String> broken = Optional.empty();
+  private volatile LongSupplier position = () -> 0;
   private boolean level;
 
   /**
@@ -69,6 +72,15 @@ final class Rosters implements AutoCloseable {
 
   boolean exist() {
     return roster.isPresent();
+  }
+
+  Optional<Roster> newest() {
+    return roster;
+  }
+
+  /** Sets the source of the acknowledged position, which each roster records. */
+  void follow(LongSupplier acknowledged) {
+    position = acknowledged;
   }
 
   List<Seat> seats() {
@@ -94,7 +106,14 @@ final class Rosters implements AutoCloseable {
     var seat = new Seat(thread(data), newId(), true);
     long epoch = System.currentTimeMillis();
     var first =
-        new Roster(owner, epoch, epoch, seat.id(), Set.of(seat.id()), Map.of(seat.id(), data));
+        new Roster(
+            owner,
+            epoch,
+            epoch,
+            seat.id(),
+            Set.of(seat.id()),
+            Map.of(seat.id(), data),
+            Lineage.NONE.startedAt(0));
     seat.drive().ask(() -> locked(seat, first)).within(patience.home());
     seats.put(seat.id(), seat);
     seated = List.copyOf(seats.values());
@@ -123,27 +142,23 @@ final class Rosters implements AutoCloseable {
    *
    * @throws IOException when it does not answer, or has what must not be overwritten
    */
-  void admit(Path path, boolean isDataFolder) throws IOException {
+  void admit(Path path, boolean isDataFolder, DriveGuard guard) throws IOException {
     var drive = thread(path);
     if (drive.isBusy()) {
       throw new IOException("it does not answer");
     }
     var known = roster.orElseThrow();
-    var seat = drive.ask(() -> admitted(drive, isDataFolder, known)).within(patience.drive());
+    var seat =
+        drive.ask(() -> admitted(drive, isDataFolder, known, guard)).within(patience.drive());
     synchronized (this) {
       seats.put(seat.id(), seat);
       write(roster.orElseThrow().current());
     }
   }
 
-  private static Seat admitted(DriveThread drive, boolean isDataFolder, Roster known)
-      throws IOException {
-    Optional<RosterFile> found;
-    try {
-      found = RosterFile.in(drive.path());
-    } catch (RosterFile.Damaged replaced) {
-      found = Optional.empty();
-    }
+  private static Seat admitted(
+      DriveThread drive, boolean isDataFolder, Roster known, DriveGuard guard) throws IOException {
+    var found = RosterFile.intactIn(drive.path());
     if (found.isEmpty() && !Files.isDirectory(Part.CHUNKS.in(drive.path()))) {
       // Its failure may not have been noticed yet.
       throw new IOException("its folder is empty: is the drive mounted?");
@@ -151,12 +166,9 @@ final class Rosters implements AutoCloseable {
     if (found.isPresent() && !found.get().roster().owner().equals(known.owner())) {
       throw new IOException("it has the roster of another node");
     }
-    if (found.isPresent()
-        && (found.get().roster().isApartFrom(known)
-            || found.get().roster().epoch() > known.epoch())) {
-      throw new IOException(
-          "the node has run with it and without the others; to give up those writes, delete its"
-              + " file roster");
+    var objection = guard.objection(drive.path());
+    if (objection.isPresent()) {
+      throw new IOException(objection.get());
     }
     // A clone of a drive in service has its id.
     var id = found.map(RosterFile::drive).filter(own -> !known.drives().containsKey(own));
@@ -175,7 +187,13 @@ final class Rosters implements AutoCloseable {
     return locked(seat, known);
   }
 
-  /** Begins a run or a command. */
+  /** Begins a run or a command, as the last start of this lineage. */
+  synchronized void begin(String home, Set<String> current, Lineage lineage) throws IOException {
+    roster = roster.map(before -> before.with(lineage));
+    begin(home, current);
+  }
+
+  /** Changes the home and the current drives. */
   synchronized void begin(String home, Set<String> current) throws IOException {
     broken = Optional.empty();
     var before = roster.orElseThrow();
@@ -183,11 +201,24 @@ final class Rosters implements AutoCloseable {
     long epoch = Math.max(before.epoch(), System.currentTimeMillis());
     roster =
         Optional.of(
-            new Roster(before.owner(), epoch, before.floor(), home, current, before.drives()));
+            new Roster(
+                before.owner(),
+                epoch,
+                before.floor(),
+                home,
+                current,
+                before.drives(),
+                before.lineage()));
     level = false;
     if (!seats.containsKey(home)) {
       throw new IOException("its drive cannot be locked");
     }
+    renew();
+  }
+
+  /** Records that a drive has another history, so that no start goes on without a decision. */
+  synchronized void dispute(Path rival) throws IOException {
+    roster = roster.map(before -> before.with(before.lineage().disputedBy(rival)));
     renew();
   }
 
@@ -259,7 +290,8 @@ final class Rosters implements AutoCloseable {
             level ? before.epoch() : before.floor(),
             before.home(),
             current.stream().filter(drives::containsKey).collect(Collectors.toSet()),
-            drives);
+            drives,
+            before.lineage().reaching(position.getAsLong()));
     var answers = new LinkedHashMap<Seat, DriveThread.Answer<Boolean>>();
     for (var seat : seats.values()) {
       answers.put(seat, seat.drive().ask(() -> update(seat, next)));
@@ -273,6 +305,7 @@ final class Rosters implements AutoCloseable {
   }
 
   private static boolean update(Seat seat, Roster roster) throws IOException {
+    seat.drive().requireSame();
     seat.file(roster).update(seat.path());
     return true;
   }

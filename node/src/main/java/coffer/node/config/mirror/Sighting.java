@@ -91,4 +91,13 @@ record Sighting(
   long entries() {
     return logs.values().stream().mapToLong(LogExtent::last).sum();
   }
+
+  Lineage lineage() {
+    return file.roster().lineage();
+  }
+
+  /** The position that this drive knows to be acknowledged. */
+  long reached() {
+    return file.reached(logs.values().stream().mapToLong(log -> Math.max(0, log.mark())).sum());
+  }
 }

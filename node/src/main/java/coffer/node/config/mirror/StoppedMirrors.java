@@ -34,7 +34,7 @@ public final class StoppedMirrors {
     try (var home = Home.choose(settings, Set.of())) {
       var run = home.run();
       if (run.isEmpty()) {
-        command.accept(settings);
+        command.accept(home.settings());
         return;
       }
       var drives = home.drives();
@@ -108,7 +108,7 @@ public final class StoppedMirrors {
         return Optional.of(
             choice
                 .map(made -> settings.runningFrom(Home.runOf(made, settings).home().folder()))
-                .orElse(settings));
+                .orElse(drives.search().placed(settings)));
       }
       var best =
           Choice.best(drives.sightings())
@@ -121,9 +121,11 @@ public final class StoppedMirrors {
       tell.accept(reason);
       tell.accept("");
       tell.accept("The recovery lets the node start from " + best.folder() + ".");
-      tell.accept("Writes that only the missing drives have are lost, also if these come back.");
+      tell.accept(
+          "Writes that only the missing drives have are lost. If these come back, the node may");
+      tell.accept("stop until you choose between the two histories with coffer history.");
       consent.run();
-      drives.rosters().begin(best.id(), Set.of(best.id()));
+      drives.keep(best);
       tell.accept("coffer: recovered. Start the node, and run coffer check --deep");
       return Optional.empty();
     } catch (IOException failed) {

@@ -50,7 +50,14 @@ final class DriveList {
    */
   synchronized void start(boolean deferred, Runnable check) {
     var stored = read();
-    var remembered = stored.stream().skip(1).toList();
+    // A drive whose path the data folder has taken is expected where that was.
+    var remembered =
+        stored.stream()
+            .skip(1)
+            .map(
+                drive ->
+                    drive.path().equals(setup.data()) ? drive.at(stored.getFirst().path()) : drive)
+            .toList();
     var paths = new LinkedHashSet<>(setup.configured());
     remembered.stream()
         .filter(drive -> drive.role() != Role.FORGOTTEN)
@@ -236,9 +243,7 @@ final class DriveList {
       looks.put(
           folder.path(),
           CompletableFuture.supplyAsync(
-              () ->
-                  new Recognition.Seen(
-                      folder.realPath(), folder.inspect(setup.store(), setup.node())),
+              () -> new Recognition.Seen(folder.realPath(), setup.inspect(folder)),
               new SerialExecutor()));
     }
     long deadline = deadline(set.patience.start());

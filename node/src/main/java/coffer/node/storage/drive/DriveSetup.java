@@ -1,6 +1,8 @@
 package coffer.node.storage.drive;
 
+import coffer.kms.stage.Reason;
 import coffer.node.runtime.pace.Throttle;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -28,11 +30,27 @@ public record DriveSetup(
     Clock clock,
     ActorSystem<?> system,
     Throttle throttle,
-    Runnable dataOpened) {
+    Runnable dataOpened,
+    DriveGuard guard) {
 
   public DriveSetup {
     data = data.toAbsolutePath().normalize();
     home = home.toAbsolutePath().normalize();
     configured = configured.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+  }
+
+  /** Looks at a folder. One that the guard objects to is foreign. Blocks. */
+  Finding inspect(DriveFolder folder) {
+    var found = folder.inspect(store, node);
+    try {
+      return found.id().isEmpty()
+          ? found
+          : guard
+              .objection(folder.path())
+              .map(why -> Finding.fault(DriveStatus.State.FOREIGN, why))
+              .orElse(found);
+    } catch (IOException failed) {
+      return new Finding(DriveStatus.State.FAILING, Reason.of(failed), found.id());
+    }
   }
 }

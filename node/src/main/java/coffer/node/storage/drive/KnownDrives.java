@@ -10,8 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Properties;
 
 /**
@@ -35,6 +37,15 @@ public final class KnownDrives {
         .filter(drive -> drive.role() != Role.FORGOTTEN && drive.role() != Role.DRAINED)
         .map(KnownDrive::path)
         .toList();
+  }
+
+  /** The folders of all drives by their ids, the data folder first. Blocks. */
+  public static Map<String, Path> places(Path home) throws IOException {
+    var places = new LinkedHashMap<String, Path>();
+    read(home).stream()
+        .filter(drive -> drive.role() != Role.FORGOTTEN)
+        .forEach(drive -> places.put(drive.id(), drive.path()));
+    return places;
   }
 
   static List<KnownDrive> read(Path home) throws IOException {

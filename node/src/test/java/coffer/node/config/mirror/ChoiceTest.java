@@ -31,7 +31,8 @@ final class ChoiceTest {
         epoch - 1,
         current.substring(0, 1),
         ids(current),
-        ids(drives).stream().collect(Collectors.toMap(id -> id, id -> Path.of("/" + id))));
+        ids(drives).stream().collect(Collectors.toMap(id -> id, id -> Path.of("/" + id))),
+        Lineage.NONE);
   }
 
   private static RosterFile file(String id, Roster roster) {
@@ -146,6 +147,25 @@ final class ChoiceTest {
     var older = whole("d", SIX, 7, 7);
     assertEquals("a", folders(choose(drives("xyz", SIX), older, whole("a", SIX, 8, 8))));
     assertEquals("a", folders(choose(drives("xyz", SIX), older, whole("a", SIX, 9, 0))));
+  }
+
+  @Test
+  void folderThatLacksWhatAnotherDriveKnowsOfIsRefused() {
+    var later = roster(11, "d", "dabxyz").with(Lineage.NONE.reaching(8));
+
+    assertInstanceOf(Choice.Outdated.class, choose(drives("xyz", later), whole("d", SIX, 7, 7)));
+  }
+
+  @Test
+  void crashesMakeNoSecondHistory() {
+    var first = SIX.with(Lineage.NONE.startedAt(0));
+    var begun = roster(12, "dab", "dabxyz").with(first.lineage().startedAt(8));
+    var later = roster(14, "a", "axyz").with(first.lineage().startedAt(7));
+
+    assertEquals(
+        "a",
+        folders(choose(drives("axyz", later), whole("d", begun, 8, 7), whole("b", first, 8, 7))));
+    assertInstanceOf(Choice.Split.class, choose(drives("axyz", later), whole("b", first, 8, 8)));
   }
 
   @Test

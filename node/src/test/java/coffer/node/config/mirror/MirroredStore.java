@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -41,7 +40,6 @@ final class MirroredStore implements AutoCloseable {
   /** Drives that are not in it serve. */
   final Map<Path, MirrorDrive.Use> uses = new ConcurrentHashMap<>();
 
-  private final AtomicInteger looks = new AtomicInteger();
   private final NodeSettings settings;
   private final DataFolder folder;
   private final IndexRows zone;
@@ -88,14 +86,8 @@ final class MirroredStore implements AutoCloseable {
                 _ -> restarted.set(true)));
   }
 
-  /** Waits until the keeper has seen the drives as they are now, and acted. */
-  void awaitLooks() {
-    int before = looks.get();
-    await(() -> looks.get() > before + 2);
-  }
-
   private List<MirrorDrive> drives() {
-    looks.incrementAndGet();
+
     var all = new ArrayList<>(List.of(settings.data()));
     all.addAll(settings.drives());
     return all.stream()

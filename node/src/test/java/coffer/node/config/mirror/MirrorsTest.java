@@ -25,55 +25,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-final class MirrorsTest {
-  @TempDir Path temporary;
-
-  private Path root() {
-    return temporary.resolve("drives");
-  }
-
-  private Path drive(int number) {
-    return root().resolve("d" + number);
-  }
-
-  private Path mirror(int number) {
-    return drive(number).resolve("mirror");
-  }
-
-  private NodeSettings settings(int drives) {
-    return MirroredStore.settings(root(), drives);
-  }
-
-  private MirroredStore open(int drives) {
-    return new MirroredStore(settings(drives));
-  }
-
-  private void unmount(int... numbers) throws IOException {
-    for (int number : numbers) {
-      Files.move(drive(number), temporary.resolve("away" + number));
-    }
-  }
-
-  private void mount(int... numbers) throws IOException {
-    for (int number : numbers) {
-      Files.move(temporary.resolve("away" + number), drive(number));
-    }
-  }
-
-  private void createWith(int drives, String row) throws IOException {
-    try (var store = MirroredStore.create(root(), drives)) {
-      store.put(row);
-    }
-  }
-
-  private String refusal(int drives) {
-    return String.valueOf(
-        assertThrows(StartException.class, () -> Home.choose(settings(drives), Set.of()))
-            .getMessage());
-  }
-
+final class MirrorsTest extends MirrorsFixture {
   @Test
   void oneDriveGetsNoRoster() throws IOException {
     createWith(1, "a");
@@ -177,7 +130,7 @@ final class MirrorsTest {
     try (var store = open(2)) {
       store.put("b");
       mount(0);
-      store.awaitLooks();
+      await(() -> store.mirrors.status().diverged());
       assertEquals(List.of(), store.current());
     }
     assertTrue(refusal(2).contains("each has writes"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import coffer.node.runtime.Folders;
+import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -169,6 +170,25 @@ final class DriveListTest extends DrivesFixture {
     assertRefused("its checksum does not match", () -> open("b"));
     Files.delete(list);
     open("b");
+    assertReadable(pieces);
+  }
+
+  @Test
+  void frozenDrivesAreOnlyRead() {
+    open("b");
+    var pieces = writeBlobs(2);
+    guard =
+        new DriveGuard() {
+          @Override
+          public boolean isFrozen() {
+            return true;
+          }
+        };
+    var drives = open("b");
+
+    assertEquals(Kind.CLOSED, failure(drives.delete(pieces)));
+    assertEquals(Kind.CLOSED, failure(drives.deleteAll(pieces)));
+    assertEquals(Kind.CLOSED, failure(send(drives.replace(pieces.getFirst(), length()))));
     assertReadable(pieces);
   }
 }

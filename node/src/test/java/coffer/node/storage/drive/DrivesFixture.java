@@ -53,6 +53,7 @@ abstract class DrivesFixture {
   final FaultyHardware hardware = new FaultyHardware();
   Patience patience = new Patience(LOOK, LOOK, Duration.ofSeconds(4), NEVER, NEVER);
   Throttle throttle = Throttle.NONE;
+  DriveGuard guard = DriveGuard.NONE;
   boolean standalone = true;
   String node = NODE;
   private @Nullable Drives opened;
@@ -96,7 +97,8 @@ abstract class DrivesFixture {
         Clock.systemUTC(),
         system,
         bytes -> throttle.take(bytes),
-        () -> {});
+        () -> {},
+        guard);
   }
 
   /** Starts, or starts again, with the data folder {@code data} and these drives. */

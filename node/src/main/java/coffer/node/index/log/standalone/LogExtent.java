@@ -40,6 +40,19 @@ public record LogExtent(long last, long mark) {
     return extents;
   }
 
+  /** The sum of the watermarks in a folder. Reads no log, and changes nothing. */
+  public static long marks(Path raft) throws IOException {
+    long sum = 0;
+    for (var file : Folders.list(raft)) {
+      if (file.toString().endsWith(MARK)) {
+        try (var mark = TwoSlotFile.open(file, 2)) {
+          sum += Math.max(0, mark.number(1));
+        }
+      }
+    }
+    return sum;
+  }
+
   private static Path segments(Path raft, String group) {
     return raft.resolve(group).resolve("current");
   }

@@ -8,9 +8,12 @@ import coffer.node.index.log.file.LogWatermark;
 import coffer.node.index.log.file.SegmentFile;
 import coffer.node.index.log.file.SegmentWriter;
 import coffer.node.index.log.raft.RaftFolder;
+import coffer.node.runtime.mark.TwoSlotFile;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -19,6 +22,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.jspecify.annotations.Nullable;
@@ -183,6 +187,52 @@ public final class LogMirror {
   /** Whether the mirror has so many files that a start from it would be slow. Blocks. */
   public boolean isLong() throws IOException {
     return SegmentFile.named(folder.log(id)).size() > SEGMENTS_MAX;
+  }
+
+  /**
+   * Reads all entries so far, without delaying new ones. Must not overlap a {@link #purge}. Blocks.
+   *
+   * @throws IOException when one is damaged or missing
+   */
+  public void verify() throws IOException {
+    var segments = new ArrayList<SegmentFile>();
+    var end = new AtomicLong();
+    join(
+        submit(
+            () -> {
+              segments.addAll(SegmentFile.named(folder.log(id)));
+              end.set(writer().next());
+              try (var file = TwoSlotFile.open(folder.mark(id), 2)) {
+                if (!file.found()) {
+                  throw new IOException(folder.mark(id) + " is damaged");
+                }
+              }
+            }));
+    if (segments.isEmpty() || !segments.getLast().open()) {
+      throw new IOException(folder.log(id) + " has lost its last file");
+    }
+    long next = end.get();
+    for (var segment : segments.reversed()) {
+      long lacking = segment.first() + entriesOf(segment);
+      if (lacking < next) {
+        throw new IOException(
+            "entry %d in %s is damaged or missing".formatted(lacking, folder.log(id)));
+      }
+      next = segment.first();
+    }
+  }
+
+  private long entriesOf(SegmentFile segment) throws IOException {
+    try {
+      return LogSegment.read(segment.path(), segment.first()).entries();
+    } catch (NoSuchFileException renamed) {
+      var closed =
+          SegmentFile.named(folder.log(id)).stream()
+              .filter(each -> each.first() == segment.first())
+              .findFirst()
+              .orElseThrow(() -> renamed);
+      return LogSegment.read(closed.path(), closed.first()).entries();
+    }
   }
 
   /** Purges the files whose entries are all at or before {@code durable}. Blocks. */

@@ -1,0 +1,198 @@
+package coffer.clients;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.config.DataFolder;
+import coffer.node.config.StartException;
+import coffer.node.runtime.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Drives of a node are copied, moved, swapped, mounted late and damaged. */
+@Timeout(180)
+final class DriveAccidentsIT {
+  private static final String BUCKET = "kept";
+  private static final byte[] BODY = new byte[1_100_000];
+
+  @TempDir Path root;
+
+  /** A node whose folders outlast it. */
+  private record Running(StartedServer server, S3Client s3) implements AutoCloseable {
+    void put(String key) {
+      s3.putObject(b -> b.bucket(BUCKET).key(key), RequestBody.fromBytes(BODY));
+    }
+
+    void assertHas(String key) {
+      assertArrayEquals(BODY, s3.getObjectAsBytes(b -> b.bucket(BUCKET).key(key)).asByteArray());
+    }
+
+    String status() {
+      return Coffer.run("status", "--url", server.endpoint().toString());
+    }
+
+    @Override
+    public void close() {
+      s3.close();
+      assertDoesNotThrow(server::stop);
+    }
+  }
+
+  private String at(String name) {
+    return root.resolve(name).toString();
+  }
+
+  private Running start(String data, String... drives) throws Exception {
+    var options = Stream.of(drives).map(name -> "--drive=" + at(name)).toArray(String[]::new);
+    var server = StartedServer.embeddedIn(root.resolve(data), options);
+    return new Running(server, server.s3());
+  }
+
+  private void create(String data, String... drives) throws Exception {
+    try (var node = start(data, drives)) {
+      node.s3.createBucket(b -> b.bucket(BUCKET));
+      node.put("old");
+    }
+  }
+
+  private void assertRefused(String words, String data, String... drives) {
+    var said =
+        String.valueOf(
+            assertThrows(StartException.class, () -> start(data, drives).close()).getMessage());
+    assertTrue(said.contains(words), said);
+  }
+
+  private void copy(String from, String to) throws Exception {
+    assertEquals(0, new ProcessBuilder("cp", "-a", at(from), at(to)).start().waitFor());
+  }
+
+  private void move(String from, String to) throws IOException {
+    Files.move(root.resolve(from), root.resolve(to));
+  }
+
+  private Map<Path, Long> times(String... folders) throws IOException {
+    var times = new HashMap<Path, Long>();
+    for (var folder : folders) {
+      try (var files = Files.walk(root.resolve(folder))) {
+        files.forEach(file -> times.put(file, file.toFile().lastModified()));
+      }
+    }
+    return times;
+  }
+
+  @Test
+  void copyAndOriginalLeaveEachOtherAlone() throws Exception {
+    create("a", "b", "c");
+    copy("a", "a2");
+    copy("b", "b3");
+    copy("c", "c2");
+    copy("c", "c3");
+    var before = times("a", "b", "c");
+
+    assertRefused("is a copy of", "a2", "b", "c");
+    assertRefused("is a copy of", "empty", "b3", "c");
+    assertRefused("too many", "a2");
+    try (var drill = start("a2", "c2")) {
+      drill.assertHas("old");
+      drill.s3.deleteObject(b -> b.bucket(BUCKET).key("old"));
+      assertTrue(
+          Coffer.run("drive", "replace", at("b"), "--force", "--data", at("a2"))
+              .contains("another copy"));
+      assertTrue(
+          Coffer.run("drive", "replace", at("b"), at("b2"), "--force", "--data", at("a2"))
+              .endsWith("exit 0"));
+    }
+    assertRefused("different copies", "a2", "b", "c");
+    assertRefused("different copies", "a", "b2", "c2");
+    assertEquals(before, times("a", "b", "c"));
+
+    try (var original = start("a", "b", "c");
+        var drill = start("empty", "b3", "c3")) {
+      drill.assertHas("old");
+      drill.s3.deleteObject(b -> b.bucket(BUCKET).key("old"));
+      original.assertHas("old");
+    }
+  }
+
+  @Test
+  void copyOfAClusterNodesDataFolderIsRefusedItsDrives() throws Exception {
+    create("a", "b");
+    DataFolder.openUnlocked(root.resolve("a"))
+        .save(new DataFolder.Place("127.0.0.1", FreePorts.one(), true, true));
+    Folders.delete(root.resolve("b/mirror"));
+    Files.delete(root.resolve("a/roster"));
+    Files.delete(root.resolve("b/roster"));
+    copy("a", "a2");
+
+    assertRefused("is a drive of the original", "a2", "b");
+    assertRefused("is a drive of the original", "a2");
+  }
+
+  @Test
+  void foldersMayMoveAndChangePlaces() throws Exception {
+    create("first", "b", "c");
+    copy("first", "a");
+    move("first", "retired");
+    start("a", "b", "c").close();
+    move("a", "x");
+    move("c", "a");
+    move("x", "c");
+
+    try (var node = start("a", "b", "c")) {
+      node.assertHas("old");
+      node.put("new");
+      var listed = Coffer.run("drive", "list", "--data", at("a"));
+assertEquals(3, listed.lines().filter(line -> line.contains("serving")).count(), listed);
+    }
+    move("c", "away");
+    try (var node = start("a", "b", "c")) {
+      node.assertHas("new");
+    }
+  }
+
+  @Test
+  void lateDriveWithNewerWritesStopsTheNodeUntilOneHistoryIsKept() throws Exception {
+    create("a", "b");
+    move("b", "b-away");
+    try (var node = start("a", "b")) {
+      node.put("new");
+    }
+    move("b-away", "b");
+    move("a", "a-away");
+
+    try (var node = start("a", "b")) {
+      move("a-away", "a");
+      var before = times("a");
+      HealthPages.await(node::status, text -> text.contains("HISTORIES_DIVERGED"));
+      assertThrows(S3Exception.class, () -> node.put("refused"));
+      var shown = Coffer.run("history", "--data", at("a"));
+      assertTrue(shown.contains("history 2") && shown.endsWith("exit 1"), shown);
+      assertEquals(before, times("a"));
+    }
+    assertRefused("coffer history", "a", "b");
+    var kept = Coffer.run("history", "--data", at("a"), "--keep", at("a"), "--yes");
+    assertTrue(kept.endsWith("exit 0"), kept);
+
+    try (var node = start("a", "b")) {
+      node.assertHas("new");
+      Files.writeString(root.resolve("b/mirror/root-key"), "rotten");
+      var checked = Coffer.run("check", "--deep", "--data", at("a"));
+      assertTrue(checked.contains("1 damaged mirror") && checked.endsWith("exit 1"), checked);
+      HealthPages.await(node::status, text -> !text.contains("MIRRORS_MISSING"));
+      assertTrue(Coffer.run("check", "--deep", "--data", at("a")).endsWith("exit 0"));
+    }
+  }
+}
