@@ -64,6 +64,7 @@ public final class CofferCommand {
           "maintenance",
           "decommission",
           "recover",
+          "history",
           "clock",
           "quarantine",
           "pace",
@@ -137,6 +138,7 @@ public final class CofferCommand {
       case "maintenance" -> Optional.of(new MaintenanceCommand());
       case "decommission" -> Optional.of(new DecommissionCommand());
       case "recover" -> Optional.of(new RecoverCommand());
+      case "history" -> Optional.of(new HistoryCommand());
       case "clock" -> Optional.of(new ClockCommand());
       case "quarantine" -> Optional.of(new QuarantineCommand());
       case "pace" -> Optional.of(new PaceCommand());

@@ -57,6 +57,10 @@ final class RecoverCommand implements Runnable, Operator {
 
   @Override
   public void requireConsent() {
+    requireConsent(yes);
+  }
+
+  static void requireConsent(boolean yes) {
     if (yes) {
       return;
     }

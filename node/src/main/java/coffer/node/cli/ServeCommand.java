@@ -2,6 +2,7 @@ package coffer.node.cli;
 
 import coffer.http.console.ConsoleRedirect;
 import coffer.node.cli.folder.FolderRestore;
+import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
@@ -73,7 +74,7 @@ public final class ServeCommand implements Runnable {
     var lines = new ArrayList<String>();
     lines.add("coffer ready " + scheme + settings.host() + ":" + started.port());
     var folder = started.node().folder();
-    if (!folder.equals(settings.data())) {
+    if (MirrorPaths.isMirror(folder)) {
       lines.add(
           "coffer: WARNING: the data folder cannot be used; running from the mirror " + folder);
     }

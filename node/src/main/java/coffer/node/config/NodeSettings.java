@@ -9,6 +9,8 @@ import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -341,6 +343,16 @@ public record NodeSettings(
         accessLog.map(
             log -> log.folder().equals(data) ? new AccessLogSettings(home, log.rotation()) : log),
         drives);
+  }
+
+  /** The settings of a node whose data folder has changed places with this drive. */
+  NodeSettings swappedWith(Path drive) {
+    var others = new ArrayList<>(drives);
+    if (!Collections.replaceAll(others, drive, data.normalize())) {
+      others.add(data.normalize());
+    }
+    var moved = runningFrom(drive);
+    return with(drive, port, moved.zone, moved.accessLog, List.copyOf(others));
   }
 
   private NodeSettings with(

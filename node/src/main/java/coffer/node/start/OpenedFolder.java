@@ -20,6 +20,7 @@ import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
 import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.drive.DriveException;
+import coffer.node.storage.drive.DriveGuard;
 import coffer.node.storage.drive.DriveSetup;
 import coffer.node.storage.drive.Drives;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
 record OpenedFolder(
     NodeSettings settings,
     Path dataFolder,
+    DriveGuard guard,
     DataFolder folder,
     StoreParts parts,
     RootKey rootKey,
@@ -99,7 +101,8 @@ record OpenedFolder(
             clock,
             system,
             pacing.throttle(Work.REPAIR),
-            () -> parts.opened(Part.CHUNKS));
+            () -> parts.opened(Part.CHUNKS),
+            guard);
     try {
       return Drives.open(setup, standalone && !settings.s3(), check);
     } catch (DriveException refused) {

@@ -93,7 +93,7 @@ public final class ClusterHealth implements NodeHealth {
     copies = new ClusterCopies(own, members, parts.calls(), parts.chunks());
     local = new LocalHealth(parts.settings(), index, own, copies, parts.quarantine(), CALL_PAUSE);
     var peers = new StoreCheck.Peers(parts.calls(), index::caughtUp);
-    check = new StoreCheck(local.groups(), copies, members, Optional.of(peers));
+    check = new StoreCheck(local.groups(), copies, members, Optional.of(peers), Optional.empty());
     recent = new RecentReports(members, index::known);
     reachability =
         new Reachability(

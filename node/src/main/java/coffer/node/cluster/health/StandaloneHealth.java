@@ -112,7 +112,7 @@ public final class StandaloneHealth implements NodeHealth {
     this.pacing = pacing;
     var own = new OwnCopies(disk, copies, new OwnShare(index));
     local = new LocalHealth(settings, index, own, own, quarantine, RECOUNT);
-    check = new StoreCheck(local.groups(), own, index.view(), Optional.empty());
+    check = new StoreCheck(local.groups(), own, index.view(), Optional.empty(), mirrors);
     work =
         new BackgroundWork(
             new BackgroundWork.Parts(

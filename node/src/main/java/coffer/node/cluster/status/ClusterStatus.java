@@ -124,6 +124,21 @@ public record ClusterStatus(
 
   /** This status with the conditions of a standalone node's mirrors. */
   public ClusterStatus with(MirrorStatus mirrors) {
+    if (mirrors.diverged()) {
+      // The advice of the other conditions, such as to replace the drive, would give up a history.
+      var only = MirrorConditions.of(mirrors).toList();
+      return new ClusterStatus(
+          cluster,
+          false,
+          underReplicated,
+          nodes,
+          groups,
+          only,
+          blobs,
+          featureLevel,
+          layout,
+          backlogs);
+    }
     return with(MirrorConditions.of(mirrors), layout, backlogs);
   }
 

@@ -5,6 +5,10 @@ import java.util.stream.Stream;
 
 /** The conditions, in the order in which they are shown. docs/reference/health.md lists them. */
 public enum ConditionKind {
+  HISTORIES_DIVERGED(
+      Severity.ERROR,
+      "Do not replace or erase a drive. \"coffer history --data DIR\" shows both histories; stop"
+          + " the node, and choose one with --keep."),
   BLOBS_LOST(
       Severity.ERROR,
       "List the objects with \"coffer check --data DIR\", then restore them from a backup, upload"

@@ -88,6 +88,16 @@ public record TableCopy(boolean verifiesKept, Step proceed) {
     FolderSwap.finish(target);
   }
 
+  /** Compares the tables and blob files of a closed database with their checksums. Blocks. */
+  public void verify(Path database) throws IOException {
+    for (var file : Folders.list(database)) {
+      proceed.run();
+      if (isTable(file) && !isIntact(file)) {
+        throw new IOException(file + " is damaged");
+      }
+    }
+  }
+
   static boolean isTable(Path file) {
     return BlobFile.is(file) || file.toString().endsWith(".sst");
   }

@@ -25,7 +25,15 @@ record DriveFolder(Path path, boolean isData) {
 
   /** What a new file system has, what mirrors keep, and what an adoption that crashed leaves. */
   private static final Set<String> NO_CONTENT =
-      Set.of("lost+found", "mirror", "roster", "roster.lock", LOCK, "drive.partial");
+      Set.of(
+          "lost+found",
+          "mirror",
+          "roster",
+          "roster.lock",
+          "fork",
+          "fork.partial",
+          LOCK,
+          "drive.partial");
 
   /** A store that lacks one of these would open as if it had never had their content. */
   private static final List<String> STORE_FILES =

@@ -162,13 +162,14 @@ final class DriveWatch {
 
   private boolean isItself(boolean mayBeNew) throws IOException {
     var id = drive.known().id();
-    var found = drive.folder.inspect(set.setup.store(), set.setup.node());
+    var found = set.setup.inspect(drive.folder);
     if (found.id().filter(other -> !other.equals(id)).isPresent()) {
       drive.takeOut(State.FOREIGN, "its folder has drive " + found.id().get() + " of this node");
       return false;
     }
     // In a cluster the start has checked the data folder, and refills its store.
     if (mayBeNew && (found.isAdoptable() || drive.folder.isData() && !set.setup.standalone())) {
+      set.setup.guard().adopt(drive.folder.path());
       drive.folder.stamp(set.identity(id));
       return true;
     }

@@ -103,6 +103,9 @@ final class PieceWrites {
 
   private PieceWriter claimed(
       PieceId piece, Function<Claim, CompletableFuture<PieceWriter.Target>> placing) {
+    if (set.setup.guard().isFrozen()) {
+      return PieceWriter.refused(piece.text(), frozen());
+    }
     var claim = set.claims.open(piece);
     if (claim.isEmpty()) {
       var busy = "blob " + piece.text() + " is already being written";
@@ -201,6 +204,10 @@ final class PieceWrites {
     return prompt;
   }
 
+  private static ChunkStoreException frozen() {
+    return new ChunkStoreException(Kind.CLOSED, "the drives have two histories");
+  }
+
   private ChunkStoreException noDrive() {
     return set.all().stream().anyMatch(drive -> drive.state() == State.FULL)
         ? new ChunkStoreException(Kind.FULL, "every drive is full, or has a piece of the blob")
@@ -209,6 +216,9 @@ final class PieceWrites {
 
   /** Deletes from the drives in service; a sweep finds what was on the others. */
   CompletionStage<Void> delete(List<String> ids, boolean wholeBlobs) {
+    if (set.setup.guard().isFrozen()) {
+      return CompletableFuture.failedStage(frozen());
+    }
     var checked = PieceReads.checked(ids);
     // In this order, a move either waits for the deletion or learns of it.
     var search = set.searches.begin();

@@ -106,7 +106,7 @@ final class Rebalancer implements AutoCloseable {
     for (var open : set.inService()) {
       needed |= sheds(open.drive) || open.drive.known().role() != Role.ACTIVE;
     }
-    return needed;
+    return needed && !set.setup.guard().isFrozen();
   }
 
   private boolean sheds(Drive drive) {
