@@ -161,7 +161,7 @@ final class CanFailTest {
             .toList();
     var map = new ClusterMap(cluster.map().members().subList(0, 1), Set.of(), cluster.layouts);
     var mirrored =
-        new MirrorStatus(false, true, 2, Collections.nCopies(mirrors, Path.of("mirror")), byRoster);
+        new MirrorStatus(false, true, 2, Collections.nCopies(mirrors, Path.of("mirror")), byRoster, false);
     var figure =
         ClusterStatus.of(
                 "c1",
