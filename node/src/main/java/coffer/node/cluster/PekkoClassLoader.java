@@ -21,7 +21,10 @@ public final class PekkoClassLoader extends ClassLoader {
     registerAsParallelCapable();
   }
 
-  PekkoClassLoader(ClassLoader application) {
+  /** One for all starts in a process, since the parsed settings are cached by their loader. */
+private static final PekkoClassLoader SHARED = new PekkoClassLoader(PekkoClassLoader.class.getClassLoader());
+
+PekkoClassLoader(ClassLoader application) {
     super("pekko", application);
   }
 
@@ -31,10 +34,10 @@ public final class PekkoClassLoader extends ClassLoader {
    * @param settings that take precedence over {@code application.conf}
    */
   public static BootstrapSetup setup(Config settings) {
-    var loader = new PekkoClassLoader(PekkoClassLoader.class.getClassLoader());
+    
     return BootstrapSetup.create(
-        Optional.of(loader),
-        Optional.of(settings.withFallback(ConfigFactory.load(loader))),
+        Optional.of(SHARED),
+        Optional.of(settings.withFallback(ConfigFactory.load(SHARED))),
         Optional.empty());
   }
 

@@ -33,7 +33,7 @@ public record Digest(long count, long high, long low) {
           case PieceId.Shard(var _, var code, int number) ->
               code.data() << 16 | code.parity() << 8 | number;
         };
-    return kind == 0 ? this : new Digest(count, high ^ product(low, factor(kind)), low);
+    return kind == 0 || low == 0 ? this : new Digest(count, high ^ product(low, factor(kind)), low);
   }
 
   /** The finisher of SplitMix64. Sums of digests are stored, so it must never change. */
@@ -53,11 +53,11 @@ public record Digest(long count, long high, long low) {
   }
 
   public Digest plus(Digest other) {
-    return new Digest(count + other.count, high ^ other.high, low ^ other.low);
+    return other == EMPTY ? this : new Digest(count + other.count, high ^ other.high, low ^ other.low);
   }
 
   public Digest minus(Digest other) {
-    return new Digest(count - other.count, high ^ other.high, low ^ other.low);
+    return other == EMPTY ? this : new Digest(count - other.count, high ^ other.high, low ^ other.low);
   }
 
   /**

@@ -47,7 +47,8 @@ public record Share(Member node, ClusterMap map) {
    * @param codable that of those among them that are {@linkplain PieceId#isCodable codable}
    */
   public Digest digest(Layout layout, int partition, Digest all, Digest codable) {
-    var copied = layout.shards().isPresent() ? all.minus(codable) : all;
+    if (all.count() == 0) {return Digest.EMPTY;}
+var copied = layout.shards().isPresent() ? all.minus(codable) : all;
     return kinds(layout, partition)
         .map(kind -> (kind instanceof PieceId.Shard ? codable : copied).as(kind))
         .reduce(Digest.EMPTY, Digest::plus);

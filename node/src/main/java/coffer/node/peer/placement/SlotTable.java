@@ -87,7 +87,8 @@ public final class SlotTable {
    * The different ways in which partitions are spread over the nodes; few, unless these are many.
    */
   public List<Spread> spreads() {
-    var known = spreads;
+    if (nodes.size() == 1) {return List.of(new Spread(Map.of(nodes.getFirst(), width), Partitions.COUNT));}
+var known = spreads;
     if (known == null) {
 
       var rows = new HashMap<List<String>, Integer>();

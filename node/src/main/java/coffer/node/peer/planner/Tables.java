@@ -25,7 +25,9 @@ final class Tables {
   /** Returns the current table if it is good enough. */
   static SlotTable plan(Domains domains, Shape shape, Optional<SlotTable> current, long seed) {
     int width = shape.placeable(domains);
-    var before = Rows.of(domains, current);
+    var nodes = domains.topology().nodes();
+if (nodes.size() == 1 && width == shape.width()) {return SlotTable.of(width, (_, _) -> nodes.getFirst().id());}
+var before = Rows.of(domains, current);
     var limits = limits(domains, shape, before);
     var stuck = StuckSlots.of(domains, shape, before);
     var rows = before.cutTo(limits);
