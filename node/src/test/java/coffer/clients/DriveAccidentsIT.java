@@ -111,9 +111,9 @@ final class DriveAccidentsIT {
       assertTrue(
           Coffer.run("drive", "replace", at("b"), "--force", "--data", at("a2"))
               .contains("another copy"));
-      assertTrue(
-          Coffer.run("drive", "replace", at("b"), at("b2"), "--force", "--data", at("a2"))
-              .endsWith("exit 0"));
+      var replaced =
+          Coffer.run("drive", "replace", at("b"), at("b2"), "--force", "--data", at("a2"));
+      assertTrue(replaced.contains("erase the old disk") && replaced.endsWith("exit 0"), replaced);
     }
     assertRefused("different copies", "a2", "b", "c");
     assertRefused("different copies", "a", "b2", "c2");
@@ -155,7 +155,7 @@ final class DriveAccidentsIT {
       node.assertHas("old");
       node.put("new");
       var listed = Coffer.run("drive", "list", "--data", at("a"));
-assertEquals(3, listed.lines().filter(line -> line.contains("serving")).count(), listed);
+      assertEquals(3, listed.lines().filter(line -> line.contains("serving")).count(), listed);
     }
     move("c", "away");
     try (var node = start("a", "b", "c")) {

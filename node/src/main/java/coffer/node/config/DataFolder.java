@@ -2,6 +2,7 @@ package coffer.node.config;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.durable.ProcessUser;
+import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.runtime.Folders;
@@ -12,6 +13,7 @@ import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -279,12 +281,20 @@ public final class DataFolder implements AutoCloseable {
     return RootCredentials.in(path);
   }
 
-  /** Deletes a folder recursively, if it exists. */
+  /**
+   * Deletes a folder recursively, if it exists. Overwrites root keys and credentials at its top.
+   */
   public static void delete(Path tree) {
     if (!Files.exists(tree)) {
       return;
     }
     try {
+      for (var file :
+          Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS) ? Folders.list(tree) : List.of(tree)) {
+        if (String.valueOf(file.getFileName()).startsWith("root-") && Files.isRegularFile(file)) {
+          PrivateFile.erase(file);
+        }
+      }
       Folders.delete(tree);
       DurableFile.forceFolder(tree.toAbsolutePath().resolveSibling(""));
     } catch (IOException failed) {

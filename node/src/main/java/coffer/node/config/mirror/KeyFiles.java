@@ -1,6 +1,5 @@
 package coffer.node.config.mirror;
 
-import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.RootCredentials;
@@ -157,12 +156,16 @@ final class KeyFiles {
         if (!Files.isDirectory(folder)) {
           throw new NoSuchFileException(folder.toString());
         }
-        PrivateFile.write(folder.resolve(file.getKey()), file.getValue());
+        if (SECRETS.contains(file.getKey()) || file.getKey().equals(CREDENTIALS)) {
+          PrivateFile.supersede(folder.resolve(file.getKey()), file.getValue());
+        } else {
+          PrivateFile.write(folder.resolve(file.getKey()), file.getValue());
+        }
       }
     }
     for (var name : names(folder)) {
       if (!files.containsKey(name)) {
-        delete(folder.resolve(name));
+        PrivateFile.erase(folder.resolve(name));
       }
     }
   }
@@ -170,17 +173,14 @@ final class KeyFiles {
   /** Deletes the secrets of a folder, and its certificates, whose keys they protect. */
   static void erase(Path folder) throws IOException {
     for (var name : SECRETS) {
-      delete(folder.resolve(name));
+      PrivateFile.erase(folder.resolve(name));
     }
-    delete(folder.resolve(CREDENTIALS));
+    PrivateFile.erase(folder.resolve(CREDENTIALS));
+    for (var file : Folders.list(folder.resolve("tls"))) {
+      if (file.toString().endsWith(".key")) {
+        PrivateFile.erase(file);
+      }
+    }
     Folders.delete(folder.resolve("tls"));
-  }
-
-  private static void delete(Path file) throws IOException {
-    // A crash may have left the file under the name with which it is written.
-    boolean partial = Files.deleteIfExists(file.resolveSibling(file.getFileName() + ".partial"));
-    if (Files.deleteIfExists(file) || partial) {
-      DurableFile.forceFolder(file.resolveSibling(""));
-    }
   }
 }

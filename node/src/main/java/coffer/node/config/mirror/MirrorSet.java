@@ -240,7 +240,7 @@ final class MirrorSet {
 
   /** The drives whose mirrors have every acknowledged write. */
   List<Seat> current() {
-    return sound().stream().map(Mirror::seat).toList();
+    return others().stream().filter(rosters::isCurrent).toList();
   }
 
   /** The current mirrors, without those whose failure the roster has yet to record. */
@@ -264,8 +264,10 @@ final class MirrorSet {
     home.groups().forEach(group -> group.log().fence());
     mirrors.values().forEach(Mirror::stop);
     await(() -> mirrors.values().stream().allMatch(Mirror::isStopped), patience.drive());
-    return sound().stream()
-        .filter(Mirror::isStopped)
+    // One that has failed is better than none.
+    var heirs = sound().isEmpty() ? mirrors.values() : sound();
+    return heirs.stream()
+        .filter(mirror -> mirror.isStopped() && rosters.isCurrent(mirror.seat()))
         .map(Mirror::seat)
         .sorted(Comparator.comparing(Seat::path))
         .toList();
@@ -273,7 +275,7 @@ final class MirrorSet {
 
   /** Never blocks. */
   MirrorStatus status(int wanted) {
-    var current = current();
+    var current = sound().stream().map(Mirror::seat).toList();
     return new MirrorStatus(
         !home.seat().isDataFolder(),
         home.seat().isDataFolder() || current.stream().anyMatch(Seat::isDataFolder),

@@ -105,8 +105,8 @@ record Origin(Path data, Fork fork, List<Path> unmarked, List<Path> uncopied) {
       var pair = originals.entrySet().iterator().next();
       throw new StartException(
           ("%s is a copy of %s, but %s is a drive of the original, or links to one. To start a"
-               + " copy, give only copies. To move the folder, first rename or unmount %2$s;"
-               + " nothing was written")
+                  + " copy, give only copies. To move the folder, first rename or unmount %2$s;"
+                  + " nothing was written")
               .formatted(pair.getKey().path(), pair.getValue().path(), shared.get()));
     }
   }

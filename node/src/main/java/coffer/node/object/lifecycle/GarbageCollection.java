@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -23,13 +24,17 @@ import java.util.function.LongSupplier;
  * <p>Garbage listed by the index is kept for a grace period, since reads in progress may still need
  * it; for {@link #SHORT_GRACE} only while this node's disk has little room left, since else writes
  * would be refused on a disk full of garbage. The leader at that time dated it, so a node deletes
- * garbage only after it has led for the whole period itself, by a clock that did not jump.
+ * garbage only after it has led for the whole period itself, by a clock that did not jump. No read
+ * outlasts a standalone node, so there it is enough that the clock has not jumped since the start.
  */
 final class GarbageCollection {
   private static final int BATCH = 500;
 
   /** Enough for most reads in progress. */
   private static final Duration SHORT_GRACE = Duration.ofMinutes(1);
+
+  /** How long a standalone node must have run, if the grace period is longer. */
+  static final Duration AFTER_START = Duration.ofMinutes(10);
 
   private final ObjectIndex index;
   private final BlobStore blobs;
@@ -39,6 +44,9 @@ final class GarbageCollection {
   private final InstantSource clock;
   private final LongSupplier nanoTime;
   private final Map<String, Led> leading = new HashMap<>();
+  private final boolean standalone;
+  private final ClockStability sinceStart;
+  private final long startedAt;
   private final LongAdder collected = new LongAdder();
 
   /** What this node knows of a group since it began to lead it. */
@@ -53,6 +61,7 @@ final class GarbageCollection {
       LocalBlobs local,
       BooleanSupplier held,
       Duration grace,
+      boolean standalone,
       InstantSource clock,
       LongSupplier nanoTime) {
     this.index = index;
@@ -62,6 +71,10 @@ final class GarbageCollection {
     this.grace = grace;
     this.clock = clock;
     this.nanoTime = nanoTime;
+    this.standalone = standalone;
+    sinceStart = new ClockStability(clock, nanoTime);
+    var _ = sinceStart.steadyFor(Duration.ZERO, 0);
+    startedAt = nanoTime.getAsLong();
   }
 
   /**
@@ -111,7 +124,7 @@ final class GarbageCollection {
             group, name -> new Led(new ClockStability(clock, nanoTime), new QueueHead(nanoTime)));
     var listed = index.garbage(group, led.head().date(), BATCH).toCompletableFuture().join();
     var kept = graceNow();
-    var now = led.steady().steadyFor(kept, 0);
+    var now = led.steady().steadyFor(kept, 0).or(this::steadySinceStart);
     if (now.isEmpty()) {
       led.head().forget();
       return 0;
@@ -130,6 +143,13 @@ final class GarbageCollection {
       collected.add(due.size());
     }
     return due.size();
+  }
+
+  private Optional<Instant> steadySinceStart() {
+    var uptime = Duration.ofNanos(nanoTime.getAsLong() - startedAt);
+    return sinceStart
+        .steadyFor(uptime, 0)
+        .filter(_ -> standalone && uptime.compareTo(AFTER_START) >= 0);
   }
 
   /** A date in the future comes from another node's clock, before this node led. */

@@ -14,6 +14,8 @@ import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.store.bucket.Bucket;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -36,6 +38,8 @@ public final class Housekeeping implements AutoCloseable {
 
   /** Delay at start, in favour of requests. */
   private static final Duration SOON = Duration.ofSeconds(2);
+
+  private static final Duration FIRST_PAUSE_MAX = Duration.ofMinutes(1);
 
   /** Short, since a fast disk takes gigabytes in between. */
   private static final Duration SCARCE_INTERVAL = Duration.ofSeconds(5);
@@ -78,11 +82,18 @@ public final class Housekeeping implements AutoCloseable {
     }
     var garbage =
         new GarbageCollection(
-            index, blobs, local, held, settings.garbageGrace(), time.dates(), System::nanoTime);
+            index,
+            blobs,
+            local,
+            held,
+            settings.garbageGrace(),
+            sweep.isPresent(),
+            time.dates(),
+            System::nanoTime);
+    var firstSweep =
+        Collections.min(List.of(settings.garbageGrace(), GarbageCollection.AFTER_START));
     sweep
-        .map(
-            into ->
-                new StandaloneSweep(local, into, held, settings.garbageGrace(), System::nanoTime))
+        .map(into -> new StandaloneSweep(local, into, held, firstSweep, System::nanoTime))
         .ifPresent(search -> every(SOON, "sweep", search::run));
     every(settings.garbageInterval(), "garbage", garbage::collect);
     every(SCARCE_INTERVAL, "garbage while room is scarce", garbage::collectIfScarce);
@@ -120,13 +131,22 @@ public final class Housekeeping implements AutoCloseable {
         });
   }
 
-  /** Repeats a task with a fixed pause, which also precedes the first run. */
+  /** The pause before a task's first run: short, since the node may never run for an interval. */
+  public static Duration firstPause(Duration interval) {
+    return Collections.min(List.of(interval, FIRST_PAUSE_MAX));
+  }
+
+  /** Repeats a task with a fixed pause, after a {@link #firstPause}. */
   public void every(Duration interval, String name, Runnable work) {
+    repeat(firstPause(interval), interval, new RepeatedTask(name, work));
+  }
+
+  private void repeat(Duration pause, Duration interval, Runnable task) {
     after(
-        interval,
+        pause,
         () -> {
-          new RepeatedTask(name, work).run();
-          every(interval, name, work);
+          task.run();
+          repeat(interval, interval, task);
         });
   }
 

@@ -89,7 +89,8 @@ final class LifecycleRun {
     this.nanoTime = nanoTime;
     this.saved = saved;
     this.progress = progress;
-    this.surveyedAt = nanoTime.getAsLong();
+    var skipped = settings.interval().minus(Housekeeping.firstPause(settings.interval()));
+    this.surveyedAt = nanoTime.getAsLong() - skipped.toNanos();
   }
 
   /** The pause between two runs. */

@@ -184,8 +184,12 @@ final class MirrorsTest extends MirrorsFixture {
       store.put("a");
       unmount(1);
       await(() -> store.current().equals(List.of(mirror(2), mirror(3))));
-      store.uses.put(drive(2), Use.LEAVING);
-      await(() -> !Files.exists(drive(2).resolve("roster.lock")));
+      try (var key = Files.newInputStream(mirror(2).resolve("root-key"))) {
+        var zeros = new byte[key.available()];
+        store.uses.put(drive(2), Use.LEAVING);
+        await(() -> !Files.exists(drive(2).resolve("roster.lock")));
+        assertArrayEquals(zeros, key.readAllBytes());
+      }
       assertEquals(List.of(mirror(3), mirror(4)), store.current());
       assertEquals(List.of(drive(2).resolve("chunks")), Folders.list(drive(2)));
     }

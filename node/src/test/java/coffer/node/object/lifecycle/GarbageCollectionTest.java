@@ -39,6 +39,7 @@ final class GarbageCollectionTest {
           local(),
           () -> held,
           Duration.ofMinutes(10),
+          false,
           () -> now,
           () -> nanos);
 
@@ -73,6 +74,30 @@ final class GarbageCollectionTest {
     blob.collectIfScarce();
     assertEquals(Set.of("lost", "used"), stored);
     assertEquals(List.of("used"), garbage.stream().map(Garbage::runId).toList());
+  }
+
+  @Test
+  void standaloneNodeNeedNotRunForAWholeLongGracePeriod() {
+    garbage.add(new Garbage("lost", NOW.minus(Duration.ofDays(3))));
+    var restarted =
+        new GarbageCollection(
+            index(),
+            everywhere(),
+            local(),
+            () -> held,
+            Duration.ofDays(2),
+            true,
+            () -> now,
+            () -> nanos);
+    assertEquals(0, restarted.collect());
+
+    pass(Duration.ofMinutes(10));
+    assertEquals(1, restarted.collect());
+
+    now = now.plus(Duration.ofDays(8));
+    assertEquals(0, restarted.collect());
+    pass(Duration.ofHours(1));
+    assertEquals(0, restarted.collect());
   }
 
   @Test

@@ -146,12 +146,16 @@ final class LifecycleRunTest {
   }
 
   private LifecycleRun restart() {
+    return restart(INTERVAL);
+  }
+
+  private LifecycleRun restart(Duration interval) {
     now = Samples.NOW.plus(DAY.multipliedBy(5));
     pages.clear();
     return new LifecycleRun(
         new AccountBuckets(index, () -> Set.of("000000000000")),
         bucket -> leads,
-        new NodeSettings.Lifecycle(INTERVAL, DAY, INTERVAL, INTERVAL),
+        new NodeSettings.Lifecycle(interval, DAY, INTERVAL, INTERVAL),
         () -> Optional.of(now).filter(time -> trusted),
         () -> nanos,
         saved,
@@ -191,6 +195,17 @@ final class LifecycleRunTest {
     thread.join();
     assertEquals(List.of(), left(bucket));
     assertMetric("coffer_lifecycle_deleted_total 96");
+  }
+
+  @Test
+  void firstPassDoesNotWaitForALongInterval() {
+    var bucket = bucket("small", DUE, 3);
+    var run = restart(DAY);
+    nanos += Duration.ofMinutes(1).toNanos();
+
+    run.run();
+
+    assertEquals(List.of(), left(bucket));
   }
 
   @Test
