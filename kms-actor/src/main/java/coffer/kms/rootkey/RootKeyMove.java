@@ -69,13 +69,14 @@ public final class RootKeyMove {
     var random = new SecureRandom();
     switch (to) {
       case GeneratedFile() ->
-          PrivateFile.write(dataDir.resolve(RootKeys.GENERATED_FILE), KeyFileFormat.encode(key));
+          PrivateFile.supersede(
+              dataDir.resolve(RootKeys.GENERATED_FILE), KeyFileFormat.encode(key));
       case Passphrase(char[] characters) ->
-          PrivateFile.write(
+          PrivateFile.supersede(
               dataDir.resolve(RootKeys.SEALED_FILE), SealedRootKey.seal(key, characters, random));
       case KeyFile(Path file) -> writeGiven(key, file);
       case Outside(OutsideSeal seal) ->
-          PrivateFile.write(dataDir.resolve(RootKeys.WRAPPED_FILE), seal.seal(key, random));
+          PrivateFile.supersede(dataDir.resolve(RootKeys.WRAPPED_FILE), seal.seal(key, random));
     }
   }
 
@@ -100,8 +101,8 @@ public final class RootKeyMove {
         };
     for (var name : FILES) {
       var file = dataDir.resolve(name);
-      if (Files.exists(file) && !Files.isSameFile(file, kept)) {
-        Files.delete(file);
+      if (!Files.exists(file) || !Files.isSameFile(file, kept)) {
+        PrivateFile.erase(file);
       }
     }
     DurableFile.forceFolder(dataDir);

@@ -81,9 +81,9 @@ public final class RootKeyRotation {
     var bytes = next.copy();
     try {
       if (to instanceof KeyFile) {
-        PrivateFile.write(dataDir.resolve(RootKeys.CHECK_FILE), check);
+        PrivateFile.supersede(dataDir.resolve(RootKeys.CHECK_FILE), check);
       } else {
-        PrivateFile.write(dataDir.resolve(NEXT_CHECK_FILE), check);
+        PrivateFile.supersede(dataDir.resolve(NEXT_CHECK_FILE), check);
         RootKeyMove.write(bytes, to, dataDir);
       }
     } catch (IOException failed) {

@@ -89,6 +89,11 @@ final class DriveCommand implements Runnable {
       case DRAIN -> drain(data, subject(answer), options);
       case REMOVE -> removed(subject(answer));
     }
+    if (action == Action.REPLACE || action == Action.REMOVE || action == Action.DRAIN) {
+      System.out.println(
+          "coffer: erase the old disk before it leaves your control: its blocks may still hold keys"
+              + " and data");
+    }
     created.ifPresent(path -> warnOfNewFolder(path, options));
   }
 

@@ -15,6 +15,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.raft.LeadershipTransfer;
+import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.placement.Scope;
@@ -208,9 +209,9 @@ final class ClusterServices implements AutoCloseable {
   }
 
   private void repeat(String name, Runnable work, Duration pause) {
-    long millis = pause.toMillis();
+    long first = Housekeeping.firstPause(pause).toMillis();
     thread.scheduleWithFixedDelay(
-        new RepeatedTask(name, work), millis, millis, TimeUnit.MILLISECONDS);
+        new RepeatedTask(name, work), first, pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void flushSoon() {

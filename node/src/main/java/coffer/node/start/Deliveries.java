@@ -7,6 +7,7 @@ import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.kms.service.S3Keys;
 import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
+import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.store.bucket.Buckets;
@@ -86,7 +87,7 @@ record Deliveries(
     long millis = settings.lifecycle().interval().toMillis();
     thread.scheduleWithFixedDelay(
         new RepeatedTask("inventory", () -> base.time().agreed().ifPresent(run::run)),
-        millis,
+        Housekeeping.firstPause(settings.lifecycle().interval()).toMillis(),
         millis,
         TimeUnit.MILLISECONDS);
     stopWith.accept("inventory", thread::shutdownNow);

@@ -72,7 +72,7 @@ public final class IdentityFiles {
         } catch (TamperedException movedOrTheOperators) {
           continue;
         }
-        PrivateFile.write(file, rootKey.alone().wrap(purpose, key));
+        PrivateFile.supersede(file, rootKey.alone().wrap(purpose, key));
         Arrays.fill(key, (byte) 0);
       }
     }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,7 @@ final class DriveWatch {
   private volatile boolean written;
   private volatile CompletableFuture<Void> closed = CompletableFuture.completedFuture(null);
   private @Nullable FileStore fileSystem;
+  private @Nullable Object inode;
   private String fileSystemName = "";
 
   DriveWatch(Drive drive, DriveSet set) {
@@ -152,6 +154,7 @@ final class DriveWatch {
       drive.close();
     } else if (isItself(open == null && adopts)) {
       if (open != null) {
+        requireSame(open.store);
         probeIfDue(open.store);
         measure(open, open.store);
       } else if (closed.isDone() && set.time() >= retryAt) {
@@ -182,6 +185,15 @@ final class DriveWatch {
     return found.state() == State.SERVING;
   }
 
+  /** The open files would be those of the folder that was there before. */
+  private void requireSame(Path store) throws IOException {
+    var now = Files.readAttributes(store, BasicFileAttributes.class).fileKey();
+    if (inode != null && !inode.equals(now)) {
+      throw new IOException("a copy or a snapshot has taken its place");
+    }
+    inode = now;
+  }
+
   private void probeIfDue(Path store) throws IOException {
     if (set.time() >= probeAt) {
       probeAt = set.time() + set.patience.probe().toNanos();
@@ -200,6 +212,7 @@ final class DriveWatch {
     probeAt = 0;
     probeIfDue(store);
     written = true;
+
     var lock = drive.folder.lock();
     OpenDrive opened;
     try {
@@ -213,7 +226,9 @@ final class DriveWatch {
       }
     }
     fileSystem = null;
+    inode = null;
     try {
+      requireSame(store);
       measure(opened, store);
     } finally {
       // Recovery may have taken long.
