@@ -12,6 +12,7 @@ import coffer.node.index.database.RowCache;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.group.IndexGroup;
+import coffer.node.index.history.Histories;
 import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogApplier;
@@ -318,6 +319,16 @@ public final class IndexNode implements AutoCloseable {
   /** The groups that take their rows from another node now. Never blocks. */
   public List<Installation> installations() {
     return cluster.map(ClusterCalls::installations).orElseGet(List::of);
+  }
+
+  /** The comparisons with other replicas; empty for a standalone node. */
+  public Optional<Histories> histories() {
+    return cluster.map(ClusterCalls::histories);
+  }
+
+  /** As {@link Histories#diverged}. */
+  public boolean diverged() {
+    return histories().filter(Histories::diverged).isPresent();
   }
 
   /** The scrubs of the groups' rows; none on a standalone node. */

@@ -7,8 +7,10 @@ import coffer.node.config.part.Flaw;
 import coffer.node.config.part.Part;
 import coffer.node.config.part.StoreParts;
 import coffer.node.index.IndexNode;
+import coffer.node.index.history.Histories;
 import coffer.node.index.log.DamagedLogException;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +51,7 @@ final class Refill {
     var flaws = parts.flaws();
     if (flaws.stream().anyMatch(flaw -> flaw.part() != Part.CHUNKS)) {
       discardReplicas(parts.text(flaws));
-      return opening.get();
+      return compared(opening);
     }
     if (!flaws.isEmpty()) {
       LOG.error("{}; refilling it once another node of the zone answers", parts.text(flaws));
@@ -58,11 +60,44 @@ final class Refill {
       }
     }
     try {
-      return opening.get();
+      return compared(opening);
     } catch (DamagedLogException damage) {
       discardReplicas(String.valueOf(damage.getMessage()));
-      return opening.get();
+      return compared(opening);
     }
+  }
+
+  /** A replica with another history is never refilled: it may alone have acknowledged writes. */
+  private IndexNode compared(Supplier<IndexNode> opening) {
+    peering.server().register(Histories.PATH, Histories.OPENING);
+    IndexNode index;
+    try {
+      index = opening.get();
+    } catch (RuntimeException failed) {
+      peering.server().register(Histories.PATH, Histories.UNOPENED);
+      throw failed;
+    }
+    var histories = index.histories().orElseThrow();
+    peering.server().register(Histories.PATH, histories);
+    try {
+      var outvoted = histories.start();
+      if (!outvoted.isEmpty()) {
+        throw divergence(outvoted);
+      }
+      return index;
+    } catch (RuntimeException failed) {
+      index.close();
+      throw failed;
+    }
+  }
+
+  private static StartException divergence(List<String> groups) {
+    return new StartException(
+        ("the index of %s has diverged: this node has applied other writes than the"
+                + " running nodes, as after one of them was restored from a snapshot. It may be the"
+                + " only one with some acknowledged writes; nothing was deleted. Choose the side to"
+                + " keep: see \"Diverged replicas\" in docs/operate/backup.md")
+            .formatted(String.join(" and ", groups)));
   }
 
   /** Log and rows go together: either the rows are wrong, or the log that follows them is gone. */

@@ -53,6 +53,12 @@ final class GroupCheck {
     } catch (RuntimeException failed) {
       unread("the buckets of " + rows.group(), failed);
     }
+    if (rows.diverged()) {
+      sink.accept(
+          new CheckEvent.Gap(
+              "the replicas of %s have diverged, so objects may be missing: see coffer status"
+                  .formatted(rows.group())));
+    }
     report();
   }
 

@@ -1,8 +1,10 @@
 package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.peer.Member;
 import coffer.node.peer.placement.Scope;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,11 +28,30 @@ final class GroupConditions {
                     .formatted(list(electing.stream().map(Group::name)))),
             zonesDown(reports),
             NodeConditions.about(
+                ConditionKind.INDEX_DIVERGED,
+                named(reports, Group::diverged),
+                "The index on %s has other writes than the rest: acknowledged writes may be"
+                    + " missing."),
+            NodeConditions.about(
+                ConditionKind.REPLICAS_ROLLED_BACK,
+                named(reports, Group::rolledBack),
+                "The index went back in time on %s, and does not count for a quorum."),
+            NodeConditions.about(
                 ConditionKind.REPLICAS_BEHIND,
                 reports.whose(
                     status -> status.groups().stream().anyMatch(own -> lags(own, groups))),
                 "The index is more than " + Reports.LAG_MAX + " entries behind on %s."))
         .flatMap(part -> part);
+  }
+
+  /** The members that any replica names. */
+  private static List<Member> named(Reports reports, Function<Group, List<String>> field) {
+    var ids =
+        reports.byNode().values().stream()
+            .flatMap(status -> status.groups().stream())
+            .flatMap(group -> field.apply(group).stream())
+            .collect(Collectors.toSet());
+    return reports.members().stream().filter(member -> ids.contains(member.nodeId())).toList();
   }
 
   /** Only a warning if they were last seen without buckets, though they may have one by now. */

@@ -42,6 +42,11 @@ public final class Readiness {
    * @param unasked ids of the nodes that have not been called yet
    */
   public static boolean serves(String self, Reports reports, Set<String> unasked) {
+    var own = reports.byNode().get(self);
+    if (own != null && own.groups().stream().anyMatch(group -> group.rolledBack().contains(self))) {
+      // Its keys, users and policies are outdated.
+      return false;
+    }
     return reports.scopes().stream()
         .filter(
             scope -> scope instanceof Scope.Region || !reports.emptyGroups().contains(scope.id()))

@@ -5,6 +5,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.log.CatchUp;
+import coffer.node.index.log.LogGate;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.ReplicatedLogs;
@@ -124,7 +125,8 @@ public final class Transfers implements PeerHandler, AutoCloseable {
 
   /** The settings of a group's log, whose replica catches up through this. */
   public LogGroup logGroup(String group, boolean founder, VoterTerms terms) {
-    return new LogGroup(group(group).rows, founder, this::streamOfLeader, terms, group(group));
+    return new LogGroup(
+        group(group).rows, founder, this::streamOfLeader, terms, group(group), LogGate.OPEN);
   }
 
   /** Call once, when the logs of {@link #logGroup} are open. */

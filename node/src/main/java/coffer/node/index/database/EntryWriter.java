@@ -19,21 +19,29 @@ final class EntryWriter {
   private final ConfigurationRows configuration;
   private final BucketCounters counters;
   private final BlobListWriter list;
+  private final AppliedHashes hashes;
 
   EntryWriter(
       WriteOptions write,
       RowGuard guard,
       ConfigurationRows configuration,
       BucketCounters counters,
-      BlobListWriter list) {
+      BlobListWriter list,
+      AppliedHashes hashes) {
     this.write = write;
     this.guard = guard;
     this.configuration = configuration;
     this.counters = counters;
     this.list = list;
+    this.hashes = hashes;
   }
 
-  void write(RocksDB rocks, LogPosition at, RowChanges changes) throws RocksDBException {
+  AppliedHashes hashes() {
+    return hashes;
+  }
+
+  void write(RocksDB rocks, long before, LogPosition at, RowChanges changes)
+      throws RocksDBException {
     try (var batch = new WriteBatch()) {
       for (var change : changes.rows().entrySet()) {
         if (change.getValue().isPresent()) {
@@ -43,6 +51,7 @@ final class EntryWriter {
         }
       }
       batch.put(RowKeys.meta(), guard.toDisk(RowKeys.meta(), PositionCodec.encode(at)));
+      hashes.change(rocks, batch, changes, before, at);
       var counts = counters.change(rocks, batch, changes, at);
       var uploads = counters.uploads().change(rocks, batch, changes);
       var listed = list.change(rocks, batch, changes, at);

@@ -84,7 +84,6 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     streams = new RowInstallation(guard);
     counters = new BucketCounters(guard, write);
     list = new BlobListWriter(guard, write, health);
-    entries = new EntryWriter(write, guard, configuration, counters, list);
     ownCache = ownsCache ? Optional.of(cache) : Optional.empty();
     try {
       DurableFile.createFolders(directory);
@@ -99,6 +98,8 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       throw new UncheckedIOException("cannot open the index in " + directory, e);
     }
     applied = durable;
+    var hashes = new AppliedHashes(database, guard, health);
+    entries = new EntryWriter(write, guard, configuration, counters, list, hashes);
     writes = new RowWrites(database, health);
     blobs = new GroupBlobs(database, writes, list, guard, health, this::persist);
     reads = new RowReads(database, cache.turn, configuration, health, guard);
@@ -135,6 +136,10 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   /** The objects and bytes of each bucket. */
   public BucketCounters counters() {
     return counters;
+  }
+
+  public AppliedHashes hashes() {
+    return entries.hashes();
   }
 
   /** The blobs by partition. */
@@ -183,6 +188,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   public void chain(byte[] key, boolean demanded) {
     chain = Optional.of(new EntryChain(key));
     replaying = demanded;
+    hashes().turnOff();
   }
 
   /** Marks the end of the replay: later entries do not come from the disk. */
@@ -221,7 +227,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
               return false;
             }
             if (at.index() > applied.index()) {
-              entries.write(rocks, at, changes);
+              entries.write(rocks, applied.index(), at, changes);
               applied = at;
             }
             return true;

@@ -115,12 +115,16 @@ public final class IndexGroup implements GroupReplica {
 
   @Override
   public boolean leads() {
-    return !closed && !rows.health().damaged() && log.leadership().leader();
+    return serves() && log.leadership().leader();
   }
 
   @Override
   public boolean follows() {
-    return !alone && !closed && !rows.health().damaged();
+    return !alone && serves();
+  }
+
+  private boolean serves() {
+    return !closed && !rows.health().damaged() && !log.doubts().outvoted();
   }
 
   @Override

@@ -17,11 +17,16 @@ public record LogGroup(
     boolean founder,
     SnapshotSource snapshots,
     VoterTerms terms,
-    CatchUp catchUp) {
+    CatchUp catchUp,
+    LogGate gate) {
 
   /** A group whose replicas catch up by snapshots alone. */
   public LogGroup(LogApplier applier, boolean founder, SnapshotSource snapshots, VoterTerms terms) {
-    this(applier, founder, snapshots, terms, CatchUp.NONE);
+    this(applier, founder, snapshots, terms, CatchUp.NONE, LogGate.OPEN);
+  }
+
+  public LogGroup behind(LogGate other) {
+    return new LogGroup(applier, founder, snapshots, terms, catchUp, other);
   }
 
   /** The source of snapshots. */

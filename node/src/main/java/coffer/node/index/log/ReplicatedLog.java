@@ -115,4 +115,9 @@ public interface ReplicatedLog {
 
   /** The time since each other replica was last heard from; empty unless this one leads. */
   Map<String, Duration> silences();
+
+  /** The replicas that went back in time or have another history. Never blocks. */
+  default Doubts doubts() {
+    return Doubts.NONE;
+  }
 }

@@ -1,5 +1,6 @@
 package coffer.node.cluster.status;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,6 +25,14 @@ final class ReadinessTest {
     assertFalse(serves("c"));
     cluster.emptyGroups.remove("zone/zc");
     assertTrue(serves("c"));
+  }
+
+  @Test
+  void rolledBackNodeIsNotReady() {
+    cluster.nodes.values().forEach(node -> node.rolledBack = List.of("c"));
+    assertFalse(serves("c"));
+    assertTrue(serves("b"));
+    assertEquals(List.of("REPLICAS_ROLLED_BACK 1"), cluster.conditions());
   }
 
   @Test

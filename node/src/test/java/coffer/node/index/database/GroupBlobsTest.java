@@ -17,6 +17,7 @@ import coffer.node.index.log.LogPosition;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.Derivation;
+import coffer.node.index.row.HashedSpan;
 import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.PartitionSummary;
 import coffer.node.index.row.PositionCodec;
@@ -245,7 +246,7 @@ final class GroupBlobsTest {
                   return cursor.key();
                 }
               });
-      assertArrayEquals(place(1), next);
+      assertArrayEquals(HashedSpan.key(0), next, "the first row after the list");
     }
   }
 

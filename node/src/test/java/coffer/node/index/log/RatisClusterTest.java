@@ -13,7 +13,9 @@ import coffer.node.index.log.TestCluster.Member;
 import coffer.node.index.log.file.LogSegment;
 import coffer.node.index.log.file.SegmentFile;
 import coffer.node.index.log.raft.RaftFolder;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,6 +90,40 @@ final class RatisClusterTest {
       first.start();
       awaitTexts(List.of("before", "after"), voters.toArray(Member[]::new));
       assertFalse(first.leads());
+    }
+  }
+
+  @Test
+  void followerFromASnapshotCatchesUpWithoutAnElection() throws IOException {
+    try (var cluster = new TestCluster(folder)) {
+      var voters = cluster.formed("a", "b", "c");
+      var a = voters.getFirst();
+      var c = voters.getLast();
+      a.propose("before");
+      awaitTexts(List.of("before"), c);
+      KilledFolder.copy(c.directory, folder.resolve("snapshot"));
+      var lost = List.of("1", "2", "3", "4");
+      lost.forEach(a::propose);
+      awaitTexts(a.notebook.texts(), c);
+      var leadership = a.log().leadership();
+      c.stop();
+      Folders.delete(c.directory);
+      Files.move(folder.resolve("snapshot"), c.directory);
+      c.notebook = new Notebook();
+      awaitTexts(a.notebook.texts(), c.start());
+      assertEquals(leadership, a.log().leadership());
+    }
+  }
+
+  @Test
+  void acknowledgedEntriesAreAppliedWithoutALeader() {
+    try (var cluster = new TestCluster(folder)) {
+      var voters = cluster.formed("a", "b");
+      var a = voters.getFirst();
+      a.propose("acknowledged");
+      TestCluster.stop(voters);
+      a.notebook = new Notebook();
+      assertEquals(List.of("acknowledged"), a.start().notebook.texts());
     }
   }
 

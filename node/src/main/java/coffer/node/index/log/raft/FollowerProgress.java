@@ -1,5 +1,6 @@
 package coffer.node.index.log.raft;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogIndex;
 
 /**
  * The progress of followers, as known to the leaders of this process, with a workaround for Ratis
@@ -25,11 +27,15 @@ import org.apache.ratis.server.protocol.TermIndex;
  * votes nor stands for election, even after its promotion to voter; and if it is silent while
  * another one joins, the leader stops replicating to all such replicas. Here every member of the
  * current configuration counts as caught up.
+ *
+ * <p>Nor does Ratis send entries again that a follower has once acknowledged, so one that went back
+ * in time would wait for the next leader. Here its leader forgets what it has acknowledged.
  */
 final class FollowerProgress {
   static final String KEY = "coffer.followers";
 
   private static final Method CATCH_UP = catchUp();
+  private static final Field MATCH_INDEX = matchIndexField();
 
   private record Id(RaftGroupId group, RaftPeerId peer) {}
 
@@ -55,6 +61,25 @@ final class FollowerProgress {
       return method;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("unsupported version of Ratis", e);
+    }
+  }
+
+  private static Field matchIndexField() {
+    try {
+      var field = CATCH_UP.getDeclaringClass().getDeclaredField("matchIndex");
+      field.setAccessible(true);
+      return field;
+    } catch (NoSuchFieldException e) {
+      throw new IllegalStateException("unsupported version of Ratis", e);
+    }
+  }
+
+  /** Harmless after a reply that was merely late: the next acknowledgement sets it again. */
+  private static void forgetMatch(FollowerInfo follower) {
+    try {
+      ((RaftLogIndex) MATCH_INDEX.get(follower)).setUnconditionally(-1, _ -> {});
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(e);
     }
   }
 
@@ -113,6 +138,10 @@ final class FollowerProgress {
 
     @Override
     public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
+      if (reply.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY
+          && reply.getNextIndex() <= appender.getFollower().getMatchIndex()) {
+        forgetMatch(appender.getFollower());
+      }
       leader.onAppendEntriesReply(appender, reply);
     }
   }

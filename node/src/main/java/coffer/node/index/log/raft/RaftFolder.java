@@ -93,6 +93,11 @@ public record RaftFolder(Path directory) {
     return directory.resolve(id.getUuid() + ".mark");
   }
 
+  /** The file with what a group's replica has seen of the others. */
+  public Path witnessed(String group) {
+    return directory.resolve(groupId(group).getUuid() + ".witnessed");
+  }
+
   private Path formedFile(RaftGroupId id) {
     return directory.resolve(id.getUuid() + ".formed");
   }

@@ -2,6 +2,8 @@ package coffer.node.index.log.raft;
 
 import coffer.kms.stage.Timeouts;
 import coffer.node.index.log.DiskFull;
+import coffer.node.index.log.Doubts;
+import coffer.node.index.log.LogGate;
 import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.LogTail;
@@ -58,7 +60,8 @@ public final class RatisLog implements ReplicatedLog {
   private final CompletableFuture<RaftClientReply> broken = new CompletableFuture<>();
 
   /** The parts that need the server. */
-  private record Attached(RaftServer server, RatisMembers members, MembershipChanges changes) {}
+  private record Attached(
+      RaftServer server, RatisMembers members, MembershipChanges changes, LogGate gate) {}
 
   public RatisLog(RaftGroupId group) {
     this(group, new FollowerProgress(), voter -> VoterTerms.NOBODY.ask("", voter));
@@ -81,14 +84,16 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /** Sets the server, which needs this log's callbacks before it is created. */
-  void attach(RaftServer server) {
+  void attach(RaftServer server, LogGate gate) {
     var members = new RatisMembers(server, group);
     attached =
         new Attached(
             server,
             members,
             new MembershipChanges(
-                members, server, group, followers, client, calls::incrementAndGet));
+                members, server, group, followers, client, calls::incrementAndGet),
+            gate);
+    gate.attach(appliedMax -> members.standing(appliedMax, followers));
   }
 
   @Override
@@ -250,7 +255,13 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public Optional<VoterTerm> voterTerm() {
-    return membership().voterTerm();
+    // One that went back in time may have voted in a later term.
+    return membership().voterTerm().filter(own -> !doubts().concern(own.voter()));
+  }
+
+  @Override
+  public Doubts doubts() {
+    return attached().gate().doubts();
   }
 
   @Override

@@ -2,6 +2,7 @@ package coffer.node.index.log.raft;
 
 import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.LogStanding;
 import coffer.node.index.log.LogTail;
 import coffer.node.index.log.VoterTerm;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -151,6 +153,47 @@ final class RatisMembers {
       return new LogTail(division.getInfo().getCurrentTerm(), applied, ends, voters);
     } catch (IOException closed) {
       throw new UncheckedIOException(closed);
+    }
+  }
+
+  /** As {@link LogStanding.Source#standing}. */
+  Optional<LogStanding> standing(long appliedMax, FollowerProgress followers) {
+    try {
+      var division = server.getDivision(group);
+      var info = division.getInfo();
+      var log = division.getRaftLog();
+      long term = info.getCurrentTerm();
+      boolean led = info.isLeaderReady();
+      var last = log.getLastEntryTermIndex();
+      long applied = Math.max(0, Math.min(appliedMax, info.getLastAppliedIndex()));
+      var entry = log.getTermIndex(applied);
+      var held = new HashMap<String, Long>();
+      var matched = new HashMap<String, Long>();
+      for (var commit : division.getCommitInfos()) {
+        var peer = RaftPeerId.valueOf(commit.getServer().getId());
+        held.put(peer.toString(), commit.getCommitIndex());
+        matched.put(
+            peer.toString(),
+            Math.min(followers.matchIndex(group, peer), log.getLastCommittedIndex()));
+      }
+      var voters =
+          division.getRaftConf().getAllPeers(RaftPeerRole.FOLLOWER).stream()
+              .map(peer -> peer.getId().toString())
+              .collect(Collectors.toSet());
+      boolean leads = led && info.isLeaderReady() && info.getCurrentTerm() == term;
+      if (leads) {
+        matched.forEach((peer, index) -> held.merge(peer, index, Math::max));
+      }
+      return Optional.of(
+          new LogStanding(
+              term,
+              leads,
+              last == null ? LogPosition.NONE : new LogPosition(last.getTerm(), last.getIndex()),
+              new LogPosition(entry == null ? 0 : entry.getTerm(), applied),
+              voters,
+              held));
+    } catch (IOException | IllegalStateException | IllegalArgumentException closed) {
+      return Optional.empty();
     }
   }
 

@@ -26,12 +26,15 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The Ratis server of a node in a cluster, with one log and one state machine per Raft group. For
  * its files see {@link RaftFolder}.
  */
 public final class RatisServer implements ReplicatedLogs {
+  private static final Logger LOG = LoggerFactory.getLogger(RatisServer.class);
   private static final long LEADER_WAIT_MS = 20_000;
 
   private final RaftServer server;
@@ -49,6 +52,22 @@ public final class RatisServer implements ReplicatedLogs {
 
     RatisStateMachine machine() {
       return new RatisStateMachine(group, mark, log, snapshots);
+    }
+
+    void attach(RaftServer server, RaftFolder folder) {
+      replayAcknowledged(folder);
+      log.attach(server, group.gate());
+    }
+
+    /** Ratis would wait for a leader's word, and let one with another history replace them. */
+    private void replayAcknowledged(RaftFolder folder) {
+      var applier = group.applier();
+      try {
+        new KeptLog(folder.directory(), name, 0)
+            .read(applier.applied().index(), mark.position(), applier::apply);
+      } catch (IOException | RuntimeException failed) {
+        LOG.warn("cannot replay the log of {} yet: {}", name, Reason.of(failed));
+      }
     }
   }
 
@@ -118,11 +137,13 @@ public final class RatisServer implements ReplicatedLogs {
       }
       var properties = RatisSettings.properties(folder.directory(), transport);
       settings.accept(properties);
+      var parameters = RatisSettings.parameters(transport, followers, addresses);
+      parameters.put(GatedServer.KEY, new GatedServer(groups), GatedServer.class);
       var server =
           RaftServer.newBuilder()
               .setServerId(folder.peer())
               .setProperties(properties)
-              .setParameters(RatisSettings.parameters(transport, followers, addresses))
+              .setParameters(parameters)
               .setOption(RaftStorage.StartupOption.RECOVER)
               .setStateMachineRegistry(
                   id -> {
@@ -134,7 +155,7 @@ public final class RatisServer implements ReplicatedLogs {
                   })
               .build();
       var logs = replicas.values().stream().map(Replica::log).toList();
-      logs.forEach(log -> log.attach(server));
+      replicas.values().forEach(replica -> replica.attach(server, folder));
       var opened =
           new RatisServer(
               server, List.copyOf(replicas.values()), new RaftRoleMonitor(server, logs, addresses));

@@ -1,0 +1,365 @@
+package coffer.node.index.history;
+
+import coffer.kms.stage.Reason;
+import coffer.node.index.database.IndexRows;
+import coffer.node.index.history.Testimony.State;
+import coffer.node.index.history.Witnesses.Absent;
+import coffer.node.index.history.Witnesses.Given;
+import coffer.node.index.history.Witnesses.Reply;
+import coffer.node.index.log.Doubts;
+import coffer.node.index.log.LogGate;
+import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.LogStanding;
+import coffer.node.index.row.CorruptRowException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The comparison of one replica with the others of its group, and the gate that follows from it.
+ * Safe for use by several threads; no lock is held while another node is asked.
+ */
+final class GroupHistory implements LogGate {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupHistory.class);
+  private static final int SPANS = 8;
+
+  /** Longer than the pause between two rounds, so that an ordinary election waits for no call. */
+  static final Duration FRESH = Duration.ofSeconds(3);
+
+  /** A sender that cannot be asked is admitted after this: only its log may have its address. */
+  static final Duration SENDER_MAX = Duration.ofSeconds(3);
+
+  /** How long after a start the voters that are starting too are waited for. */
+  static final Duration STARTING_MAX = Duration.ofSeconds(10);
+
+  private static final Duration RETRY = Duration.ofMillis(50);
+
+  private final String group;
+  private final String self;
+  private final IndexRows rows;
+  private final Witnessed witnessed;
+  private final Witnesses others;
+  private final LongSupplier nanoTime;
+
+  /** Of the replicas that answered the last inquiry. */
+  private final Map<String, Testimony> heard = new ConcurrentHashMap<>();
+
+  /** When each replica was last compared or admitted. */
+  private final Map<String, Long> cleared = new ConcurrentHashMap<>();
+
+  private volatile LogStanding.Source log = _ -> Optional.empty();
+  private volatile Doubts doubts = Doubts.NONE;
+  private volatile long startedAt;
+  private volatile boolean checked;
+  private volatile boolean closed;
+
+  /** The last entry that this replica was told it has lost. The group may have lost it too. */
+  private volatile long lost;
+
+  /** The commit index of a leader after the rollback; negative until one is heard. */
+  private volatile long goal = -1;
+
+  GroupHistory(
+      String group,
+      String self,
+      IndexRows rows,
+      Witnessed witnessed,
+      Witnesses others,
+      LongSupplier nanoTime) {
+    this.group = group;
+    this.self = self;
+    this.rows = rows;
+    this.witnessed = witnessed;
+    this.others = others;
+    this.nanoTime = nanoTime;
+  }
+
+  @Override
+  public void attach(LogStanding.Source source) {
+    log = source;
+    startedAt = nanoTime.getAsLong();
+  }
+
+  @Override
+  public Doubts doubts() {
+    return doubts;
+  }
+
+  State state() {
+    if (witnessed.rolledBack()) {
+      return State.ROLLED_BACK;
+    }
+    return checked ? State.SOUND : State.UNCHECKED;
+  }
+
+  private Optional<LogStanding> standing(long appliedMax) {
+    var standing = log.standing(appliedMax);
+    standing.ifPresent(now -> now.held().forEach(witnessed::raise));
+    return standing;
+  }
+
+  private Optional<LogStanding> standing() {
+    return standing(Long.MAX_VALUE);
+  }
+
+  private Set<String> otherVoters() {
+    var voters = new HashSet<>(standing().map(LogStanding::voters).orElse(Set.of()));
+    voters.remove(self);
+    return voters;
+  }
+
+  /** Rows from a checkpoint are ahead of the log. */
+  private LogPosition last(LogStanding standing) {
+    var applied = rows.applied();
+    return applied.index() > standing.last().index() ? applied : standing.last();
+  }
+
+  private long reach(LogStanding standing) {
+    return Math.max(lost, last(standing).index());
+  }
+
+  /** Empty while the log is closed. Blocks, and fails if the rows cannot be read. */
+  Optional<Testimony> testify(Inquiry inquiry) {
+    if (witnessed.setTold(inquiry.asker(), inquiry.differs())) {
+      conclude();
+      save();
+    }
+    return standing(inquiry.applied())
+        .map(
+            now ->
+                new Testimony(
+                    self,
+                    state(),
+                    now.leads() ? now.term() : 0,
+                    last(now),
+                    reach(now),
+                    rows.applied().index(),
+                    now.applied(),
+                    witnessed.held(inquiry.asker()),
+                    rows.hashes().upTo(inquiry.applied(), SPANS),
+                    witnessed.diverged()));
+  }
+
+  /** Compares this replica with the voters, and with those that have differed. Blocks. */
+  void round() {
+    var peers = otherVoters();
+    peers.addAll(witnessed.diverged());
+    heard.keySet().retainAll(peers);
+    cleared.keySet().removeIf(peer -> !isCleared(peer));
+    if (!compare(peers).contains(Absent.STARTING) || !within(STARTING_MAX, startedAt)) {
+      checked = true;
+    }
+  }
+
+  private List<Reply> compare(Set<String> peers) {
+    var applied = rows.applied();
+    var asked = new HashMap<String, CompletableFuture<Reply>>();
+    peers.forEach(peer -> asked.put(peer, ask(peer, applied)));
+    var replies = new ArrayList<Reply>();
+    asked.forEach((peer, reply) -> replies.add(hear(peer, applied, reply.join())));
+    conclude();
+    return replies;
+  }
+
+  private CompletableFuture<Reply> ask(String peer, LogPosition applied) {
+    long held = witnessed.held(peer);
+    return others
+        .ask(peer, new Inquiry(self, applied.index(), witnessed.found(peer)))
+        .thenApply(
+            reply ->
+                reply instanceof Given(var testimony)
+                    ? new Given(testimony.knowing(peer, held))
+                    : reply);
+  }
+
+  private Reply hear(String peer, LogPosition applied, Reply reply) {
+    if (reply instanceof Given(var testimony)) {
+      try {
+        var spans = rows.hashes().upTo(Math.min(applied.index(), testimony.applied()), SPANS);
+        weigh(peer, testimony, testimony.contradicts(applied, spans));
+      } catch (UncheckedIOException | CorruptRowException | IllegalStateException unread) {
+        LOG.debug("{}: cannot read the hashes: {}", group, Reason.of(unread));
+        return hear(peer, applied, Absent.UNABLE);
+      }
+    } else {
+      heard.remove(peer);
+    }
+    if (reply instanceof Given || reply == Absent.UNABLE) {
+      cleared.put(peer, nanoTime.getAsLong());
+    }
+    return reply;
+  }
+
+  private void weigh(String peer, Testimony testimony, boolean differs) {
+    if (witnessed.setFound(peer, differs)) {
+      // Tells it now, since this node may be about to stop.
+      ask(peer, rows.applied()).join();
+    }
+    heard.put(peer, testimony);
+    if (!witnessed.differs(peer)) {
+      noteHeld(testimony.askerHeld());
+    }
+  }
+
+  private synchronized void noteHeld(long held) {
+    var now = standing();
+    if (now.isPresent() && held > reach(now.get())) {
+      LOG.warn(
+          "{}: this replica ends with entry {}, but once had entry {}: its disk went back in time."
+              + " Its vote does not count until it has caught up",
+          group,
+          last(now.get()).index(),
+          held);
+      goal = -1;
+      witnessed.setRolledBack(true);
+      lost = held;
+    }
+  }
+
+  private synchronized void conclude() {
+    var now = standing();
+    witnessed.retain(others::has);
+    if (witnessed.rolledBack() && now.filter(this::hasCaughtUp).isPresent()) {
+      LOG.info("{}: this replica has caught up, and its vote counts again", group);
+      witnessed.setRolledBack(false);
+    }
+    var diverged = new HashSet<>(witnessed.diverged());
+    var rolledBack = new HashSet<>(witnessed.rolledBack() ? Set.of(self) : Set.<String>of());
+    heard.forEach(
+        (peer, testimony) -> {
+          if (!witnessed.differs(peer)) {
+            testimony.diverged().stream().filter(others::has).forEach(diverged::add);
+          }
+          if (testimony.state() == State.ROLLED_BACK) {
+            rolledBack.add(peer);
+          }
+        });
+    if (!doubts.diverged().containsAll(diverged)) {
+      LOG.error(
+          "{}: the replicas {} have applied other writes than this one; see coffer status",
+          group,
+          diverged);
+    }
+    doubts = new Doubts(diverged, rolledBack, now.filter(this::isOutvoted).isPresent());
+  }
+
+  /** A leader's commit index covers earlier terms only with an entry of its own term. */
+  private boolean hasCaughtUp(LogStanding now) {
+    long term = Math.max(now.applied().term(), rows.applied().term());
+    return now.leads() || (goal >= 0 && now.applied().index() >= goal && term == now.term());
+  }
+
+  /** By those that answer now, so that the operator can start this side by stopping the other. */
+  private boolean isOutvoted(LogStanding now) {
+    long against =
+        now.voters().stream().filter(heard::containsKey).filter(witnessed::found).count();
+    var leaders =
+        heard.entrySet().stream()
+            .filter(of -> of.getValue().leads())
+            .map(Map.Entry::getKey)
+            .toList();
+    return 2 * against > now.voters().size()
+        || (!now.leads() && !leaders.isEmpty() && leaders.stream().allMatch(witnessed::found));
+  }
+
+  @Override
+  public boolean admitsLeader(String peer, long committed) {
+    if (!admits(peer)) {
+      return false;
+    }
+    cleared.put(peer, nanoTime.getAsLong());
+    if (goal < 0) {
+      goal = committed;
+    }
+    return true;
+  }
+
+  /**
+   * Where the candidate or this replica may have lost entries, any other voter may be the last that
+   * has them. So all must answer, and none may be ahead of the candidate.
+   */
+  @Override
+  public boolean admitsCandidate(String peer) {
+    if (!admits(peer)) {
+      return false;
+    }
+    if (bothAreSound(peer)) {
+      return true;
+    }
+    round();
+    var candidate = heard.get(peer);
+    return !witnessed.differs(peer)
+        && (bothAreSound(peer)
+            || (candidate != null
+                && otherVoters().stream().allMatch(voter -> covers(candidate, voter))));
+  }
+
+  private boolean bothAreSound(String peer) {
+    var testimony = heard.get(peer);
+    return state() == State.SOUND && (testimony == null || testimony.state() == State.SOUND);
+  }
+
+  private boolean covers(Testimony candidate, String voter) {
+    var testimony = heard.get(voter);
+    return testimony != null && testimony.peer().equals(voter) && candidate.covers(testimony);
+  }
+
+  private boolean admits(String peer) {
+    if (!isCleared(peer) && !witnessed.differs(peer)) {
+      if (!others.has(peer)) {
+        // It has joined since these rows were written, so the known voters stand in for it.
+        round();
+        if (heard.keySet().stream().anyMatch(witnessed::found)) {
+          return false;
+        }
+      } else {
+        long since = nanoTime.getAsLong();
+        compare(Set.of(peer));
+        while (!closed && !isCleared(peer) && within(SENDER_MAX, since)) {
+          LockSupport.parkNanos(RETRY.toNanos());
+          compare(Set.of(peer));
+        }
+      }
+      if (closed) {
+        return false;
+      }
+      cleared.put(peer, nanoTime.getAsLong());
+    }
+    return !witnessed.differs(peer) && !doubts.outvoted();
+  }
+
+  private boolean isCleared(String peer) {
+    var at = cleared.get(peer);
+    return at != null && within(FRESH, at);
+  }
+
+  private boolean within(Duration limit, long since) {
+    return nanoTime.getAsLong() - since < limit.toNanos();
+  }
+
+  /** Stores what a restart must not forget. Blocks. */
+  void save() {
+    if (!closed) {
+      standing();
+      witnessed.retain(others::has);
+      witnessed.save();
+    }
+  }
+
+  void close() {
+    save();
+    closed = true;
+  }
+}

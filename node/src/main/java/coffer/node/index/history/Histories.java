@@ -1,0 +1,195 @@
+package coffer.node.index.history;
+
+import coffer.kms.stage.StageFailure;
+import coffer.node.index.database.IndexRows;
+import coffer.node.index.log.LogGate;
+import coffer.node.index.log.raft.RaftFolder;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerHandler;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/**
+ * The comparisons of all replicas of a node with those of other nodes, and the handler of theirs.
+ */
+public final class Histories implements PeerHandler, AutoCloseable {
+  /** Path prefix of an inquiry; the group's name follows. */
+  public static final String PATH = "/history/";
+
+  private static final int TOO_EARLY = 425;
+
+  /** Also the answer of releases without this path. */
+  private static final int UNAVAILABLE = 503;
+
+  /** The handler while the index is being opened; other nodes wait a little for it. */
+  public static final PeerHandler OPENING =
+      _ ->
+          CompletableFuture.completedStage(
+              new Answer.Refused(TOO_EARLY, "the index is being opened"));
+
+  private static final Answer UNABLE =
+      new Answer.Refused(UNAVAILABLE, "the replica is not running");
+
+  /** The handler of a node that cannot open its index. */
+  public static final PeerHandler UNOPENED = _ -> CompletableFuture.completedStage(UNABLE);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration TICK = Duration.ofMillis(250);
+
+  /** Ticks from one round of a sound replica to the next. */
+  private static final int ROUND_TICKS = 7;
+
+  private final Map<String, GroupHistory> groups = new LinkedHashMap<>();
+  private final ScheduledExecutorService threads;
+  private volatile Runnable restart = () -> {};
+
+  /**
+   * @param self the Raft peer id of this node
+   * @param raft the folder of the logs
+   * @param byRaftPeer finds another node
+   */
+  public Histories(
+      String self,
+      Map<String, IndexRows> rows,
+      Path raft,
+      PeerCalls calls,
+      Function<String, Optional<Member>> byRaftPeer) {
+    rows.forEach(
+        (group, of) ->
+            groups.put(
+                group,
+                new GroupHistory(
+                    group,
+                    self,
+                    of,
+                    new Witnessed(new RaftFolder(raft).witnessed(group)),
+                    new Remote(group, calls, byRaftPeer),
+                    System::nanoTime)));
+    threads =
+        Executors.newScheduledThreadPool(
+            rows.size(), Thread.ofPlatform().name("coffer-history").daemon().factory());
+  }
+
+  /** Only the node at a member's address is asked, so a clone never speaks for the original. */
+  private record Remote(
+      String group, PeerCalls calls, Function<String, Optional<Member>> byRaftPeer)
+      implements Witnesses {
+    @Override
+    public boolean has(String peer) {
+      return byRaftPeer.apply(peer).isPresent();
+    }
+
+    @Override
+    public CompletableFuture<Reply> ask(String peer, Inquiry inquiry) {
+      var node = byRaftPeer.apply(peer);
+      if (node.isEmpty()) {
+        return CompletableFuture.completedFuture(Absent.SILENT);
+      }
+      return calls
+          .call(node.get(), PATH + group, inquiry.encode(), TIMEOUT)
+          .<Reply>thenApply(body -> new Given(Testimony.decode(body)))
+          .exceptionally(Remote::absence)
+          .toCompletableFuture();
+    }
+
+    private static Reply absence(Throwable failure) {
+      return switch (StageFailure.cause(failure) instanceof PeerException refused
+          ? refused.status()
+          : 0) {
+        case TOO_EARLY -> Absent.STARTING;
+        case UNAVAILABLE -> Absent.UNABLE;
+        default -> Absent.SILENT;
+      };
+    }
+  }
+
+  public LogGate gate(String group) {
+    return Objects.requireNonNull(groups.get(group), group);
+  }
+
+  /** Sets the restart of the node, for a replica that is outvoted after {@link #start}. */
+  public void onOutvoted(Runnable restart) {
+    this.restart = restart;
+  }
+
+  /**
+   * Compares once, and from then on in the background. Blocks.
+   *
+   * @return the groups that go on with another history; if there are any, the node must not serve
+   */
+  public List<String> start() {
+    groups.values().stream()
+        .map(history -> CompletableFuture.runAsync(history::round, threads))
+        .toList()
+        .forEach(CompletableFuture::join);
+    var outvoted =
+        groups.keySet().stream().filter(group -> gate(group).doubts().outvoted()).toList();
+    if (outvoted.isEmpty()) {
+      groups.values().forEach(this::watch);
+    }
+    return outvoted;
+  }
+
+  private void watch(GroupHistory history) {
+    var ticks = new AtomicLong();
+    var stopping = new AtomicBoolean();
+    Runnable tick =
+        () -> {
+          if (ticks.getAndIncrement() % ROUND_TICKS == 0
+              || history.state() != Testimony.State.SOUND) {
+            history.round();
+            history.save();
+          }
+          if (history.doubts().outvoted() && !stopping.getAndSet(true)) {
+            // It waits for a start or stop in progress.
+            Thread.startVirtualThread(restart);
+          }
+        };
+    threads.scheduleWithFixedDelay(
+        new RepeatedTask("comparing the replicas", tick),
+        TICK.toMillis(),
+        TICK.toMillis(),
+        TimeUnit.MILLISECONDS);
+  }
+
+  /** Whether a group has two histories, so that blobs without a row here may still be needed. */
+  public boolean diverged() {
+    return groups.values().stream().anyMatch(history -> !history.doubts().diverged().isEmpty());
+  }
+
+  @Override
+  public CompletionStage<Answer> handle(Call call) {
+    return CompletableFuture.supplyAsync(() -> answer(call), Thread::startVirtualThread)
+        .exceptionally(unread -> UNABLE);
+  }
+
+  private Answer answer(Call call) {
+    return Optional.ofNullable(groups.get(call.path()))
+        .flatMap(history -> history.testify(Inquiry.decode(call.body())))
+        .<Answer>map(testimony -> new Answer.Whole(testimony.encode()))
+        .orElse(UNABLE);
+  }
+
+  /** Call before the logs are closed. Blocks. */
+  @Override
+  public void close() {
+    threads.shutdown();
+    groups.values().forEach(GroupHistory::close);
+  }
+}

@@ -1,0 +1,26 @@
+package coffer.node.index.history;
+
+import java.util.concurrent.CompletableFuture;
+
+/** The other replicas of a group, by Raft peer id. */
+interface Witnesses {
+  /** The outcome of an inquiry. */
+  sealed interface Reply {}
+
+  record Given(Testimony testimony) implements Reply {}
+
+  /** Why there is no testimony. */
+  enum Absent implements Reply {
+    /** Its node is opening the index. */
+    STARTING,
+    /** It runs an earlier release, or one of the two cannot read its log or rows. */
+    UNABLE,
+    SILENT
+  }
+
+  /** Whether it is the present replica of another member. */
+  boolean has(String peer);
+
+  /** Completes within seconds, and never fails. */
+  CompletableFuture<Reply> ask(String peer, Inquiry inquiry);
+}

@@ -1,0 +1,99 @@
+package coffer.node.index.log.raft;
+
+import coffer.node.index.log.LogGroup;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+
+/** A Ratis server as its transport sees it: messages pass their group's {@link LogGate} first. */
+final class GatedServer {
+  static final String KEY = "coffer.gates";
+
+  private final Map<RaftGroupId, LogGroup> groups = new HashMap<>();
+
+  GatedServer(Map<String, LogGroup> byName) {
+    byName.forEach((name, group) -> groups.put(RaftFolder.groupId(name), group));
+  }
+
+  /** A proxy, since only three of the server's dozens of methods matter here. */
+  RaftServer around(RaftServer server) {
+    InvocationHandler handler =
+        (_, method, arguments) -> {
+          var message = arguments == null ? null : arguments[0];
+          if (message instanceof RequestVoteRequestProto vote && !admits(vote)) {
+            return denial(vote.getServerRequest());
+          }
+          if ((message instanceof AppendEntriesRequestProto entries && !admits(entries))
+              || (message instanceof InstallSnapshotRequestProto snapshot && !admits(snapshot))) {
+            throw new IOException("the leader may have another history than this replica");
+          }
+          try {
+            return method.invoke(server, arguments);
+          } catch (InvocationTargetException failed) {
+            throw failed.getTargetException();
+          }
+        };
+    return (RaftServer)
+        Proxy.newProxyInstance(
+            RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, handler);
+  }
+
+  private boolean admits(RequestVoteRequestProto vote) throws IOException {
+    var request = vote.getServerRequest();
+    return group(request).gate().admitsCandidate(sender(request));
+  }
+
+  private boolean admits(InstallSnapshotRequestProto snapshot) throws IOException {
+    var request = snapshot.getServerRequest();
+    return group(request).gate().admitsLeader(sender(request), -1);
+  }
+
+  private boolean admits(AppendEntriesRequestProto entries) throws IOException {
+    var request = entries.getServerRequest();
+    var group = group(request);
+    var applied = group.applier().applied();
+    for (var entry : entries.getEntriesList()) {
+      // It would replace an applied entry. No comparison shows that before the leader commits it.
+      if (entry.getIndex() <= applied.index()
+          && entry.getTerm() > applied.term()
+          && applied.index() > 0) {
+        return false;
+      }
+    }
+    return group.gate().admitsLeader(sender(request), entries.getLeaderCommit());
+  }
+
+  private LogGroup group(RaftRpcRequestProto request) throws IOException {
+    var id = RaftGroupId.valueOf(request.getRaftGroupId().getId());
+    var group = groups.get(id);
+    if (group == null) {
+      throw new IOException("this node has no replica of " + id);
+    }
+    return group;
+  }
+
+  private static String sender(RaftRpcRequestProto request) {
+    return request.getRequestorId().toStringUtf8();
+  }
+
+  private static RequestVoteReplyProto denial(RaftRpcRequestProto request) {
+    var reply =
+        RaftRpcReplyProto.newBuilder()
+            .setRequestorId(request.getRequestorId())
+            .setReplyId(request.getReplyId())
+            .setRaftGroupId(request.getRaftGroupId())
+            .setSuccess(false);
+    return RequestVoteReplyProto.newBuilder().setServerReply(reply).build();
+  }
+}
