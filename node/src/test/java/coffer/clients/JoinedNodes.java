@@ -97,6 +97,15 @@ final class JoinedNodes implements AutoCloseable {
         });
   }
 
+  static void stop(List<StartedServer> running) throws ExecutionException, InterruptedException {
+    together(
+        running,
+        node -> {
+          node.stop();
+          return node;
+        });
+  }
+
   private static <T, R> List<R> together(List<T> all, Step<T, R> step)
       throws ExecutionException, InterruptedException {
     var calls = all.stream().<Callable<R>>map(one -> () -> step.apply(one)).toList();

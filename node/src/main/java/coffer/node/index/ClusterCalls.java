@@ -11,6 +11,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.group.IndexGroup;
+import coffer.node.index.history.Histories;
 import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.ReplicatedLog;
@@ -50,6 +51,7 @@ final class ClusterCalls {
   private final ReplicatedView view;
   private final PeerCalls calls;
   private final Transfers transfers;
+  private final Histories histories;
   private final List<RowScrubber> scrubbers = new CopyOnWriteArrayList<>();
   private volatile @Nullable IndexClient client;
   private volatile @Nullable LevelKeeper keeper;
@@ -74,6 +76,7 @@ final class ClusterCalls {
     transfers =
         new Transfers(
             rows, bound::keyring, raft, settings.keptLogBytes(), calls, this::snapshotSources);
+    histories = new Histories(replica(), rows, raft, settings.calls(), this::byRaftPeer);
   }
 
   /** Opens the logs of the groups, by Raft. */
@@ -82,7 +85,8 @@ final class ClusterCalls {
     for (var group : names) {
       boolean founder =
           group.equals(BucketGroups.REGION) ? settings.foundsRegion() : settings.foundsZone();
-      groups.put(group, transfers.logGroup(group, founder, this::termOf));
+      groups.put(
+          group, transfers.logGroup(group, founder, this::termOf).behind(histories.gate(group)));
     }
     var logs = RatisServer.start(folder, groups, settings.transport());
     transfers.start(logs);
@@ -92,6 +96,10 @@ final class ClusterCalls {
   /** The Raft peer id of this node's replicas. */
   String replica() {
     return settings.self().raftPeer();
+  }
+
+  Histories histories() {
+    return histories;
   }
 
   ReplicatedView view() {
@@ -181,6 +189,7 @@ final class ClusterCalls {
     own.forEach(
         (group, of) ->
             scrubbers.add(care(group, Objects.requireNonNull(ownRows.get(group)), of.log())));
+    histories.onOutvoted(restart);
     scrubbers.forEach(RowScrubber::start);
     keepLevel(Objects.requireNonNull(own.get(BucketGroups.REGION)), restart);
   }
@@ -230,6 +239,7 @@ final class ClusterCalls {
   }
 
   void close() {
+    histories.close();
     scrubbers.forEach(RowScrubber::close);
     transfers.close();
     Optional.ofNullable(keeper).ifPresent(LevelKeeper::close);

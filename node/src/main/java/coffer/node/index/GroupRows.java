@@ -2,6 +2,7 @@ package coffer.node.index;
 
 import coffer.node.index.database.GroupBlobs;
 import coffer.node.index.database.IndexRows;
+import coffer.node.index.log.Doubts;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.ExtentCodec;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,7 @@ public final class GroupRows {
 
   private final String group;
   private final IndexRows rows;
+  private final Supplier<Doubts> doubts;
 
   /** The damages that are known to be gone, and the replacements of all rows by then. */
   private long damagesGone;
@@ -66,6 +69,11 @@ public final class GroupRows {
   public record BlobRow(byte[] rowKey, String blobId, long storedBytes) {}
 
   public GroupRows(String group, IndexRows rows) {
+    this(group, rows, () -> Doubts.NONE);
+  }
+
+  private GroupRows(String group, IndexRows rows, Supplier<Doubts> doubts) {
+    this.doubts = doubts;
     this.group = group;
     this.rows = rows;
   }
@@ -73,13 +81,20 @@ public final class GroupRows {
   /** The rows of the region, then those of the node's zone. */
   public static List<GroupRows> of(IndexNode index) {
     return index.replicas().stream()
-        .map(replica -> new GroupRows(replica.group(), (IndexRows) replica.rows()))
+        .map(
+            replica ->
+                new GroupRows(replica.group(), (IndexRows) replica.rows(), replica.log()::doubts))
         .toList();
   }
 
   /** The name of the group. */
   public String group() {
     return group;
+  }
+
+  /** Whether another replica has applied other entries; never blocks. */
+  public boolean diverged() {
+    return !doubts.get().diverged().isEmpty();
   }
 
   /** What is known of damage; never blocks. */

@@ -298,7 +298,7 @@ final class ClientServices {
             base.disk(),
             accounts,
             bucket -> index.leads(Scope.of(bucket).id()),
-            base.hold()::inForce,
+            () -> base.hold().inForce() || base.index().diverged(),
             base.others().isEmpty() ? Optional.of(quarantine) : Optional.empty(),
             settings.lifecycle(),
             base.time(),

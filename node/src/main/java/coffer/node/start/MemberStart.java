@@ -72,7 +72,7 @@ final class MemberStart {
     stopWith.accept("rotation of the root key", rotation);
     rotation.start(index, restart);
     var hold = new GarbageHold();
-    others.keepGarbage(hold::inForce);
+    others.keepGarbage(() -> hold.inForce() || index.diverged());
     var server = peering.server();
     server.register(
         RecoveryHandler.PATH,

@@ -91,7 +91,8 @@ public final class RecoveryHandler implements PeerHandler {
                     new Survivor.Replica(
                         each.group(),
                         each.log().leadership().leader(),
-                        each.log().tail(each.rows().applied())))
+                        each.log().tail(each.rows().applied()),
+                        each.log().doubts().rolledBack().contains(members.self().raftPeer())))
             .toList();
     return new Survivor(members.self(), members.all(), replicas, fence.ids());
   }

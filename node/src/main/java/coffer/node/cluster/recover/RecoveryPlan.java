@@ -66,10 +66,19 @@ record RecoveryPlan(List<Survivor> survivors, List<Member> silent, List<LostGrou
     var source = mostAdvanced(group, holders);
     var answering = holders.stream().map(each -> each.self().raftPeer()).toList();
     var voters = source.log(group).voters();
+    // A replica that went back in time votes only if all voters answer.
+    var voting =
+        holders.stream()
+            .filter(each -> !each.replica(group).orElseThrow().rolledBack())
+            .map(each -> each.self().raftPeer())
+            .toList();
     boolean quorum =
         !voters.isEmpty()
             && voters.stream()
-                .allMatch(ids -> 2 * ids.stream().filter(answering::contains).count() > ids.size());
+                .allMatch(
+                    ids ->
+                        answering.containsAll(ids)
+                            || 2 * ids.stream().filter(voting::contains).count() > ids.size());
     // A leader has heard from a quorum within the last second, though maybe this command has not.
     if (quorum || holders.stream().anyMatch(each -> each.replica(group).orElseThrow().leads())) {
       return Optional.empty();

@@ -15,7 +15,11 @@ import java.util.Set;
  */
 record Survivor(Member self, List<Member> members, List<Replica> replicas, Set<String> fenced) {
   /** Its replica of a group. */
-  record Replica(String group, boolean leads, LogTail log) {}
+  record Replica(String group, boolean leads, LogTail log, boolean rolledBack) {
+    Replica(String group, boolean leads, LogTail log) {
+      this(group, leads, log, false);
+    }
+  }
 
   Survivor {
     members = List.copyOf(members);

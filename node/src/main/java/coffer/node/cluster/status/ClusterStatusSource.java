@@ -107,12 +107,18 @@ public final class ClusterStatusSource implements PeerHandler {
   private Group group(Replica replica) {
     var log = replica.log();
     var now = log.members();
+    var doubts = log.doubts();
     return new Group(
         replica.group(),
         log.leader().map(this::nodeId).orElse(""),
         replica.rows().applied().index(),
-        now.voters().stream().map(LogPeer::id).map(this::nodeId).toList(),
-        now.listeners().stream().map(LogPeer::id).map(this::nodeId).toList());
+        now.voters().stream()
+            .map(LogPeer::id)
+            .map(id -> doubts.concern(id) ? id : nodeId(id))
+            .toList(),
+        now.listeners().stream().map(LogPeer::id).map(this::nodeId).toList(),
+        doubts.diverged().stream().map(this::nodeId).sorted().toList(),
+        doubts.rolledBack().stream().map(this::nodeId).sorted().toList());
   }
 
   private String nodeId(String raftPeer) {

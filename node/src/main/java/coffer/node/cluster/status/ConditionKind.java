@@ -22,6 +22,10 @@ public enum ConditionKind {
       Severity.ERROR,
       "Check the disk. \"coffer check --data DIR\" lists the objects: delete them, or restore the"
           + " store from a backup."),
+  INDEX_DIVERGED(
+      Severity.ERROR,
+      "Do not erase these nodes. Choose the side to keep: see \"Diverged replicas\" in"
+          + " docs/operate/backup.md."),
   LOG_STOPPED(
       Severity.ERROR, "Look for a full or failing disk in the node's log, then restart the node."),
   DISK_FULL(Severity.ERROR, "Delete objects, enlarge the disk, or add drives or nodes."),
@@ -79,6 +83,8 @@ public enum ConditionKind {
       Severity.WARNING,
       "Wait. If this lasts for minutes, check the network inside the zone, and restart these"
           + " nodes."),
+  REPLICAS_ROLLED_BACK(
+      Severity.WARNING, "Start all other nodes, and stop none until these have caught up."),
   REPLICAS_BEHIND(
       Severity.WARNING, "Wait. If this lasts, check their logs, their disks and the network."),
   SWEEP_PAUSED(

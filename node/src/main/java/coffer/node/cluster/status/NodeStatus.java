@@ -45,14 +45,31 @@ public record NodeStatus(
    *
    * @param leader id of the leading node, as far as it knows; empty for none
    * @param applied index of the last applied entry
-   * @param voters ids of nodes
+   * @param voters ids of nodes; the Raft peer id for a replica that is lost, diverged or rolled
+   *     back
    * @param listeners ids of nodes
+   * @param diverged ids of nodes that have applied other entries; absent from earlier versions
+   * @param rolledBack ids of nodes that have yet to regain entries; absent from earlier versions
    */
   public record Group(
-      String name, String leader, long applied, List<String> voters, List<String> listeners) {
+      String name,
+      String leader,
+      long applied,
+      List<String> voters,
+      List<String> listeners,
+      List<String> diverged,
+      List<String> rolledBack) {
     public Group {
       voters = List.copyOf(voters);
       listeners = List.copyOf(listeners);
+      diverged = diverged == null ? List.of() : List.copyOf(diverged);
+      rolledBack = rolledBack == null ? List.of() : List.copyOf(rolledBack);
+    }
+
+    /** A group whose replicas are all sound. */
+    public Group(
+        String name, String leader, long applied, List<String> voters, List<String> listeners) {
+      this(name, leader, applied, voters, listeners, List.of(), List.of());
     }
   }
 

@@ -134,7 +134,14 @@ public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String
   }
 
   private static Group leaderless(Group group) {
-    return new Group(group.name(), "", group.applied(), group.voters(), group.listeners());
+    return new Group(
+        group.name(),
+        "",
+        group.applied(),
+        group.voters(),
+        group.listeners(),
+        group.diverged(),
+        group.rolledBack());
   }
 
   /** The first few nodes, as the status shows them. */

@@ -76,7 +76,8 @@ public final class RowReader {
     return (int) value;
   }
 
-  long long64() {
+  /** Eight bytes, big endian. */
+  public long long64() {
     need(8);
     var value = 0L;
     for (var i = 0; i < 8; i++) {

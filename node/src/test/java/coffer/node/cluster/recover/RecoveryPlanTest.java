@@ -97,6 +97,21 @@ final class RecoveryPlanTest {
   }
 
   @Test
+  void rolledBackReplicaCountsOnlyIfAllVotersAnswer() {
+    var replicas =
+        List.of(
+            new Replica("region", false, log(REGION, at(1, 2)), true),
+            new Replica("zone/c", false, log(List.of("C1"), at(1, 2))));
+    var restored = new Survivor(member("c1"), NODES, replicas, Set.of());
+    var plan = plan(survivor("b1"), survivor("b2"), restored);
+    assertEquals(List.of("region"), lost(plan));
+    assertFalse(plan.fenced().contains("C1"));
+    assertEquals(
+        List.of(),
+        lost(plan(survivor("a1"), survivor("a2"), survivor("b1"), survivor("b2"), restored)));
+  }
+
+  @Test
   void halfOfTheVotersIsNoQuorum() {
     assertEquals(List.of("zone/b"), lost(plan("a1", "a2", "b1")));
   }

@@ -51,6 +51,7 @@ final class ReportingNodes {
     long applied = 5000;
     Duration day = Duration.ofDays(1);
     String leader = "a";
+    List<String> rolledBack = List.of();
     List<Census> censuses = List.of();
     int drivesAbsent;
 
@@ -86,7 +87,8 @@ final class ReportingNodes {
   private NodeStatus report(String id, Node node) {
     var groups =
         List.of(
-            new Group("region", node.leader, node.applied, voters, List.of()),
+            new Group(
+                "region", node.leader, node.applied, voters, List.of(), List.of(), node.rolledBack),
             new Group("zone/z" + id, id, 1, List.of(id), List.of()));
     var findings =
         new Findings(

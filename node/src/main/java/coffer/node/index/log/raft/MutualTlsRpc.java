@@ -32,17 +32,19 @@ public final class MutualTlsRpc implements RpcType {
 
   private static final class Factory extends GrpcFactory {
     private final FollowerProgress followers;
+    private final GatedServer gates;
     private final PeerAddresses addresses;
 
     Factory(Parameters parameters) {
       super(parameters);
+      gates = parameters.getNonNull(GatedServer.KEY, GatedServer.class);
       followers = parameters.getNonNull(FollowerProgress.KEY, FollowerProgress.class);
       addresses = parameters.getNonNull(PeerAddresses.KEY, PeerAddresses.class);
     }
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      var rpc = super.newRaftServerRpc(server);
+      var rpc = super.newRaftServerRpc(gates.around(server));
       addresses.attach(rpc);
       return rpc;
     }
