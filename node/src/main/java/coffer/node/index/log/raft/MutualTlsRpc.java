@@ -42,7 +42,7 @@ public final class MutualTlsRpc implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      var rpc = super.newRaftServerRpc(server);
+      var rpc = super.newRaftServerRpc(AddresseeCheck.around(server));
       addresses.attach(rpc);
       return rpc;
     }
