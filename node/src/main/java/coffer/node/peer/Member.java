@@ -32,6 +32,15 @@ public record Member(
     return new Member(nodeId, zone, host, port, raftPeer, state, otherUrl);
   }
 
+  /** A copy with the host and port of another. */
+  public Member movedTo(Member place) {
+    return new Member(nodeId, zone, place.host, place.port, raftPeer, state, url);
+  }
+
+  public boolean sharesAddress(Member other) {
+    return host.equals(other.host) && port == other.port;
+  }
+
   public int raftPort() {
     return port + 1;
   }

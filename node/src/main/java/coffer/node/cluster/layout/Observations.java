@@ -50,6 +50,7 @@ final class Observations {
   private final Map<String, Seen> seen = new HashMap<>();
   private final Map<String, NodeCapacity> latest = new HashMap<>();
   private final Map<String, Long> differingSinceNanos = new HashMap<>();
+  private final Map<String, Long> heirSinceNanos = new HashMap<>();
   private long nowNanos;
 
   Observations(Duration outAfter) {
@@ -73,7 +74,10 @@ final class Observations {
     }
   }
 
-  /** The new members whose capacity may be expected soon. */
+  /**
+   * The new members whose capacity may be expected soon, and the recent successors that those of
+   * other lost nodes may follow.
+   */
   Set<String> awaited(LayoutBasis basis) {
     var awaited = new HashSet<String>();
     seen.forEach(
@@ -83,11 +87,31 @@ final class Observations {
             awaited.add(id);
           }
         });
+    heirSinceNanos.forEach(
+        (id, nanos) -> {
+          if (since(nanos).compareTo(NEWCOMER_MAX) < 0) {
+            awaited.add(id);
+          }
+        });
     return awaited;
+  }
+
+  private void noteHeirs(StoredLayouts stored) {
+    var ids = seen.keySet();
+    if (stored.scopes().values().stream()
+        .allMatch(its -> Planning.placed(its.current()).size() <= ids.size())) {
+      heirSinceNanos.clear();
+    }
+    stored.scopes().values().stream()
+        .flatMap(its -> its.beforeOut().stream())
+        .filter(before -> Planning.placed(before).size() > ids.size())
+        .flatMap(before -> Succession.heirs(before, ids).values().stream())
+        .forEach(heir -> heirSinceNanos.putIfAbsent(heir, nowNanos));
   }
 
   /** The stored basis after the last round. */
   LayoutBasis basis(List<Member> members, StoredLayouts stored, Instant now) {
+    noteHeirs(stored);
     var maintenance = new HashMap<>(stored.basis().maintenance());
     maintenance.values().removeIf(end -> !end.isAfter(now));
     maintenance.keySet().removeIf(id -> !id.equals(LayoutBasis.ALL_NODES) && !seen.containsKey(id));

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -48,7 +49,7 @@ record Planning(boolean codedFromBirth, boolean standalone) {
 
   /**
    * @param stored the layouts so far, with the basis to plan from
-   * @param awaited ids of new members whose capacity is about to be known
+   * @param awaited see {@link Observations#awaited}
    * @param answers the present capacities of the nodes that answer
    */
   StoredLayouts next(
@@ -63,8 +64,13 @@ record Planning(boolean codedFromBirth, boolean standalone) {
     var layouts = new HashMap<Scope, ScopeLayout>();
     for (var scope : Topologies.scopes(members)) {
       var nodes = scope.among(members);
-      var present = stored.of(scope);
-      Topologies.of(scope, members, stored.basis())
+      var measured = Topologies.of(scope, members, stored.basis());
+      var present =
+          stored
+              .of(scope)
+              .map(
+                  its -> measured.map(now -> Succession.apply(its, now, coding.get())).orElse(its));
+      measured
           .filter(_ -> !waits(nodes, present, awaited))
           .map(topology -> plan(present, topology, coding.get(), usedBytes(nodes, answers)))
           .or(() -> present)
@@ -104,7 +110,7 @@ record Planning(boolean codedFromBirth, boolean standalone) {
       return new ScopeLayout(Planner.plan(Optional.empty(), topology, coding), Optional.empty());
     }
     var current = present.get().current();
-    var before = present.get().beforeOut();
+
     var next =
         Planner.plan(Optional.of(current), topology, coding, returning(present.get(), topology));
     if (usedBytes <= YOUNG_BYTES_MAX && !next.equals(current)) {
@@ -116,15 +122,29 @@ record Planning(boolean codedFromBirth, boolean standalone) {
         next = same ? current : new Layout(next.version(), fresh.copies(), fresh.shards());
       }
     }
+    return new ScopeLayout(next, remembered(present.get(), next, topology));
+  }
+
+  /**
+   * The layout whose pieces are on nodes that are out, or on the drives of nodes that were removed
+   * with their slots. Those may have successors, until other nodes take their place.
+   */
+  private static Optional<Layout> remembered(ScopeLayout present, Layout next, Topology topology) {
+    var current = present.current();
+    Predicate<Layout> hasLost =
+        layout -> placed(layout).stream().anyMatch(id -> topology.node(id).isEmpty());
     var out =
         topology.nodes().stream()
             .filter(node -> node.state() == Topology.State.OUT)
             .map(Topology.Node::id)
             .toList();
-    if (before.isEmpty() && !next.equals(current) && !Collections.disjoint(out, placed(current))) {
-      before = Optional.of(current);
+    if (!next.equals(current) && !Collections.disjoint(out, placed(current))) {
+      return present.beforeOut().filter(hasLost.negate()).or(() -> Optional.of(current));
     }
-    return new ScopeLayout(next, out.isEmpty() ? Optional.empty() : before);
+    var before = present.beforeOut().or(() -> Optional.of(current).filter(hasLost));
+    return out.isEmpty()
+        ? before.filter(hasLost).filter(old -> placed(old).size() > placed(next).size())
+        : before;
   }
 
   /** The nodes that are in again, each with the layout whose pieces it still holds. */

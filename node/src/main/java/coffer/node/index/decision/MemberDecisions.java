@@ -4,6 +4,7 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.MemberCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.peer.Lineage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Member.State;
 import coffer.store.Failure;
@@ -51,8 +52,8 @@ public final class MemberDecisions {
   }
 
   /**
-   * Stores the node's row; the state "leaving" is kept. Another node at the same address was
-   * replaced by this one, so its row is deleted.
+   * Stores the node's row; the state "leaving" is kept. If a new node replaces another, the row of
+   * that one is deleted.
    *
    * @return the node that founds the group of the node's zone: the zone's first
    */
@@ -67,13 +68,10 @@ public final class MemberDecisions {
       throw new StoreException(Failure.INVALID_REQUEST, "The cluster has too many nodes.");
     }
     var changes = new RowChanges();
-    var remaining = new ArrayList<>(present);
-    for (var other : present) {
-      if (sameAddress(other, member) && !other.nodeId().equals(member.nodeId())) {
-        changes.delete(RowKeys.member(other.nodeId()));
-        remaining.remove(other);
-        dropFoundership(view, changes, other, without(remaining, member));
-      }
+    var replaced = own.isEmpty() ? replaced(present, member) : Optional.<Member>empty();
+    if (replaced.isPresent()) {
+      changes.delete(RowKeys.member(replaced.get().nodeId()));
+      dropFoundership(view, changes, replaced.get(), without(present, replaced.get()));
     }
     var state = own.map(Member::state).filter(State.LEAVING::equals).orElse(member.state());
     var row = withState(member, state);
@@ -107,8 +105,16 @@ public final class MemberDecisions {
     }
   }
 
-  private static boolean sameAddress(Member one, Member other) {
-    return one.host().equals(other.host()) && one.port() == other.port();
+  /**
+   * The node whose drives a new one has, or else the only one at its address. Two have the same
+   * address when one has moved to where the other was, which may return elsewhere.
+   */
+  private static Optional<Member> replaced(List<Member> present, Member newcomer) {
+    var there = present.stream().filter(newcomer::sharesAddress).toList();
+    return present.stream()
+        .filter(each -> Lineage.related(each.nodeId(), newcomer.nodeId()))
+        .findFirst()
+        .or(() -> there.size() == 1 ? Optional.of(there.getFirst()) : Optional.empty());
   }
 
   private static Member withState(Member member, State state) {

@@ -3,6 +3,7 @@ package coffer.node.index.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.Lineage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Member.State;
 import coffer.store.Failure;
@@ -42,6 +43,26 @@ final class MemberDecisionsTest {
     announce("b", "zone1-az1", 4);
     assertEquals("a", announce("c", "zone1-az1", 1), "b has the group still");
     assertEquals(List.of("b", "c"), nodes());
+  }
+
+  @Test
+  void memberAtAnothersAddressReplacesNobody() {
+    announce("a", "zone1-az1", 1);
+    announce("b", "zone1-az1", 4);
+    announce("a", "zone1-az1", 4);
+    assertEquals(List.of("a", "b"), nodes());
+    announce("c", "zone1-az1", 4);
+    assertEquals(List.of("a", "b", "c"), nodes(), "nothing tells which of the two is lost");
+  }
+
+  @Test
+  void successorReplacesTheOwnerOfItsDrivesAtAnyAddress() {
+    var lost = "a".repeat(32);
+    var heir = Lineage.successorOf(lost);
+    announce(lost, "zone1-az1", 1);
+    announce("b", "zone2-az1", 4);
+    assertEquals(heir, announce(heir, "zone1-az1", 4));
+    assertEquals(List.of(heir, "b"), nodes());
   }
 
   @Test
