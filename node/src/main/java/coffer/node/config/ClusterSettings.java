@@ -8,7 +8,7 @@ import java.util.OptionalInt;
  *
  * @param host address or name at which other nodes reach this one
  * @param port first of three consecutive ports; 7350 by default
- * @param join empty if the data folder already belongs to the cluster, or founds it
+ * @param join a node that admits this one, or tells a member where the others are
  */
 public record ClusterSettings(String host, OptionalInt port, Optional<Join> join) {
   static final int PORT_DEFAULT = 7350;

@@ -1,6 +1,7 @@
 package coffer.node.config;
 
 import coffer.kms.stage.Reason;
+import coffer.node.peer.Lineage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Properties;
  */
 record FolderIdentity(String cluster, String node, String zone) {
   private static final String FILE = "identity";
+  private static final String PREDECESSOR = "predecessor";
   private static final String VERSION = "2";
   private static final String EARLIER_VERSION = "1";
 
@@ -77,6 +79,21 @@ record FolderIdentity(String cluster, String node, String zone) {
     var file = folder.resolve(FILE);
     if (!VERSION.equals(CheckedFile.load(file).getProperty("version"))) {
       write(file);
+    }
+  }
+
+  /**
+   * Gives a locked folder a new node id, unless its id was made for the same predecessor, or none.
+   */
+  static void succeed(Path folder, Optional<String> predecessor) throws IOException {
+    var file = folder.resolve(FILE);
+    var properties = CheckedFile.load(file);
+    if (!predecessor.equals(Optional.ofNullable(properties.getProperty(PREDECESSOR)))) {
+      properties.setProperty(
+          "node", predecessor.map(Lineage::successorOf).orElseGet(FolderIdentity::random));
+      properties.remove(PREDECESSOR);
+      predecessor.ifPresent(id -> properties.setProperty(PREDECESSOR, id));
+      CheckedFile.write(file, properties);
     }
   }
 

@@ -68,7 +68,7 @@ final class ClusterCalls {
     this.settings = settings;
     calls = new DispatchedPeerCalls(settings.calls(), answers);
     var region = Objects.requireNonNull(rows.get(BucketGroups.REGION));
-    members = new ReplicatedMembers(settings.self(), region);
+    members = new ReplicatedMembers(settings.self(), region, settings.addresses());
     view = new ReplicatedView(members, region);
     members.onChange(_ -> view.refresh());
     transfers =
@@ -145,16 +145,12 @@ final class ClusterCalls {
         group.startsWith(ZONE_PREFIX)
             ? members.ofZone(group.substring(ZONE_PREFIX.length()))
             : members.all();
-    var byAddress = new LinkedHashMap<String, Member>();
-    known.stream()
-        .filter(this::isOther)
-        .forEach(member -> byAddress.put(member.host() + ":" + member.port(), member));
+    var byId = new LinkedHashMap<String, Member>();
+    known.forEach(member -> byId.put(member.nodeId(), member));
     if (!members.complete()) {
-      settings
-          .seeds()
-          .forEach(seed -> byAddress.putIfAbsent(seed.host() + ":" + seed.port(), seed));
+      settings.addresses().members().forEach(seed -> byId.putIfAbsent(seed.nodeId(), seed));
     }
-    return List.copyOf(byAddress.values());
+    return byId.values().stream().filter(this::isOther).toList();
   }
 
   /** The term of another node's replica; see {@link TermHandler}. */

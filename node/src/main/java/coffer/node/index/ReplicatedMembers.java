@@ -7,13 +7,13 @@ import coffer.node.index.row.LevelCodec;
 import coffer.node.index.row.MemberCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.Levels;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -27,8 +27,13 @@ import java.util.function.Consumer;
 final class ReplicatedMembers implements Members {
   private volatile Member configured;
   private final IndexRows stored;
+  private final AddressBook addresses;
   private final List<Consumer<List<Member>>> listeners = new CopyOnWriteArrayList<>();
   private volatile NavigableMap<String, Member> rows = new TreeMap<>();
+
+  /** The rows, with the addresses to dial. */
+  private volatile NavigableMap<String, Member> located = new TreeMap<>();
+
   private final ClusterLevel level = new ClusterLevel();
   private Levels levels = Levels.NONE;
 
@@ -37,12 +42,15 @@ final class ReplicatedMembers implements Members {
    *
    * @param self this node as configured; only its state is taken from the rows
    */
-  ReplicatedMembers(Member self, IndexRows stored) {
+  ReplicatedMembers(Member self, IndexRows stored, AddressBook addresses) {
     configured = self;
+    this.addresses = addresses;
     this.stored = stored;
     reload();
     stored.onApply(this::applied);
     stored.onReload(this::reload);
+    addresses.onMove(this::moved);
+    moved();
   }
 
   private synchronized void reload() {
@@ -77,10 +85,20 @@ final class ReplicatedMembers implements Members {
     become(next);
   }
 
+  private synchronized void moved() {
+    become(rows);
+  }
+
   private void become(NavigableMap<String, Member> next) {
     // First, so that whoever sees a member sees the level that it allows.
     level.become(levels.among(next.keySet()));
-    rows = Collections.unmodifiableNavigableMap(next);
+    var dialled = new TreeMap<>(next);
+    dialled.replaceAll((_, row) -> addresses.locate(row));
+    located = dialled;
+    rows = next;
+    if (complete()) {
+      addresses.list(next.values());
+    }
     var now = all();
     listeners.forEach(listener -> listener.accept(now));
   }
@@ -127,7 +145,7 @@ final class ReplicatedMembers implements Members {
 
   @Override
   public List<Member> all() {
-    var present = rows;
+    var present = located;
     if (present.containsKey(configured.nodeId())) {
       return withSelf(present.values(), self(present));
     }

@@ -15,7 +15,6 @@ import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.raft.LeadershipTransfer;
-import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.NodeClock;
@@ -27,6 +26,7 @@ import coffer.node.storage.BlobStore;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.KeptQuarantine;
 import coffer.node.storage.quarantine.Quarantine;
+import coffer.node.storage.repair.AdoptedPieces;
 import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
@@ -37,7 +37,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -59,7 +58,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterServices implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterServices.class);
-  private static final long ANNOUNCE_PAUSE_MS = 1_000;
+
   private static final long KNOWN_PAUSE_MS = 50;
   private static final Duration LAYOUTS_PAUSE = Duration.ofSeconds(2);
   private static final Duration RENEWAL_PAUSE =
@@ -87,6 +86,8 @@ final class ClusterServices implements AutoCloseable {
   private final Healing healing;
   private final IndexCatchUp catchUp;
   private final ClusterHealth health;
+  private final Announcer announcer;
+  private final AdoptedPieces adopted;
   private final AtomicBoolean flushIsDue = new AtomicBoolean();
   private final Deque<Runnable> parts = new ArrayDeque<>();
   private final ScheduledExecutorService thread =
@@ -122,6 +123,9 @@ final class ClusterServices implements AutoCloseable {
                 pacing.throttle(Work.REPAIR)),
             HealingSettings.usual(settings.lifecycle().garbageGrace()),
             steady);
+    announcer = new Announcer(peering, index);
+    adopted =
+        new AdoptedPieces(settings.data(), disk, healing.copies(), pacing.throttle(Work.REPAIR));
     repaired = new RepairProgress(healing, members);
     blobs = ClusterBlobs.of(index, disk, peering.calls(), chunkCalls, healing);
     var status =
@@ -183,7 +187,8 @@ final class ClusterServices implements AutoCloseable {
     server.register(
         MembershipHandler.PATH, new MembershipHandler(index, layouts::objectionToLeaving));
     var events = index.events();
-    events.onMembers(this::keep);
+    events.onMembers(_ -> keep());
+    keep();
     var replicas = index.replicas();
     var topology =
         new TopologyKeeper(
@@ -203,7 +208,10 @@ final class ClusterServices implements AutoCloseable {
     repeat("asking for the layouts of blobs", blobs.files()::check, LAYOUTS_PAUSE);
     repeat("flushing the region's rows", index::flushRegion, Duration.ofSeconds(FLUSH_S));
     repeat("abandoning idle blobs", blobs.handler()::expireIdle, Duration.ofMinutes(1));
-    thread.schedule(this::announce, 0, TimeUnit.MILLISECONDS);
+    parts.push(announcer::close);
+    announcer.start();
+    parts.push(adopted::close);
+    adopted.start();
     repeat("renewing this node's certificate", this::renewCertificate, RENEWAL_PAUSE);
   }
 
@@ -270,34 +278,18 @@ final class ClusterServices implements AutoCloseable {
     return index.caughtUp();
   }
 
-  private void keep(List<Member> now) {
+  private void keep() {
     try {
-      thread.execute(() -> peering.keep(now));
+      thread.execute(peering::keepMembers);
     } catch (RejectedExecutionException closing) {
       LOG.debug("shutting down: the list of members is no longer stored");
-    }
-  }
-
-  /** Repeats until the cluster has this node's current description. */
-  private void announce() {
-    var self = peering.self();
-    if (members.describe(self)) {
-      return;
-    }
-    try {
-      index.announce(self).toCompletableFuture().get(15, TimeUnit.SECONDS);
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
-    } catch (Exception failed) {
-      LOG.info("cannot announce this node to the cluster yet: {}", Reason.of(failed));
-      thread.schedule(this::announce, ANNOUNCE_PAUSE_MS, TimeUnit.MILLISECONDS);
     }
   }
 
   /** Announces the port for clients, if any free one was configured. */
   void listensAt(int port) {
     if (peering.listensAt(port)) {
-      thread.execute(this::announce);
+      announcer.review();
     }
   }
 

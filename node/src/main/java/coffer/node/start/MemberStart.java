@@ -44,9 +44,17 @@ final class MemberStart {
     stopWith.accept("calls between nodes", peering);
     var rotation = new RotationWatch(folder, opened.rootKey(), peering.calls(), clock);
     peering.server().register(RotationWatch.PATH, rotation);
+    peering.findOthers(restart);
     var admission = rotation.admission();
     peering.requireAdmitted();
     admission.run();
+    var joining = new Joining(opened.settings(), folder, fence, peering);
+    if (taken.isPresent()) {
+      JoinTrial.run(opened, peering);
+      joining.becomeMember();
+    }
+    peering.keepPlace();
+    joining.adoptDrives();
     var system = peering.cluster().system();
     var index =
         new Refill(opened.parts(), peering)

@@ -2,8 +2,11 @@ package coffer.node.start;
 
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.ZoneCluster;
+import coffer.node.cluster.discovery.Discovery;
+import coffer.node.cluster.discovery.Greetings;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.cluster.status.ClusterStatusSource;
+import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.DataFolder.Place;
 import coffer.node.config.NodeSettings;
@@ -12,8 +15,10 @@ import coffer.node.config.part.Part;
 import coffer.node.index.Announcement;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
+import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.PeerTransport;
 import coffer.node.index.log.raft.RatisServer;
+import coffer.node.peer.AddressBook;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerServer;
@@ -54,9 +59,11 @@ final class PeerEndpoint implements AutoCloseable {
   private final ZoneCluster cluster;
   private final HttpPeerCalls calls;
   private final PeerServer server;
+  private final AddressBook book;
+  private final Greetings greetings;
+  private final Discovery discovery;
   private volatile Member self;
   private Place place;
-  private List<Member> seeds;
 
   private PeerEndpoint(
       DataFolder folder,
@@ -67,7 +74,8 @@ final class PeerEndpoint implements AutoCloseable {
       PeerServer server,
       Member self,
       Place place,
-      List<Member> seeds,
+      AddressBook book,
+      Optional<ClusterSettings.Join> contact,
       long keptLogBytes) {
     this.keptLogBytes = keptLogBytes;
     this.folder = folder;
@@ -78,7 +86,9 @@ final class PeerEndpoint implements AutoCloseable {
     this.server = server;
     this.self = self;
     this.place = place;
-    this.seeds = seeds;
+    this.book = book;
+    greetings = new Greetings(self, book, calls, tls);
+    discovery = new Discovery(greetings, book, contact);
   }
 
   /**
@@ -93,6 +103,15 @@ final class PeerEndpoint implements AutoCloseable {
       ClusterAuthority authority,
       Optional<List<Member>> taken) {
     var kept = folder.place();
+    var book = new AddressBook(taken.orElseGet(folder::peers));
+    if (kept.isEmpty()
+        && taken.isEmpty()
+        && !book.listed().isEmpty()
+        && book.byId(folder.nodeId()).isEmpty()) {
+      throw new StartException(
+          "the data folder %s has not finished joining its cluster: start it with --join again"
+              .formatted(folder.path()));
+    }
     var host =
         settings.cluster().map(given -> given.host()).or(() -> kept.map(Place::host)).orElseThrow();
     int port =
@@ -124,6 +143,7 @@ final class PeerEndpoint implements AutoCloseable {
             raftPeer(folder),
             Member.State.ACTIVE,
             url);
+    book.found(self);
     var founded =
         new Place(
             host,
@@ -140,14 +160,48 @@ final class PeerEndpoint implements AutoCloseable {
             server,
             self,
             founded,
-            taken.orElseGet(folder::peers),
+            book,
+            settings.cluster().flatMap(ClusterSettings::join).filter(_ -> taken.isEmpty()),
             settings.upkeep().keptLogBytes());
-    if (taken.isPresent()) {
-      peering.announce();
-    }
-    folder.save(peering.place);
-    folder.save(peering.seeds);
+    server.register(Greetings.PATH, peering.greetings);
     return peering;
+  }
+
+  /**
+   * Finds the other nodes, and keeps in touch with them from now on. Blocks.
+   *
+   * @throws StartException if this node runs elsewhere
+   */
+  void findOthers(Runnable restart) {
+    discovery.enter(folder.place().map(this::selfAt).filter(former -> !former.sharesAddress(self)));
+    keepMembers();
+    discovery.start(restart);
+  }
+
+  private Member selfAt(Place at) {
+    return new Member(
+        self.nodeId(),
+        self.zone(),
+        at.host(),
+        at.port(),
+        self.raftPeer(),
+        self.state(),
+        self.url());
+  }
+
+  /** See {@link Discovery#isAccepted}. */
+  boolean isAccepted() {
+    return discovery.isAccepted();
+  }
+
+  /** See {@link Greetings#runs}. */
+  boolean runs(Member other) {
+    return greetings.runs(other);
+  }
+
+  /** Stores this node's address, which is the last step of a join. */
+  void keepPlace() {
+    folder.save(place);
   }
 
   private static String raftPeer(DataFolder folder) {
@@ -166,12 +220,12 @@ final class PeerEndpoint implements AutoCloseable {
    * Announces this node to the cluster, and learns whether it founds its zone's group. Nothing is
    * placed on it, and no group waits for it, until it announces itself again as ready.
    */
-  private void announce() {
+  void announce() {
     String founder;
     try {
       founder =
           StartupFutures.on(
-              Announcement.send(calls, self.in(Member.State.JOINING), seeds, ANNOUNCED_MAX)
+              Announcement.send(calls, self.in(Member.State.JOINING), others(), ANNOUNCED_MAX)
                   .toCompletableFuture());
     } catch (StoreException refused) {
       throw new StartException(
@@ -195,8 +249,10 @@ final class PeerEndpoint implements AutoCloseable {
     return fence.shutsOut(member.nodeId());
   }
 
-  private List<Member> others() {
-    return seeds.stream().filter(member -> !member.nodeId().equals(folder.nodeId())).toList();
+  List<Member> others() {
+    return book.members().stream()
+        .filter(member -> !member.nodeId().equals(folder.nodeId()))
+        .toList();
   }
 
   private List<Member> ofZone() {
@@ -269,9 +325,8 @@ final class PeerEndpoint implements AutoCloseable {
   }
 
   /** Stores the members, for starts at which the index is not available. */
-  void keep(List<Member> members) {
-    seeds = List.copyOf(members);
-    folder.save(seeds);
+  void keepMembers() {
+    folder.save(book.members());
   }
 
   IndexNode.Cluster indexSettings() {
@@ -279,9 +334,10 @@ final class PeerEndpoint implements AutoCloseable {
         new PeerTransport(
             new InetSocketAddress(self.host(), self.raftPort()),
             tls.keyManager(),
-            tls.trustManagerWithout(fence::shutsOut));
+            tls.trustManagerWithout(fence::shutsOut),
+            peer -> book.byRaftPeer(peer).map(at -> new LogPeer(peer, at.host(), at.raftPort())));
     return new IndexNode.Cluster(
-        transport, calls, self, seeds, place.foundsRegion(), place.foundsZone(), keptLogBytes);
+        transport, calls, self, book, place.foundsRegion(), place.foundsZone(), keptLogBytes);
   }
 
   ZoneCluster cluster() {
@@ -307,6 +363,7 @@ final class PeerEndpoint implements AutoCloseable {
   /** Closes the calls and the port, but not the actor system, which the node closes. */
   @Override
   public void close() {
+    discovery.close();
     server.close();
     calls.close();
   }

@@ -17,6 +17,7 @@ import coffer.node.index.row.KeyRingCodec;
 import coffer.node.index.row.MemberCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -72,7 +73,10 @@ final class ReplicatedIndexTest {
             default -> CompletableFuture.failedFuture(new StoreException(Failure.UNAVAILABLE));
           };
         };
-    var groups = new BucketGroups("zone1-az1", Optional.of(new ReplicatedMembers(SELF, rows)));
+    var groups =
+        new BucketGroups(
+            "zone1-az1",
+            Optional.of(new ReplicatedMembers(SELF, rows, new AddressBook(List.of()))));
     return new ReplicatedIndex(
         calls, Map.of(), groups, feature -> CompletableFuture.completedFuture(null));
   }

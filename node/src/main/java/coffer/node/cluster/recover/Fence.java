@@ -19,8 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The node ids and Raft peer ids that recoveries have shut out of the cluster for good. Their logs
- * have a history that the cluster has abandoned, and two of them could elect a leader.
+ * The node ids and Raft peer ids that recoveries and successors have shut out of the cluster for
+ * good. Their logs have a history that the cluster has abandoned, and two of them could elect a
+ * leader.
  *
  * <p>The list only grows. It is a file of each data folder and not a row, since it is needed when
  * no group can commit; nodes copy it from each other. Safe for use by several threads.
@@ -45,7 +46,7 @@ public final class Fence implements PeerHandler {
     return ids.contains(member.nodeId()) || ids.contains(member.raftPeer());
   }
 
-  Set<String> ids() {
+  public Set<String> ids() {
     return ids;
   }
 
@@ -57,9 +58,9 @@ public final class Fence implements PeerHandler {
   public Optional<String> refusal() {
     return shutsOut(folder.nodeId())
         ? Optional.of(
-            ("this node is fenced: coffer recover has formed a new quorum without it, and %s is not"
-                 + " served any more. Move that folder away, and start the node with an empty one"
-                 + " and --join")
+            ("this node is fenced: coffer recover has formed a new quorum without it, or another"
+                 + " node has adopted its drives, and %s is not served any more. Move that folder"
+                 + " away, and start the node with an empty one and --join")
                 .formatted(folder.path()))
         : Optional.empty();
   }
@@ -76,7 +77,7 @@ public final class Fence implements PeerHandler {
   }
 
   /** In force at once, and durable when it returns. */
-  synchronized void add(Collection<String> more) {
+  public synchronized void add(Collection<String> more) {
     var all = new HashSet<>(ids);
     all.addAll(more);
     ids = Set.copyOf(all);

@@ -56,6 +56,9 @@ final class PlanText {
         "  objects with no copy or too few shards on the survivors; coffer check lists them"
             + " afterwards");
     lines.add(
+        "Copies and shards on the other drives of a lost node return when a new node joins with"
+            + " them.");
+    lines.add(
         "A fenced node never serves its data again. If the lost nodes can be started, do that");
     lines.add("instead. If they are still running and only unreachable, stop them first.");
     return lines;

@@ -155,7 +155,8 @@ final class QuorumRecovery {
               + " status and their logs");
     }
     operator.tell(
-        "coffer: recovered. Run coffer check, and join empty nodes in place of the lost ones");
+        "coffer: recovered. Join nodes in place of the lost ones, with empty data folders and any"
+            + " drives that are left of them. Then run coffer check");
   }
 
   private static NewQuorum quorum(LostGroup group) {

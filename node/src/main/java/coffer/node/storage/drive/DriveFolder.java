@@ -21,11 +21,12 @@ import java.util.Set;
  *     be a mount point of its own
  */
 record DriveFolder(Path path, boolean isData) {
+  static final String PARTIAL = "drive.partial";
   private static final String LOCK = "lock";
 
   /** What a new file system has, what mirrors keep, and what an adoption that crashed leaves. */
   private static final Set<String> NO_CONTENT =
-      Set.of("lost+found", "mirror", "roster", "roster.lock", LOCK, "drive.partial");
+      Set.of("lost+found", "mirror", "roster", "roster.lock", LOCK, PARTIAL);
 
   /** A store that lacks one of these would open as if it had never had their content. */
   private static final List<String> STORE_FILES =

@@ -1,13 +1,21 @@
 package coffer.node.index.log.raft;
 
+import coffer.kms.stage.Reason;
+import coffer.node.index.log.LogPeer;
+import java.io.Closeable;
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.util.PeerProxyMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The current addresses of peers for the gRPC transport. Ratis 3.3 keeps the first address that it
@@ -18,8 +26,18 @@ final class PeerAddresses {
   static final String KEY = "coffer.addresses";
 
   private static final Field PEERS = field(PeerProxyMap.class, "peers");
+  private static final Field RESET_LOCK = field(PeerProxyMap.class, "resetLock");
+  private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
 
+  private final Function<String, Optional<LogPeer>> locations;
   private volatile @Nullable GrpcServicesImpl rpc;
+
+  /**
+   * @param locations go before the addresses in a configuration
+   */
+  PeerAddresses(Function<String, Optional<LogPeer>> locations) {
+    this.locations = locations;
+  }
 
   void attach(GrpcServices services) {
     rpc = (GrpcServicesImpl) services;
@@ -32,7 +50,11 @@ final class PeerAddresses {
       return;
     }
     for (var peer : peers) {
-      var address = peer.getAddress();
+      var address =
+          locations
+              .apply(peer.getId().toString())
+              .map(RatisPeers::address)
+              .orElse(peer.getAddress());
       if (address != null && !address.isEmpty() && !peer.getId().equals(services.getId())) {
         update(services.getProxies(), peer, address);
       }
@@ -42,15 +64,30 @@ final class PeerAddresses {
   private static void update(PeerProxyMap<?> proxies, RaftPeer peer, String address) {
     try {
       var known = (Map<?, ?>) PEERS.get(proxies);
-      var present = known.get(peer.getId());
-      if (present != null && !address.equals(dialled(present).getAddress())) {
-        // Closes the connection; the replacement has no address yet.
-        proxies.resetProxy(peer.getId());
-        known.remove(peer.getId());
+      // Under the lock with which Ratis replaces a connection, so that none is made in between.
+      synchronized (RESET_LOCK.get(proxies)) {
+        var present = known.get(peer.getId());
+        if (present != null && !address.equals(dialled(present).getAddress())) {
+          known.remove(peer.getId());
+          Thread.startVirtualThread(() -> close(present));
+        }
+        proxies.addRaftPeers(List.of(RaftPeer.newBuilder(peer).setAddress(address).build()));
       }
-      proxies.addRaftPeers(List.of(peer));
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  /** Takes seconds if another node answers at the old address. */
+  private static void close(Object peerAndProxy) {
+    try {
+      var end = peerAndProxy.getClass().getDeclaredMethod("setNullProxyAndClose");
+      end.setAccessible(true);
+      if (((Optional<?>) end.invoke(peerAndProxy)).orElse(null) instanceof Closeable connection) {
+        connection.close();
+      }
+    } catch (IOException | ReflectiveOperationException failed) {
+      LOG.warn("cannot close the connection to an old address: {}", Reason.of(failed));
     }
   }
 

@@ -1,0 +1,28 @@
+package coffer.node.cluster.discovery;
+
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.Member;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What two nodes tell each other of their addresses, as JSON.
+ *
+ * @param run random for each start, since two addresses may lead to one process
+ * @param members in an answer: all nodes, where the answering one dials them
+ * @param twin in an answer: where another process runs as the caller
+ */
+record Greeting(Member self, String run, List<Member> members, @Nullable Member twin) {
+  Greeting {
+    members = List.copyOf(members);
+  }
+
+  static Greeting decode(byte[] body) {
+    return StatusPage.parse(body, Greeting.class);
+  }
+
+  byte[] encode() {
+    return StatusPage.json(this).getBytes(StandardCharsets.UTF_8);
+  }
+}

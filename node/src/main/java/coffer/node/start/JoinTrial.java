@@ -1,0 +1,64 @@
+package coffer.node.start;
+
+import coffer.http.observe.accesslog.AccessLog;
+import coffer.kms.stage.Reason;
+import coffer.node.config.AccessLogSettings;
+import coffer.node.config.StartException;
+import coffer.node.object.filesystem.ServedFolders;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.time.Clock;
+import org.apache.pekko.stream.Materializer;
+
+/**
+ * A trial of the settings that a start uses only after it has joined, so that no mistake in them
+ * leaves a member behind.
+ */
+final class JoinTrial {
+  private JoinTrial() {}
+
+  /**
+   * @throws StartException as the start would
+   */
+  static void run(OpenedFolder opened, PeerEndpoint peering) {
+    var settings = opened.settings();
+    requireFree(peering.self().host(), peering.self().raftPort());
+    requireFree(settings.host(), settings.port());
+    KeyServices.requireValidAccounts(
+        settings,
+        settings
+            .rootCredentials()
+            .orElseGet(() -> opened.folder().rootCredentials().credentials()));
+    settings.accessLog().ifPresent(log -> tryAccessLog(log, opened.clock()));
+    if (settings.tls()) {
+      opened.authority().endpoint(settings.domains());
+    }
+    if (!settings.fileSystems().isEmpty()) {
+      var streams = Materializer.matFromSystem(peering.cluster().system());
+      try {
+        new ServedFolders(settings.account(), settings.fileSystems(), streams, opened.clock())
+            .close();
+      } catch (IOException failed) {
+        throw new StartException(Reason.of(failed));
+      }
+    }
+  }
+
+  private static void tryAccessLog(AccessLogSettings log, Clock clock) {
+    try {
+      new AccessLog(log.folder(), log.rotation(), clock).close();
+    } catch (IOException failed) {
+      throw new StartException("cannot open the access log: " + Reason.of(failed));
+    }
+  }
+
+  private static void requireFree(String host, int port) {
+    try (var trial = new ServerSocket()) {
+      trial.setReuseAddress(true);
+      trial.bind(new InetSocketAddress(host, port));
+    } catch (IOException taken) {
+      throw ListenFailure.of(host, port, taken);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package coffer.node.storage.repair;
+
+import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
+import coffer.node.runtime.pace.Throttle;
+import coffer.node.storage.disk.LocalBlobs;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The verification of a node's pieces after it has adopted drives. What was known of damage to them
+ * was lost with the predecessor's data folder, and the scrub would take a month to find it again.
+ * So all are read once at the pace of repair, which rebuilds the damaged ones.
+ */
+public final class AdoptedPieces implements AutoCloseable {
+  /** In the data folder until all are read; holds the id of the last piece that was. */
+  static final String FILE = "unverified";
+
+  private static final Logger LOG = LoggerFactory.getLogger(AdoptedPieces.class);
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration SAVE_PAUSE = Duration.ofSeconds(30);
+
+  private final Path file;
+  private final LocalBlobs local;
+  private final ScrubbedBlobs pieces;
+  private final Throttle throttle;
+  private final Thread thread =
+      Thread.ofPlatform().name("coffer-adopted").daemon().unstarted(this::run);
+
+  public AdoptedPieces(Path data, LocalBlobs local, LocalCopies copies, Throttle throttle) {
+    file = data.resolve(FILE);
+    this.local = local;
+    pieces = new ScrubbedBlobs(local, local::catalogue, copies::record);
+    this.throttle = throttle;
+  }
+
+  /** Has the verification begin anew; call before a drive is adopted. */
+  public static void expect(Path data) throws IOException {
+    DurableFile.replace(data.resolve(FILE), new byte[0]);
+  }
+
+  /** Goes on in the background, if anything is left to verify. */
+  public void start() {
+    if (Files.exists(file)) {
+      thread.start();
+    }
+  }
+
+  private void run() {
+    try {
+      while (!verified()) {
+        Thread.sleep(PAUSE);
+      }
+    } catch (InterruptedException closing) {
+      LOG.debug("the next start verifies the rest");
+    }
+  }
+
+  /** False if it must go on later. */
+  private boolean verified() throws InterruptedException {
+    try {
+      var after = Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1));
+      long saved = System.nanoTime();
+      // The pieces of a drive that is away would be passed over.
+      while (local.drivesAbsent() == 0 && local.catalogue().complete()) {
+        var page = pieces.next(after);
+        if (page.isEmpty()) {
+          Files.delete(file);
+          LOG.info("verified the pieces on the adopted drives");
+          return true;
+        }
+        for (var item : page) {
+          item.verify(throttle);
+        }
+        after = Optional.of(page.getLast().name());
+        if (System.nanoTime() - saved > SAVE_PAUSE.toNanos()) {
+          DurableFile.replace(file, after.get().getBytes(StandardCharsets.ISO_8859_1));
+          saved = System.nanoTime();
+        }
+      }
+    } catch (IOException | RuntimeException failed) {
+      if (!thread.isInterrupted()) {
+        LOG.warn("cannot verify the pieces on the adopted drives now: {}", Reason.of(failed));
+      }
+      Thread.sleep(SAVE_PAUSE);
+    }
+    return Files.notExists(file);
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}
