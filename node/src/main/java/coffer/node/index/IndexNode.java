@@ -18,6 +18,7 @@ import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.PeerTransport;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.ReplicatedLogs;
+import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
@@ -46,7 +47,7 @@ public final class IndexNode implements AutoCloseable {
    * The settings of a node in a cluster.
    *
    * @param self this node as configured
-   * @param seeds nodes to contact until this node's rows list the members; may be empty
+   * @param addresses where the others are, also before this node's rows list them
    * @param foundsRegion whether this node forms the region's group if it does not exist yet
    * @param foundsZone the same for its zone's group, as returned by {@link Announcement#send}
    * @param keptLogBytes limit of the log that a group keeps for replicas that catch up
@@ -55,14 +56,10 @@ public final class IndexNode implements AutoCloseable {
       PeerTransport transport,
       PeerCalls calls,
       Member self,
-      List<Member> seeds,
+      AddressBook addresses,
       boolean foundsRegion,
       boolean foundsZone,
-      long keptLogBytes) {
-    public Cluster {
-      seeds = List.copyOf(seeds);
-    }
-  }
+      long keptLogBytes) {}
 
   /**
    * The free space of the index's disk.

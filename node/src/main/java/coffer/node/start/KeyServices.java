@@ -130,7 +130,7 @@ final class KeyServices {
               listener.onCall(call);
             });
     traces = traces(folder);
-    accounts = accounts(rootCredentials);
+    accounts = accounts(settings, rootCredentials);
     directory =
         new AccountDirectory(
             index.keyRing(),
@@ -201,7 +201,7 @@ final class KeyServices {
             new RootCredentialsRow(base.index().keyRing(), rootKey),
             saved,
             folder::save,
-            credentials -> identities(accounts(credentials)),
+            credentials -> identities(accounts(settings, credentials)),
             () -> base.index().require(FeatureCheck.ROOT_CREDENTIALS));
     stopWith.accept("root user", user);
     return Optional.of(user);
@@ -278,8 +278,12 @@ final class KeyServices {
     }
   }
 
+  static void requireValidAccounts(NodeSettings settings, Credentials rootCredentials) {
+    identities(accounts(settings, rootCredentials));
+  }
+
   /** The configured accounts, including the root credentials. */
-  private List<Account> accounts(Credentials rootCredentials) {
+  private static List<Account> accounts(NodeSettings settings, Credentials rootCredentials) {
     var byId = new LinkedHashMap<String, Account>();
     byId.put(
         settings.account(), new Account(settings.account(), List.of(rootCredentials), List.of()));

@@ -111,6 +111,7 @@ public final class Node implements AutoCloseable {
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
     StoreParts.requireStoreOrNew(settings.data(), settings.store().filter(id -> joining.isEmpty()));
+    joining.ifPresent(join -> Joining.chooseId(settings, join));
     var folder =
         DataFolder.open(
             settings.data(),

@@ -96,7 +96,8 @@ public final class Home implements AutoCloseable {
         throw new StartException(
             ("the data folder %s is empty, but the drive %s belongs to store %s, and no drive has a"
                  + " mirror. Mount the data folder and start again; nothing was written. If it is"
-                 + " lost, empty the drives too, and restore a backup or join the cluster anew")
+                 + " lost, a node of a cluster keeps its drives and starts with --join; a"
+                 + " standalone node needs empty drives and a backup")
                 .formatted(settings.data(), drive, store.get()));
       }
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The stored layout of a scope.
  *
- * @param beforeOut while nodes are out, the last layout that had them. They still hold its pieces,
- *     and get those slots back
+ * @param beforeOut while nodes are out or may have successors, the last layout that had them. They
+ *     still hold its pieces, and get those slots back
  */
 public record ScopeLayout(Layout current, Optional<Layout> beforeOut) {}

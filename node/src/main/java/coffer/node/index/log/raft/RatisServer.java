@@ -98,7 +98,7 @@ public final class RatisServer implements ReplicatedLogs {
       Consumer<RaftProperties> settings)
       throws IOException, InterruptedException {
     var followers = new FollowerProgress();
-    var addresses = new PeerAddresses();
+    var addresses = new PeerAddresses(transport.locations());
     var replicas = new LinkedHashMap<RaftGroupId, Replica>();
     try {
       for (var entry : groups.entrySet()) {
