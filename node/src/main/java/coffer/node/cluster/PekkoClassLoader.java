@@ -22,9 +22,10 @@ public final class PekkoClassLoader extends ClassLoader {
   }
 
   /** One for all starts in a process, since the parsed settings are cached by their loader. */
-private static final PekkoClassLoader SHARED = new PekkoClassLoader(PekkoClassLoader.class.getClassLoader());
+  private static final PekkoClassLoader SHARED =
+      new PekkoClassLoader(PekkoClassLoader.class.getClassLoader());
 
-PekkoClassLoader(ClassLoader application) {
+  PekkoClassLoader(ClassLoader application) {
     super("pekko", application);
   }
 
@@ -34,7 +35,7 @@ PekkoClassLoader(ClassLoader application) {
    * @param settings that take precedence over {@code application.conf}
    */
   public static BootstrapSetup setup(Config settings) {
-    
+
     return BootstrapSetup.create(
         Optional.of(SHARED),
         Optional.of(settings.withFallback(ConfigFactory.load(SHARED))),

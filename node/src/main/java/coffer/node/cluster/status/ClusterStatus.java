@@ -147,7 +147,8 @@ public record ClusterStatus(
           blobs,
           featureLevel,
           layout,
-          backlogs, canFail);
+          backlogs,
+          canFail);
     }
     return with(MirrorConditions.of(mirrors), layout, backlogs);
   }

@@ -78,8 +78,10 @@ final class ScopeTolerance {
     limitDrives(slots.reachable().pieces(), "too few drives are in service");
     limitDrives(mirrors.current().size(), "keys and index have too few mirrors");
     limitDrives(mirrors.spareDrives(), "a start needs half of the drives");
-    if (mirrors.diverged()) {limitDrives(0, "the drives have two histories");}
-if (own.keyOnDrive()) {
+    if (mirrors.diverged()) {
+      limitDrives(0, "the drives have two histories");
+    }
+    if (own.keyOnDrive()) {
       limitDrives(0, "the file of the root key is on one of the drives, and has no mirror");
     }
     if (!reports.whose(NodeStatus::sealLost).isEmpty()) {

@@ -274,16 +274,24 @@ final class MirrorSet {
   }
 
   /**
- * Never blocks.
- *
- * @param out the drives that are out of service, which the roster may still name
- */
-MirrorStatus status(int wanted, List<Path> out) {var seats = rosters.seats(); int gone = (int) seats.stream().filter(seat -> out.contains(seat.path())).count(); var current = sound().stream().map(Mirror::seat).toList();
+   * Never blocks.
+   *
+   * @param out the drives that are out of service, which the roster may still name
+   */
+  MirrorStatus status(int wanted, List<Path> out) {
+    var seats = rosters.seats();
+    int gone = (int) seats.stream().filter(seat -> out.contains(seat.path())).count();
+    var current = sound().stream().map(Mirror::seat).toList();
     return new MirrorStatus(
         !home.seat().isDataFolder(),
         home.seat().isDataFolder() || current.stream().anyMatch(Seat::isDataFolder),
         wanted,
-        current.stream().filter(seat -> !out.contains(seat.path())).map(seat -> seat.folder().path()).sorted().toList(),
-        out.contains(home.seat().path()) ? 0 : Math.max(0, seats.size() / 2 - gone), guard.isFrozen());
+        current.stream()
+            .filter(seat -> !out.contains(seat.path()))
+            .map(seat -> seat.folder().path())
+            .sorted()
+            .toList(),
+        out.contains(home.seat().path()) ? 0 : Math.max(0, seats.size() / 2 - gone),
+        guard.isFrozen());
   }
 }

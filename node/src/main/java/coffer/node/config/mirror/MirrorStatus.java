@@ -18,7 +18,8 @@ public record MirrorStatus(
     boolean dataFolderCurrent,
     int wanted,
     List<Path> current,
-    int spareDrives, boolean diverged) {
+    int spareDrives,
+    boolean diverged) {
   public MirrorStatus {
     current = List.copyOf(current);
   }

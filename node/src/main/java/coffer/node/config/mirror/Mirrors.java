@@ -234,8 +234,12 @@ public final class Mirrors implements AutoCloseable {
   /** Never blocks. */
   public MirrorStatus status() {
     int wanted = source.wanted.getAsInt();
-    var out = source.drives.get().stream().filter(drive -> drive.use() == Use.OUT).map(MirrorDrive::path).toList();
-return set.map(mirrors -> mirrors.status(wanted, out))
+    var out =
+        source.drives.get().stream()
+            .filter(drive -> drive.use() == Use.OUT)
+            .map(MirrorDrive::path)
+            .toList();
+    return set.map(mirrors -> mirrors.status(wanted, out))
         .orElseGet(() -> new MirrorStatus(false, true, wanted, List.of()));
   }
 

@@ -53,11 +53,15 @@ public record Digest(long count, long high, long low) {
   }
 
   public Digest plus(Digest other) {
-    return other == EMPTY ? this : new Digest(count + other.count, high ^ other.high, low ^ other.low);
+    return other == EMPTY
+        ? this
+        : new Digest(count + other.count, high ^ other.high, low ^ other.low);
   }
 
   public Digest minus(Digest other) {
-    return other == EMPTY ? this : new Digest(count - other.count, high ^ other.high, low ^ other.low);
+    return other == EMPTY
+        ? this
+        : new Digest(count - other.count, high ^ other.high, low ^ other.low);
   }
 
   /**

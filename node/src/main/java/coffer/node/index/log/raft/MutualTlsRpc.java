@@ -44,7 +44,7 @@ public final class MutualTlsRpc implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      var rpc = super.newRaftServerRpc(gates.around(server));
+      var rpc = super.newRaftServerRpc(AddresseeCheck.around(gates.around(server)));
       addresses.attach(rpc);
       return rpc;
     }
