@@ -1,5 +1,6 @@
 package coffer.node.storage;
 
+import java.util.function.Predicate;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.partition.MemoryCatalogue;
@@ -39,7 +40,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   public volatile int drives = 1;
 
   public volatile boolean full;
-  public volatile boolean fullAtEnd;
+  public volatile boolean fullAtEnd;public volatile Predicate<String> fullFor = _ -> false;public volatile List<String> fullDrives = List.of();
   private final SecureRandom random = new SecureRandom();
   private final Clock clock;
 
@@ -86,8 +87,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
       @Override
       public CompletionStage<Void> append(byte[] bytes, int length) {
-        if (full) {
-          return failed(Kind.FULL);
+        if (full || fullFor.test(blobId)) { return failed(Kind.FULL);
         }
         chunks.add(Arrays.copyOf(bytes, length));
         return CompletableFuture.completedFuture(null);
@@ -220,8 +220,9 @@ public final class MemoryLocalBlobs implements LocalBlobs {
                 .count();
   }
 
-  @Override
-  public int drives() {
+  @Override public List<String> fullDrives() {return fullDrives;}
+
+@Override public int drives() {
     return drives;
   }
 

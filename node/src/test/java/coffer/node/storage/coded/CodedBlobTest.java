@@ -1,5 +1,7 @@
 package coffer.node.storage.coded;
 
+import coffer.store.StoreException;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static coffer.node.storage.coded.CodedCluster.CHUNK;
 import static coffer.node.storage.coded.CodedCluster.REGION;
 import static coffer.node.storage.coded.CodedCluster.get;
@@ -307,4 +309,27 @@ final class CodedBlobTest {
     get(lone.download(lone.node(0), blob, STRIPE));
     assertEquals(List.of(), lone.paths);
   }
+
+@Test void fullDriveOfASingleNodeRefusesWhatAFailedOneAllows() {
+ var alone = new CodedCluster(1, 1, 6).coded("4+2");
+ var disk = alone.node(0).disk;
+ disk.drives = 5;
+ assertEquals(5, alone.shards(alone.write(2L * CHUNK)));
+
+ disk.fullDrives = List.of("/mnt/5");
+ assertEquals(3, alone.copies(alone.write(2L * CHUNK)));
+ disk.drives = 2;
+ var refused = assertThrows(StoreException.class, () -> alone.write(2L * CHUNK));
+ assertTrue(refused.getMessage().endsWith("These drives are full: /mnt/5."), refused::getMessage);
+}
+
+@Test void driveThatFillsDuringAWriteFailsIt() {
+ var alone = new CodedCluster(1, 1, 6).coded("4+2");
+ var disk = alone.node(0).disk;
+ disk.fullFor = piece -> PieceId.parse(piece).number() == 2;
+ for (long length : List.of(100L, 2L * CHUNK)) {
+  assertTrue(alone.upload(alone.node(0), length).isCompletedExceptionally());
+ }
+ assertEquals(Map.of(), disk.blobs);
+}
 }

@@ -1,5 +1,6 @@
 package coffer.node.storage.coded;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static coffer.node.storage.coded.CodedCluster.CHUNK;
 import static coffer.node.storage.coded.CodedCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -79,4 +80,11 @@ final class ShardPlanTest {
     var blob = cluster.write(4L * CHUNK);
     cluster.nodes.forEach(node -> assertEquals(Set.of(blob), node.disk.blobs.keySet()));
   }
+
+@Test void minRedundancyRaisesTheQuorum() {
+ var map = new CodedCluster(1, 1, 6).coded("4+2").map();
+ assertTrue(ShardPlan.of(map, REGION, BLOB, 1, _ -> 5).isPresent());
+ assertTrue(ShardPlan.of(map, REGION, BLOB, 2, _ -> 5).isEmpty());
+ assertTrue(ShardPlan.of(map, REGION, BLOB, 2, _ -> 6).isPresent());
+}
 }

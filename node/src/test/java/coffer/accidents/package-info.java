@@ -1,0 +1,2 @@
+/** Seeded histories of a standalone node, which test what it says can fail. */
+package coffer.accidents;
