@@ -8,9 +8,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,7 @@ final class Mirror {
   private volatile boolean discarded;
   private volatile @Nullable String failure;
   private @Nullable KeyFiles written;
-  private final Set<CompletableFuture<MirrorCheck>> checks = ConcurrentHashMap.newKeySet();
+  private final List<CompletableFuture<MirrorCheck>> checks = new CopyOnWriteArrayList<>();
 
   /** Whether the tables are those of an earlier run, and may be behind {@link Group#reached}. */
   private boolean inherited;
@@ -126,10 +125,8 @@ final class Mirror {
   }
 
   private void answer(List<CompletableFuture<MirrorCheck>> asked, MirrorCheck result) {
-    for (var check : asked) {
-      checks.remove(check);
-      check.complete(result);
-    }
+    asked.forEach(check -> check.complete(result));
+    checks.removeIf(CompletableFuture::isDone);
   }
 
   private void run(boolean resumes) {
