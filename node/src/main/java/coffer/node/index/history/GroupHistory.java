@@ -13,8 +13,6 @@ import coffer.node.index.log.LogStanding;
 import coffer.node.index.row.CorruptRowException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +27,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The comparison of one replica with the others of its group, and the gate that follows from it.
- * Safe for use by several threads; no lock is held while another node is asked.
+ * Safe for use by several threads; no lock is held while an answer is awaited.
  */
 final class GroupHistory implements LogGate {
   private static final Logger LOG = LoggerFactory.getLogger(GroupHistory.class);
   private static final int SPANS = 8;
 
-  /** Longer than the pause between two rounds, so that an ordinary election waits for no call. */
-  static final Duration FRESH = Duration.ofSeconds(3);
+  /** Several rounds, so that neither an election nor a stall under load waits for a call. */
+  static final Duration FRESH = Duration.ofSeconds(15);
 
   /** A sender that cannot be asked is admitted after this: only its log may have its address. */
   static final Duration SENDER_MAX = Duration.ofSeconds(3);
@@ -58,6 +56,9 @@ final class GroupHistory implements LogGate {
 
   /** When each replica was last compared or admitted. */
   private final Map<String, Long> cleared = new ConcurrentHashMap<>();
+
+  /** One comparison at a time with each, or waiting messages would swamp a slow node. */
+  private final Map<String, CompletableFuture<Reply>> pending = new ConcurrentHashMap<>();
 
   private volatile LogStanding.Source log = _ -> Optional.empty();
   private volatile Doubts doubts = Doubts.NONE;
@@ -157,6 +158,7 @@ final class GroupHistory implements LogGate {
     var peers = otherVoters();
     peers.addAll(witnessed.diverged());
     heard.keySet().retainAll(peers);
+    pending.values().removeIf(CompletableFuture::isDone);
     cleared.keySet().removeIf(peer -> !isCleared(peer));
     if (!compare(peers).contains(Absent.STARTING) || !within(STARTING_MAX, startedAt)) {
       checked = true;
@@ -164,13 +166,23 @@ final class GroupHistory implements LogGate {
   }
 
   private List<Reply> compare(Set<String> peers) {
-    var applied = rows.applied();
-    var asked = new HashMap<String, CompletableFuture<Reply>>();
-    peers.forEach(peer -> asked.put(peer, ask(peer, applied)));
-    var replies = new ArrayList<Reply>();
-    asked.forEach((peer, reply) -> replies.add(hear(peer, applied, reply.join())));
+    var begun = peers.stream().map(this::comparison).toList();
+    var replies = begun.stream().map(CompletableFuture::join).toList();
     conclude();
     return replies;
+  }
+
+  private CompletableFuture<Reply> comparison(String peer) {
+    return pending.compute(
+        peer,
+        (_, running) -> {
+          if (running != null && !running.isDone()) {
+            return running;
+          }
+          var applied = rows.applied();
+          return ask(peer, applied)
+              .thenApplyAsync(reply -> hear(peer, applied, reply), Thread::startVirtualThread);
+        });
   }
 
   private CompletableFuture<Reply> ask(String peer, LogPosition applied) {
@@ -193,8 +205,9 @@ final class GroupHistory implements LogGate {
         LOG.debug("{}: cannot read the hashes: {}", group, Reason.of(unread));
         return hear(peer, applied, Absent.UNABLE);
       }
-    } else {
-      heard.remove(peer);
+    } else if (heard.remove(peer) != null && reply != Absent.SLOW) {
+      // It may come back with another disk.
+      cleared.remove(peer);
     }
     if (reply instanceof Given || reply == Absent.UNABLE) {
       cleared.put(peer, nanoTime.getAsLong());

@@ -109,12 +109,13 @@ public final class Histories implements PeerHandler, AutoCloseable {
     }
 
     private static Reply absence(Throwable failure) {
-      return switch (StageFailure.cause(failure) instanceof PeerException refused
-          ? refused.status()
-          : 0) {
+      if (!(StageFailure.cause(failure) instanceof PeerException failed)) {
+        return Absent.SILENT;
+      }
+      return switch (failed.status()) {
         case TOO_EARLY -> Absent.STARTING;
         case UNAVAILABLE -> Absent.UNABLE;
-        default -> Absent.SILENT;
+        default -> failed.kind() == PeerException.Kind.UNKNOWN ? Absent.SLOW : Absent.SILENT;
       };
     }
   }

@@ -15,6 +15,8 @@ interface Witnesses {
     STARTING,
     /** It runs an earlier release, or one of the two cannot read its log or rows. */
     UNABLE,
+    /** Its node took the call, and did not answer in time. */
+    SLOW,
     SILENT
   }
 

@@ -100,7 +100,7 @@ final class GroupHistoryTest {
     }
 
     @Override
-    public CompletableFuture<Reply> ask(String peer, Inquiry inquiry) {
+    public synchronized CompletableFuture<Reply> ask(String peer, Inquiry inquiry) {
       asked++;
       var other = voters.get(peer);
       if (other.absent.isPresent()) {
@@ -186,6 +186,20 @@ final class GroupHistoryTest {
     assertEquals(1, c.asked, "an earlier release is not waited for");
     assertTrue(c.history.admitsCandidate("b"));
     assertTrue(c.history.admitsLeader("new", 1));
+  }
+
+  @Test
+  void senderIsComparedAgainIfItWasDownButNotIfItWasSlow() {
+    c.compared();
+    a.absent = Optional.of(Witnesses.Absent.SLOW);
+    b.absent = Optional.of(Witnesses.Absent.SILENT);
+    c.compared();
+    b.absent = Optional.empty();
+    c.asked = 0;
+    assertTrue(c.history.admitsLeader("a", 1));
+    assertEquals(0, c.asked);
+    assertTrue(c.history.admitsLeader("b", 1));
+    assertEquals(1, c.asked);
   }
 
   @Test

@@ -75,9 +75,10 @@ final class FollowerProgress {
   }
 
   /** Harmless after a reply that was merely late: the next acknowledgement sets it again. */
-  private static void forgetMatch(FollowerInfo follower) {
+  private static void lowerMatch(FollowerInfo follower, long index) {
     try {
-      ((RaftLogIndex) MATCH_INDEX.get(follower)).setUnconditionally(-1, _ -> {});
+      ((RaftLogIndex) MATCH_INDEX.get(follower))
+          .updateUnconditionally(match -> Math.min(match, index), _ -> {});
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }
@@ -140,7 +141,7 @@ final class FollowerProgress {
     public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
       if (reply.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY
           && reply.getNextIndex() <= appender.getFollower().getMatchIndex()) {
-        forgetMatch(appender.getFollower());
+        lowerMatch(appender.getFollower(), reply.getNextIndex() - 1);
       }
       leader.onAppendEntriesReply(appender, reply);
     }
