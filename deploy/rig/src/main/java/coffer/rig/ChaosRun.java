@@ -90,6 +90,7 @@ final class ChaosRun {
               unreadable.addAll(load.salvage(group.zone(), !group.survived()));
             }
           });
+      faults.readWith(load::readThrough);
       faults.prepare();
       say("load and faults for " + options.length());
       long begin = history.now();

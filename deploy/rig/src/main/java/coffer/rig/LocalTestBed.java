@@ -75,14 +75,17 @@ final class LocalTestBed {
       before = Optional.of(ProductCommand.of(older).small());
     }
     var kinds = FaultKind.of(options.faults());
-    var disks = kinds.stream().anyMatch(FaultKind::usesImages);
+    var topology = new Topology(options.zones(), options.nodes(), options.drives());
+    var disks =
+        kinds.stream().anyMatch(FaultKind::usesImages)
+            || (topology.isStandalone() && kinds.contains(FaultKind.CAN_FAIL));
     var folder = options.folder().resolve("cluster");
     if (kinds.contains(FaultKind.POWER_LOSS_AFTER_KILL)) {
       product =
           product.with(
               "-javaagent:%s=flushes:%s".formatted(agent(root), LocalCluster.lastFlush(folder)));
     }
-    var topology = new Topology(options.zones(), options.nodes(), options.drives());
+
     product = product.with(DriveFaults.jvmOptions(topology, kinds).toArray(String[]::new));
     var size = Integer.getInteger("rig.disk-mib", 16384);
     return new LocalCluster.Settings(

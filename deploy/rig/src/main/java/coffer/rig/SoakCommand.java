@@ -44,7 +44,8 @@ final class SoakCommand implements Callable<Integer> {
   @Option(
       names = "--faults",
       paramLabel = "KINDS",
-      description = "comma-separated kinds to draw from (default: all that rig probe lists)")
+      description =
+          "comma-separated kinds to draw from (default: all but can-fail and machine accidents)")
   private Optional<String> faults = Optional.empty();
 
   @Option(
@@ -56,6 +57,11 @@ final class SoakCommand implements Callable<Integer> {
   @Option(names = "--with-drives", description = "only clusters whose nodes have several drives")
   private boolean withDrives;
 
+  @Option(
+      names = "--redundancy",
+      description = "can-fail with machine accidents and repairs, on three nodes of three drives")
+  private boolean redundancy;
+
   @Option(names = "--events", description = "runs with --events, and without lost quorums")
   private boolean events;
 
@@ -66,13 +72,17 @@ final class SoakCommand implements Callable<Integer> {
     var kinds =
         faults
             .map(words -> FaultKind.of(List.of(words.split(","))))
-            .orElseGet(() -> List.of(FaultKind.values()))
+            .orElseGet(() -> redundancy ? SoakPlan.REDUNDANCY_KINDS : SoakPlan.USUAL_KINDS)
             .stream()
             .filter(kind -> !events || kind.keepsAllWrites())
             .toList();
     var possible = new HashMap<>(Probe.possible(LocalTestBed.checkout(), SoakPlan.TOPOLOGIES));
     possible.replaceAll((topology, all) -> all.stream().filter(kinds::contains).toList());
     possible.keySet().removeIf(topology -> withDrives && topology.drives() == 1);
+    possible
+        .keySet()
+        .removeIf(
+            topology -> redundancy && (topology.nodes().size() != 3 || topology.drives() != 3));
     var plan = new SoakPlan(seed, possible, events);
     var out =
         folder

@@ -277,6 +277,13 @@ public final class LocalCluster implements ClusterUnderTest {
     for (var disk : drives.of(node)) {
       disk.wipe();
     }
+    rejoin(node);
+  }
+
+  /**
+   * Lets a stopped node without a data folder join with a new token, and with the drives it has.
+   */
+  public void rejoin(NodeId node) throws IOException, InterruptedException {
     var contact =
         settings.topology().nodes().stream()
             .filter(other -> !other.equals(node) && alive(other))

@@ -54,6 +54,7 @@ final class LoopbackNetwork implements NodeNetwork {
   private final Map<NodeId, Gate> clientGates = new HashMap<>();
   private final Map<Way, Gate> gates = new HashMap<>();
   private final Map<Way, Link> links = new HashMap<>();
+  private int renamings;
 
   /** From one node to another. */
   private record Way(NodeId from, NodeId to) {}
@@ -111,15 +112,29 @@ final class LoopbackNetwork implements NodeNetwork {
       }
     }
     for (var node : nodes) {
-      var names = new StringBuilder(LOCALHOST + " localhost\n");
       for (var other : nodes) {
-        names.append(address(node, other)).append(' ').append(clusterHost(other)).append('\n');
         if (!other.equals(node)) {
           relay(node, other);
         }
       }
+    }
+    writeHosts();
+  }
+
+  private void writeHosts() throws IOException {
+    for (var node : nodes) {
+      var names = new StringBuilder(LOCALHOST + " localhost\n");
+      for (var other : nodes) {
+        names.append(address(node, other)).append(' ').append(clusterHost(other)).append('\n');
+      }
       Files.writeString(hosts(node), names);
     }
+  }
+
+  /** Gives all nodes other names. The former ones no longer resolve. */
+  void rename() throws IOException {
+    renamings++;
+    writeHosts();
   }
 
   private static void requireFree(String host, int port) throws IOException {
@@ -180,7 +195,7 @@ final class LoopbackNetwork implements NodeNetwork {
 
   @Override
   public String clusterHost(NodeId node) {
-    return node.name() + DOMAIN;
+    return node.name() + (renamings == 0 ? "" : "-" + renamings) + DOMAIN;
   }
 
   @Override

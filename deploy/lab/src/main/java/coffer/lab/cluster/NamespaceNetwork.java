@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 final class NamespaceNetwork implements NodeNetwork {
   private static final int S3_PORT = 9000;
   private static final int CLUSTER_PORT = 9100;
+  private static final int PORTS_BETWEEN_NODES = 3;
   private static final int FIRST_SUBNET = 100;
   private static final int SUBNETS = 150;
   private static final int RIG = 254;
@@ -35,6 +36,7 @@ final class NamespaceNetwork implements NodeNetwork {
   private final int subnet;
   private final ProcessCommand delayLine;
   private final Deque<Undo> made = new ArrayDeque<>();
+  private volatile int clusterPort = CLUSTER_PORT;
 
   /** The command line of a helper process. */
   interface ProcessCommand {
@@ -198,7 +200,12 @@ final class NamespaceNetwork implements NodeNetwork {
 
   @Override
   public int clusterPort(NodeId node) {
-    return CLUSTER_PORT;
+    return clusterPort;
+  }
+
+  /** Gives all nodes other ports for each other. */
+  void renumber() {
+    clusterPort += PORTS_BETWEEN_NODES;
   }
 
   @Override

@@ -14,6 +14,7 @@ final class NodeCommands {
   private static final int SCRUB_MIB_PER_SECOND = 192;
 
   private static final Duration COMMAND_MAX = Duration.ofMinutes(1);
+  private static final String SPARE_PORT = "9050";
 
   private final LocalCluster.Settings settings;
   private final NodeNetwork network;
@@ -74,6 +75,31 @@ final class NodeCommands {
     return arguments;
   }
 
+  /** Drops {@code --join} from all later starts. */
+  void forgetJoins() {
+    settings
+        .topology()
+        .nodes()
+        .forEach(node -> joins.put(node, List.of("--cluster-id", clusterId)));
+  }
+
+  /** Returns the arguments that start other folders on the node's machine, at other ports. */
+  List<String> serveBeside(NodeId node, List<Path> folders) {
+    var arguments = new ArrayList<>(List.of("serve", "--host", network.host(node), "--port", "0"));
+    arguments.addAll(
+        List.of("--cluster-host", network.clusterHost(node), "--cluster-port", SPARE_PORT));
+    arguments.addAll(NodeDrives.options(folders));
+    return arguments;
+  }
+
+  Map<String, String> environment() {
+    return settings.environment();
+  }
+
+  String address(NodeId node) {
+    return network.clusterHost(node) + ":" + network.clusterPort(node);
+  }
+
   private List<String> place(NodeId node) {
     return List.of(
         "--cluster-host",
@@ -83,13 +109,7 @@ final class NodeCommands {
   }
 
   private List<String> join(NodeId contact, String token) {
-    return List.of(
-        "--join",
-        network.clusterHost(contact) + ":" + network.clusterPort(contact),
-        "--cluster-id",
-        clusterId,
-        "--token",
-        token);
+    return List.of("--join", address(contact), "--cluster-id", clusterId, "--token", token);
   }
 
   /** Returns the rest of the line that begins with the name. */

@@ -61,10 +61,13 @@ public final class NodeDrives {
 
   /** Returns {@code --data} and {@code --drive} with the node's folders. */
   List<String> options(NodeId node) {
+    return options(folders(node));
+  }
+
+  static List<String> options(List<Path> folders) {
     var words = new ArrayList<String>();
-    folders(node)
-        .forEach(
-            path -> words.addAll(List.of(words.isEmpty() ? "--data" : "--drive", path.toString())));
+    folders.forEach(
+        path -> words.addAll(List.of(words.isEmpty() ? "--data" : "--drive", path.toString())));
     return words;
   }
 

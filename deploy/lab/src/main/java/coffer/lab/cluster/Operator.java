@@ -166,4 +166,56 @@ public final class Operator {
       Runtime.getRuntime().removeShutdownHook(removal);
     }
   }
+
+  /**
+   * Starts a stopped cluster at new addresses, with {@code --join} for this start only.
+   *
+   * @param nodes all; each is told where the first is, and the first where the last is
+   */
+  public void startAtNewAddresses(List<NodeId> nodes) throws IOException, InterruptedException {
+    switch (cluster.network()) {
+      case NamespaceNetwork namespaces -> namespaces.renumber();
+      case LoopbackNetwork loopback -> loopback.rename();
+    }
+    cluster.commands().forgetJoins();
+    for (var node : nodes) {
+      var contact = node.equals(nodes.getFirst()) ? nodes.getLast() : nodes.getFirst();
+      var arguments = new ArrayList<>(cluster.commands().serve(node));
+      arguments.addAll(List.of("--join", cluster.commands().address(contact)));
+      cluster.launch(node, arguments);
+    }
+    for (var node : nodes) {
+      cluster.process(node).awaitReady(LocalCluster.READY_MAX);
+    }
+  }
+
+  /**
+   * Starts a second process on a node's machine, at other ports, and waits until it ends.
+   *
+   * @param folders its data folder and drives
+   * @param serving how long it may serve before it is killed
+   * @return empty if it had to be killed
+   */
+  public Optional<Exit> startBeside(NodeId node, List<Path> folders, Duration serving)
+      throws IOException, InterruptedException {
+    var words =
+        cluster
+            .product()
+            .words(
+                cluster.network().jvmOptions(node), cluster.commands().serveBeside(node, folders));
+    var process =
+        NodeProcess.launch(
+            cluster.network().inside(node, words),
+            cluster.commands().environment(),
+            cluster.log(node).resolveSibling(node + "-beside.log"));
+    var removal = new Thread(process::requestStop, "second-process-removal");
+    Runtime.getRuntime().addShutdownHook(removal);
+    try {
+      var exit = process.awaitReadyOrExit(LocalCluster.READY_MAX);
+      return exit.isPresent() ? exit : process.awaitExit(serving);
+    } finally {
+      process.kill();
+      Runtime.getRuntime().removeShutdownHook(removal);
+    }
+  }
 }

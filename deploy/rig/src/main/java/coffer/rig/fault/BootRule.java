@@ -14,6 +14,7 @@ import java.util.Optional;
 record BootRule(Duty duty, List<String> words) {
   static final BootRule EMPTY_MOUNT = new BootRule(Duty.REFUSE, List.of("empty"));
   static final BootRule FENCED = new BootRule(Duty.REFUSE, List.of("fenced"));
+  static final BootRule CLONE = new BootRule(Duty.REFUSE, List.of("already running"));
   static final BootRule WHOLE = new BootRule(Duty.SERVE, List.of());
 
   enum Duty {

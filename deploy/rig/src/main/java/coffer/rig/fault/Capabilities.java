@@ -68,6 +68,7 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
               DRIVE_FULL ->
               disks;
           case DRIVE_GONE, DRIVE_LOST, DRIVE_DAMAGED, DRIVES_SWAPPED, RECODE, NODE_OUT -> "";
+          case CAN_FAIL, SNAPSHOT, CLONE, DATA_FOLDER_LOST, NEW_ADDRESSES -> "";
           case CLOCK_JUMP -> clock;
           case KILL,
               KILL_LEADER,
@@ -125,6 +126,12 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
       case DRIVES_SWAPPED -> "two starts with exchanged folders";
       case RECODE -> "coffer layout apply --code";
       case NODE_OUT -> "SIGKILL, and a restart after the layout has changed";
+      case CAN_FAIL -> "nodes killed or cut off, or a start without some disk images";
+      case SNAPSHOT -> "SIGSTOP and cp -a, later a start from the copy";
+      case CLONE -> "SIGSTOP and cp -a, then a start of the copy at other ports";
+      case DATA_FOLDER_LOST -> "serve --join with a new token and the other drives";
+      case NEW_ADDRESSES ->
+          "serve --join at other " + (namespaces.isEmpty() ? "ports" : "host names");
       case CLOCK_JUMP -> CLOCK;
       case KMS_DISABLE -> "DisableKey and EnableKey";
     };

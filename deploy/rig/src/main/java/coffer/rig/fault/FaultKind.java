@@ -97,7 +97,17 @@ public enum FaultKind {
    * A node stays away until its data moves to the others, and returns. Must be requested
    * explicitly.
    */
-  NODE_OUT(Reach.PAIR, After.HEALS);
+  NODE_OUT(Reach.PAIR, After.HEALS),
+  /** As much fails as the status says can fail; also after each other fault that needs repair. */
+  CAN_FAIL(Reach.NODE, After.HEALS),
+  /** All drives of a node go back to a snapshot. */
+  SNAPSHOT(Reach.NODE, After.HEALS),
+  /** A copy of a running node starts at another address. */
+  CLONE(Reach.NODE, After.HEALS),
+  /** A node loses its data folder, and its replacement adopts the other drives. */
+  DATA_FOLDER_LOST(Reach.NODE, After.HEALS),
+  /** All nodes stop, and start at new addresses. */
+  NEW_ADDRESSES(Reach.ALL, After.HEALS);
 
   /** The nodes that a fault makes unavailable. */
   public enum Reach {
@@ -141,8 +151,13 @@ public enum FaultKind {
   public boolean isAccident() {
     return switch (this) {
       case PART_MISSING, PART_EMPTY, PART_OLDER, PART_FOREIGN, EMPTY_MOUNT, NODE_OUT -> true;
-      default -> reach == Reach.QUORUM;
+      default -> reach == Reach.QUORUM || isOnlyByName();
     };
+  }
+
+  /** Whether even a soak has it only if it is named, so that each seed keeps its trial. */
+  public boolean isOnlyByName() {
+    return compareTo(CAN_FAIL) >= 0;
   }
 
   /** Whether every acknowledged write must survive it. */
@@ -152,7 +167,7 @@ public enum FaultKind {
 
   /** Whether it needs nodes with several drives. */
   public boolean needsDrives() {
-    return compareTo(DRIVE_GONE) >= 0 && this != NODE_OUT;
+    return (compareTo(DRIVE_GONE) >= 0 && compareTo(RECODE) <= 0) || this == DATA_FOLDER_LOST;
   }
 
   /** Whether it needs disk images, or can do more with them. */
@@ -177,8 +192,16 @@ public enum FaultKind {
    * a lost quorum may be the node that has it.
    */
   public boolean goesWith(FaultKind other) {
-    return !(this == DAMAGE && other.reach == Reach.QUORUM)
-        && !(other == DAMAGE && reach == Reach.QUORUM);
+    return !spoils(other) && !other.spoils(this);
+  }
+
+  private boolean spoils(FaultKind other) {
+    return switch (this) {
+      case DAMAGE -> other.reach == Reach.QUORUM || other == CAN_FAIL;
+      // Its objects cannot be read, whatever else has failed.
+      case KMS_DISABLE -> other == CAN_FAIL;
+      default -> false;
+    };
   }
 
   /** Returns the name on the command line, for example {@code kill-leader}. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The procedure for each kind of fault in a schedule. The lab's {@link FaultInjector} kills and
@@ -49,7 +50,9 @@ final class FaultProcedures {
   private final BootAccidents boots;
   private final QuorumLoss quorums;
   private final DriveFaults drives;
+  private final ClusterAccidents machines;
   private final Capabilities capabilities;
+  private Optional<ClaimFaults> claims = Optional.empty();
 
   /** A wait for the cluster to be healthy, which ends early if the schedule is stopped. */
   interface HealthWait {
@@ -76,6 +79,13 @@ final class FaultProcedures {
     this.drives = new DriveFaults(cluster, log);
     this.boots = new BootAccidents(cluster, log);
     this.quorums = new QuorumLoss(cluster, partitions, log);
+    this.machines = new ClusterAccidents(cluster, log);
+  }
+
+  /** Turns {@code can-fail} on. */
+  void testClaims(FaultSchedule.Reader reader) {
+    claims =
+        Optional.of(new ClaimFaults(new ClaimedStore(cluster, partitions, reader, log), healthy));
   }
 
   /** Returns the reason why faults of the kind cannot be injected here; empty if they can. */
@@ -100,7 +110,7 @@ final class FaultProcedures {
       case ISOLATE_LEADER -> isolate(leader(fault.parameter("group")), false);
       case RESTART -> restart(target(fault));
       case ROLLING_RESTART -> restartAll();
-      case WIPE -> wipe(target(fault));
+      case WIPE -> followed(fault, wipe(target(fault)));
       case ISOLATE -> isolate(target(fault), Boolean.parseBoolean(fault.parameter("clients")));
       case ISOLATE_ZONE -> isolateZone(fault.targets());
       case RESTART_CUT_ZONE -> restartCutOff(fault.targets());
@@ -140,6 +150,9 @@ final class FaultProcedures {
       case DRIVES_SWAPPED -> accident(fault, drives::swapped);
       case RECODE -> accident(fault, drives::recode);
       case NODE_OUT -> accident(fault, drives::nodeOut);
+      case CAN_FAIL -> accident(fault, claims.orElseThrow()::inject);
+      case SNAPSHOT, CLONE, DATA_FOLDER_LOST, NEW_ADDRESSES ->
+          accident(fault, _ -> followed(fault, machines.begin(fault)).end());
     };
   }
 
@@ -153,7 +166,15 @@ final class FaultProcedures {
       throw new NotInjectedException("some nodes have not been upgraded");
     }
     accident.happen(fault);
-    return NOTHING;
+    return fault.kind().isOnlyByName() ? NOTHING : followed(fault, NOTHING);
+  }
+
+  /** Tests what can fail during the repair after a fault, if the run does that. */
+  private Ending followed(Fault fault, Ending ending) throws InterruptedException {
+    if (claims.isPresent() && fault.kind() != FaultKind.CLONE) {
+      claims.get().follow(fault);
+    }
+    return ending;
   }
 
   QuorumLoss quorums() {
@@ -162,7 +183,8 @@ final class FaultProcedures {
 
   /** Returns the checks of how the cluster behaved in accidents. */
   List<Finding> findings() {
-    return List.of(boots.finding(), quorums.finding(), drives.finding());
+    var all = Stream.of(boots.finding(), quorums.finding(), drives.finding(), machines.finding());
+    return Stream.concat(all, claims.map(ClaimFaults::finding).stream()).toList();
   }
 
   /** Returns what the faults do now. For any thread. */

@@ -6,10 +6,12 @@ import coffer.rig.check.Finding;
 import coffer.rig.check.Recovery;
 import coffer.rig.health.Disturbance;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A schedule of faults, injected by threads of its own. */
 public interface FaultSchedule extends AutoCloseable {
@@ -32,6 +34,16 @@ public interface FaultSchedule extends AutoCloseable {
 
   /** Sets what is done after each recovery of a quorum, when all nodes serve again. */
   default void afterRecovery(Aftermath aftermath) {}
+
+  /** A reader of all objects. */
+  interface Reader {
+    /** Returns the reads that got no answer. It leaves out the directory buckets of lost zones. */
+    List<String> readThrough(List<URI> endpoints, Set<String> lostZones)
+        throws InterruptedException;
+  }
+
+  /** Sets who reads while {@code can-fail} holds. To be called before the start. */
+  default void readWith(Reader reader) {}
 
   /** Returns the recoveries of lost quorums, by {@link System#nanoTime}. */
   default List<Recovery> recoveries() {

@@ -44,7 +44,8 @@ final class LogPositions {
     raise(reached.computeIfAbsent(node, any -> new HashMap<>()), metrics);
   }
 
-  private static void raise(Map<String, Long> positions, String metrics) {
+  /** Raises the position of each group to that in the metrics of a node. */
+  static void raise(Map<String, Long> positions, String metrics) {
     POSITION
         .matcher(metrics)
         .results()

@@ -39,7 +39,16 @@ final class SafetyRule {
           ? Optional.empty()
           : Optional.of("needs four nodes in a zone");
     }
-    if (kind.isAccident() && topology.drives() > 1) {
+    if ((kind == FaultKind.SNAPSHOT || kind == FaultKind.DATA_FOLDER_LOST)
+        && topology.nodesPerZone() < VOTERS) {
+      return Optional.of("needs three nodes in a zone");
+    }
+    if (kind == FaultKind.CAN_FAIL) {
+      return hasRedundancy()
+          ? Optional.empty()
+          : Optional.of("needs three zones, three nodes in a zone, or one node with three drives");
+    }
+    if (kind.isAccident() && !kind.isOnlyByName() && topology.drives() > 1) {
       return Optional.of("needs nodes with one drive");
     }
     if (topology.isStandalone()) {
@@ -55,6 +64,10 @@ final class SafetyRule {
             DAMAGE,
             DRIVES_SWAPPED,
             NODE_OUT,
+            SNAPSHOT,
+            CLONE,
+            DATA_FOLDER_LOST,
+            NEW_ADDRESSES,
             LOSE_REGION_QUORUM,
             LOSE_ZONE_QUORUM -> {
           return Optional.of("needs more nodes");
@@ -86,7 +99,8 @@ final class SafetyRule {
             DRIVE_HUNG,
             DRIVE_FULL,
             DRIVE_DAMAGED,
-            RECODE -> {
+            RECODE,
+            CAN_FAIL -> {
           return Optional.empty();
         }
       }
@@ -106,6 +120,12 @@ final class SafetyRule {
     return topology.nodesPerZone() == 1 && (kind == FaultKind.WIPE || kind == FaultKind.DAMAGE)
         ? Optional.of("needs a second replica of a zone's directory buckets")
         : Optional.empty();
+  }
+
+  private boolean hasRedundancy() {
+    return topology.isStandalone()
+        ? topology.drives() >= DRIVES_MIN
+        : topology.zones() >= ZONES_TO_LOSE_ONE || topology.nodesPerZone() >= VOTERS;
   }
 
   /**

@@ -30,7 +30,7 @@ import java.util.SplittableRandom;
  *                 stopped    whether the node is stopped before
  *                 seed       selects the bits
  *   part-*        part       raft, index, raft-and-index, chunks or root-key
- *   part-*, empty-mount
+ *   part-*, empty-mount, snapshot, data-folder-lost, new-addresses
  *                 killed     whether the node is stopped with SIGKILL, and not SIGTERM
  *   lose-*-quorum group      region, or zone/NAME
  *                 survivor   which of the three voters survives, from 0
@@ -41,6 +41,11 @@ import java.util.SplittableRandom;
  *                 ms         how long it lasts
  *                 crash      none, kill or power: what interrupts the repair or conversion
  *                 seed       selects the rest
+ *   can-fail      drive, ms  what misses writes first, and how long; 1 for the whole node
+ *   snapshot      ms         least age of the snapshot
+ *   data-folder-lost
+ *                 returns    whether the old folder is started afterwards
+ *   new-addresses seed       selects the order of the nodes
  * </pre>
  *
  * A schedule damages only one node, so that undetected damage on different replicas can never
@@ -218,7 +223,12 @@ public final class ScheduleGenerator {
               DRIVE_DAMAGED,
               DRIVES_SWAPPED,
               RECODE,
-              NODE_OUT ->
+              NODE_OUT,
+              CAN_FAIL,
+              SNAPSHOT,
+              CLONE,
+              DATA_FOLDER_LOST,
+              NEW_ADDRESSES ->
               0;
           case ISOLATE, ISOLATE_LEADER, ISOLATE_ZONE, CUT_PAIR, CUT_ONE_WAY ->
               between(1000, 15_000);
@@ -269,6 +279,15 @@ public final class ScheduleGenerator {
           RECODE,
           NODE_OUT ->
           ofDrives(kind);
+      case CAN_FAIL ->
+          Map.of(
+              "drive",
+              number(topology.isStandalone() ? 2 : 1, topology.drives()),
+              "ms",
+              number(1000, 10_000));
+      case SNAPSHOT -> Map.of("killed", truthValue(), "ms", number(1000, 15_000));
+      case DATA_FOLDER_LOST -> Map.of("killed", truthValue(), "returns", truthValue());
+      case NEW_ADDRESSES -> Map.of("killed", truthValue(), "seed", number(0, Integer.MAX_VALUE));
       case LOSE_REGION_QUORUM -> quorumLoss("region");
       case LOSE_ZONE_QUORUM -> quorumLoss("zone/" + oneOf(topology.zoneNames()));
       case KILL,
@@ -286,7 +305,8 @@ public final class ScheduleGenerator {
           POWER_LOSS,
           KMS_DISABLE,
           KILL_ALL,
-          POWER_LOSS_ALL ->
+          POWER_LOSS_ALL,
+          CLONE ->
           Map.of();
     };
   }

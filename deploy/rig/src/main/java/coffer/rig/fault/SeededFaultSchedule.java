@@ -367,6 +367,13 @@ public final class SeededFaultSchedule implements FaultSchedule {
   }
 
   @Override
+  public void readWith(Reader reader) {
+    if (faults.stream().anyMatch(fault -> fault.kind() == FaultKind.CAN_FAIL)) {
+      procedures.testClaims(reader);
+    }
+  }
+
+  @Override
   public List<Recovery> recoveries() {
     return procedures.quorums().recoveries();
   }

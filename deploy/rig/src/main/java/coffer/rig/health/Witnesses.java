@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * whether an object still needs them, so that the witnesses give a lower bound of what is missing.
  */
 public final class Witnesses {
-  private static final int BLOB_DIGITS = 32;
+  static final int BLOB_DIGITS = 32;
   private static final Duration COPIED_MAX = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Path BLOBS = Path.of("chunks", "blobs");
@@ -82,17 +82,22 @@ public final class Witnesses {
     var blobs = new HashSet<Path>();
     for (var node : cluster.nodesByZone().nodes()) {
       for (var drive : cluster.drives().folders(node)) {
-        // Not the folder "new", whose files are renamed all the time.
-        names(drive.resolve(BLOBS))
-            .filter(name -> name.length() == 2)
-            .map(BLOBS::resolve)
-            .forEach(
-                shelf ->
-                    names(drive.resolve(shelf))
-                        .forEach(name -> blobs.add(shelf.resolve(name.substring(0, BLOB_DIGITS)))));
+        for (var file : pieceFiles(drive)) {
+          blobs.add(file.resolveSibling(file.getFileName().toString().substring(0, BLOB_DIGITS)));
+        }
       }
     }
     return blobs;
+  }
+
+  /** Returns the files of all copies and shards on a drive, relative to it. */
+  public static List<Path> pieceFiles(Path drive) {
+    // Not the folder "new", whose files are renamed all the time.
+    return names(drive.resolve(BLOBS))
+        .filter(name -> name.length() == 2)
+        .map(BLOBS::resolve)
+        .flatMap(shelf -> names(drive.resolve(shelf)).map(shelf::resolve))
+        .toList();
   }
 
   /** Returns none for a folder that is away. */

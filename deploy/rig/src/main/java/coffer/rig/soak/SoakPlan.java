@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * The trials of a soak. Topologies take turns, and each trial has a few random kinds: few, so that
@@ -30,6 +31,22 @@ public final class SoakPlan {
           new Topology(1, 3, 3),
           new Topology(3, 1, 3),
           new Topology(1, 4, 3));
+
+  /** The kinds of a soak that names none. */
+  public static final List<FaultKind> USUAL_KINDS =
+      Stream.of(FaultKind.values()).filter(kind -> !kind.isOnlyByName()).toList();
+
+  /** The test of what can fail, and the faults after which that is most in doubt. */
+  public static final List<FaultKind> REDUNDANCY_KINDS =
+      List.of(
+          FaultKind.CAN_FAIL,
+          FaultKind.SNAPSHOT,
+          FaultKind.CLONE,
+          FaultKind.DATA_FOLDER_LOST,
+          FaultKind.NEW_ADDRESSES,
+          FaultKind.WIPE,
+          FaultKind.DRIVE_LOST,
+          FaultKind.RECODE);
 
   private static final int KINDS_MIN = 2;
   private static final int KINDS_MAX = 5;
@@ -71,6 +88,10 @@ public final class SoakPlan {
     candidates.sort(
         Comparator.comparing((FaultKind kind) -> here.getOrDefault(kind, 0))
             .thenComparing(kind -> turns.getOrDefault(kind, 0)));
+    if (candidates.stream().allMatch(FaultKind.CAN_FAIL::goesWith)) {
+      // It tests the repair after the other kinds, so every trial has it.
+      candidates.sort(Comparator.comparing(kind -> kind != FaultKind.CAN_FAIL));
+    }
     int wanted = random.nextInt(KINDS_MIN, KINDS_MAX + 1);
     var kinds = new ArrayList<FaultKind>();
     for (var kind : candidates) {

@@ -5,11 +5,15 @@ import coffer.rig.history.Condition;
 import coffer.rig.history.History;
 import coffer.rig.history.Operation;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import software.amazon.awssdk.core.exception.SdkException;
 
@@ -296,6 +301,58 @@ public final class Workload {
     }
     threads.shutdown();
     threads.awaitTermination(1, TimeUnit.HOURS);
+  }
+
+  /**
+   * Reads every key once, beside the load. The checks of the history judge the answers.
+   *
+   * @param lostZones whose directory buckets are left out
+   * @return for each reader that gave up, its last read
+   */
+  public List<String> readThrough(List<URI> endpoints, Set<String> lostZones)
+      throws InterruptedException {
+    var reads = new ConcurrentLinkedQueue<Function<Requests, Operation>>();
+    for (var space : spaces) {
+      if (lostZones.stream().noneMatch(space::belongsTo)) {
+        space.keys().forEach(key -> reads.add(requests -> requests.get(space, key)));
+      }
+    }
+    var failures = new ConcurrentLinkedQueue<String>();
+    var threads = new ArrayList<Thread>();
+    for (int reader = 0; reader < READERS; reader++) {
+      var endpoint = endpoints.get(reader % endpoints.size());
+      int process = OWNER - 1 - reader;
+      threads.add(
+          Thread.startVirtualThread(
+              guarded(
+                  "reader " + reader,
+                  failures,
+                  () -> drain(reads, endpoint, process).ifPresent(failures::add))));
+    }
+    for (var thread : threads) {
+      thread.join();
+    }
+    return List.copyOf(failures);
+  }
+
+  private Optional<String> drain(
+      Queue<Function<Requests, Operation>> reads, URI endpoint, int process) {
+    try (var connection = Connection.only(cluster, endpoint)) {
+      var calls =
+          new CallRecorder(
+              history, connection, process, cluster.endpoints().indexOf(endpoint), errors);
+      var requests = new Requests(calls, connection, history, seed);
+      for (var read = reads.poll(); read != null; read = reads.poll()) {
+        long deadline = System.nanoTime() + FINAL_READ_MAX.toNanos();
+        for (var got = read.apply(requests); !Client.wasAnswered(got); got = read.apply(requests)) {
+          if (System.nanoTime() > deadline) {
+            return Optional.of(got.toString());
+          }
+          LockSupport.parkNanos(ERROR_PAUSE.toNanos());
+        }
+      }
+      return Optional.empty();
+    }
   }
 
   private void readShare(int endpoint, int share, int readers) {

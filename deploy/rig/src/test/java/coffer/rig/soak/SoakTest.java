@@ -70,6 +70,17 @@ final class SoakTest {
   }
 
   @Test
+  void everyTrialOfRedundancyTestsTheClaim() {
+    var plan = new SoakPlan(1, Map.of(new Topology(1, 3, 3), SoakPlan.REDUNDANCY_KINDS), false);
+    var seen = new HashSet<FaultKind>();
+    for (var trial : Stream.generate(plan::next).limit(7).toList()) {
+      assertTrue(trial.kinds().contains(FaultKind.CAN_FAIL), trial::toString);
+      seen.addAll(trial.kinds());
+    }
+    assertEquals(Set.copyOf(SoakPlan.REDUNDANCY_KINDS), seen);
+  }
+
+  @Test
   void planFollowsFromItsSeed() {
     assertEquals(trials(7, 20), trials(7, 20));
     assertThrows(IllegalArgumentException.class, () -> new SoakPlan(7, Map.of(), false));
