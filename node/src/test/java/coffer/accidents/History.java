@@ -98,7 +98,7 @@ final class History implements AutoCloseable {
           case ROT -> rotMirror(pick(plugged, number));
           case RESTART -> always(server::stop);
           case WAIT -> always(History::letDeletionsRun);
-case SETTLE -> always(this::settle);
+          case SETTLE -> always(this::settle);
           case PROBE -> claims.probe(number, false, 0) > 0;
           case PROBE_STOPPED -> claims.probe(number, true, 0) > 0;
           case OVERSTEP -> claims.probe(number, true, 1) > 0;
@@ -295,9 +295,11 @@ case SETTLE -> always(this::settle);
   }
 
   /** Waits long enough for the garbage collection, and for a sweep with its quarantine. */
-private static void letDeletionsRun() {LockSupport.parkNanos(Duration.ofMillis(1500).toNanos());}
+  private static void letDeletionsRun() {
+    LockSupport.parkNanos(Duration.ofMillis(1500).toNanos());
+  }
 
-/** Flips a bit in a mirror's rows, and has a deep check look for it. */
+  /** Flips a bit in a mirror's rows, and has a deep check look for it. */
   private boolean rotMirror(Disk disk) throws Exception {
     if (!claims.mayStop(disk) || disk.bays.contains(server.home())) {
       return false;

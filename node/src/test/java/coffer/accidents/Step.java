@@ -1,10 +1,10 @@
 package coffer.accidents;
 
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,11 +35,13 @@ record Step(Kind kind, int number) {
     REPLACE(3),
     REMOVE(2),
     COPY(1),
-    SNAPSHOT(1), ROLL_BACK(2),
+    SNAPSHOT(1),
+    ROLL_BACK(2),
     SWAP(2),
     LATE_MOUNT(2),
     ROT(1),
-    RESTART(1), WAIT(2),
+    RESTART(1),
+    WAIT(2),
     SETTLE(3),
     PROBE(6),
     PROBE_STOPPED(2),
@@ -59,15 +61,18 @@ record Step(Kind kind, int number) {
           .toList();
 
   /** The kinds that mean little without others around them. */
-private static final Map<Kind, List<Kind>> CONTEXTS = Map.of(
- Kind.FILL_ALL_BUT, List.of(Kind.SETTLE, Kind.FILL_ALL_BUT, Kind.WRITE, Kind.DRAIN, Kind.SETTLE, Kind.FREE),
- Kind.RETURN, List.of(Kind.UNPLUG, Kind.WRITE, Kind.RETURN),
- Kind.REPLACE, List.of(Kind.UNPLUG, Kind.REPLACE),
- Kind.ROLL_BACK, List.of(Kind.SNAPSHOT, Kind.WRITE, Kind.ROLL_BACK),
- Kind.LATE_MOUNT, List.of(Kind.UNPLUG, Kind.WRITE, Kind.LATE_MOUNT),
- Kind.ROT, List.of(Kind.ROT, Kind.PROBE_STOPPED));
+  private static final Map<Kind, List<Kind>> CONTEXTS =
+      Map.of(
+          Kind.FILL_ALL_BUT,
+              List.of(
+                  Kind.SETTLE, Kind.FILL_ALL_BUT, Kind.WRITE, Kind.DRAIN, Kind.SETTLE, Kind.FREE),
+          Kind.RETURN, List.of(Kind.UNPLUG, Kind.WRITE, Kind.RETURN),
+          Kind.REPLACE, List.of(Kind.UNPLUG, Kind.REPLACE),
+          Kind.ROLL_BACK, List.of(Kind.SNAPSHOT, Kind.WRITE, Kind.ROLL_BACK),
+          Kind.LATE_MOUNT, List.of(Kind.UNPLUG, Kind.WRITE, Kind.LATE_MOUNT),
+          Kind.ROT, List.of(Kind.ROT, Kind.PROBE_STOPPED));
 
-static List<Step> draw(long seed) {
+  static List<Step> draw(long seed) {
     var random = new SplittableRandom(seed);
     var steps =
         new ArrayList<>(
@@ -77,7 +82,9 @@ static List<Step> draw(long seed) {
                 new Step(Kind.WRITE, random.nextInt(Client.KEYS))));
     for (int left = random.nextInt(3, 11); left > 0; left--) {
       var kind = URN.get(random.nextInt(URN.size()));
-for (var each : CONTEXTS.getOrDefault(kind, List.of(kind))) {steps.add(new Step(each, random.nextInt(60)));}
+      for (var each : CONTEXTS.getOrDefault(kind, List.of(kind))) {
+        steps.add(new Step(each, random.nextInt(60)));
+      }
     }
     steps.add(new Step(Kind.SETTLE, 0));
     steps.add(new Step(Kind.PROBE, random.nextInt(60)));

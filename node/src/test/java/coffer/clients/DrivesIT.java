@@ -51,10 +51,13 @@ final class DrivesIT {
       var whole = pages.await(DrivesIT::isSettled);
       assertTrue(stored(whole) < 12 << 20, "three copies of all would take 18 MiB");
 
-      assertPrints("6 drives share its file system\nexit 1", Coffer.run("ok-to-stop", "drive", drive(2).toString(), "--data=" + data));
-assertEquals(Optional.of(0L), pages.metric("coffer_can_fail{domain=\"drive\"}"));assertEquals(Optional.of(2L), pages.metric("coffer_can_fail_target{domain=\"drive\"}"));
+      assertPrints(
+          "6 drives share its file system\nexit 1",
+          Coffer.run("ok-to-stop", "drive", drive(2).toString(), "--data=" + data));
+      assertEquals(Optional.of(0L), pages.metric("coffer_can_fail{domain=\"drive\"}"));
+      assertEquals(Optional.of(2L), pages.metric("coffer_can_fail_target{domain=\"drive\"}"));
 
-loseAndReplace(server, 1, 2);
+      loseAndReplace(server, 1, 2);
       // Now only what was rebuilt makes up for these two.
       loseAndReplace(server, 3, 4);
 
@@ -63,8 +66,10 @@ loseAndReplace(server, 1, 2);
       assertPrints("the folder did not exist", added);
       assertPrints("drain it first\nexit 1", command("remove", drive(5).toString()));
       assertPrints("drained; now run", command("drain", drive(5).toString()));
-      assertPrints("exit 0", Coffer.run("ok-to-stop", "drive", drive(5).toString(), "--url=" + server.endpoint()));
-assertPrints("is removed", command("remove", drive(5).toString()));
+      assertPrints(
+          "exit 0",
+          Coffer.run("ok-to-stop", "drive", drive(5).toString(), "--url=" + server.endpoint()));
+      assertPrints("is removed", command("remove", drive(5).toString()));
       Folders.delete(drive(5));
       assertEquals(stored(whole), stored(pages.await(DrivesIT::isSettled)));
       assertEquals(

@@ -1,6 +1,5 @@
 package coffer.node.storage;
 
-import java.util.function.Predicate;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.partition.MemoryCatalogue;
@@ -20,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 
 /** An in-memory implementation of {@link coffer.node.storage.disk.LocalBlobs}. */
 public final class MemoryLocalBlobs implements LocalBlobs {
@@ -40,7 +40,9 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   public volatile int drives = 1;
 
   public volatile boolean full;
-  public volatile boolean fullAtEnd;public volatile Predicate<String> fullFor = _ -> false;public volatile List<String> fullDrives = List.of();
+  public volatile boolean fullAtEnd;
+  public volatile Predicate<String> fullFor = _ -> false;
+  public volatile List<String> fullDrives = List.of();
   private final SecureRandom random = new SecureRandom();
   private final Clock clock;
 
@@ -87,7 +89,8 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
       @Override
       public CompletionStage<Void> append(byte[] bytes, int length) {
-        if (full || fullFor.test(blobId)) { return failed(Kind.FULL);
+        if (full || fullFor.test(blobId)) {
+          return failed(Kind.FULL);
         }
         chunks.add(Arrays.copyOf(bytes, length));
         return CompletableFuture.completedFuture(null);
@@ -220,9 +223,13 @@ public final class MemoryLocalBlobs implements LocalBlobs {
                 .count();
   }
 
-  @Override public List<String> fullDrives() {return fullDrives;}
+  @Override
+  public List<String> fullDrives() {
+    return fullDrives;
+  }
 
-@Override public int drives() {
+  @Override
+  public int drives() {
     return drives;
   }
 

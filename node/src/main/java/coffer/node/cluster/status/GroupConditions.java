@@ -45,7 +45,7 @@ final class GroupConditions {
   }
 
   /** The members that any replica names. */
-  private static List<Member> named(Reports reports, Function<Group, List<String>> field) {
+  static List<Member> named(Reports reports, Function<Group, List<String>> field) {
     var ids =
         reports.byNode().values().stream()
             .flatMap(status -> status.groups().stream())

@@ -207,6 +207,8 @@ final class ScopeTolerance {
             .map()
             .member(nodeId)
             .filter(node -> !NodeConditions.joining(node, reports))
+            .filter(node -> !GroupConditions.named(reports, Group::diverged).contains(node))
+            .filter(node -> !GroupConditions.named(reports, Group::rolledBack).contains(node))
             .filter(
                 node ->
                     reports

@@ -1,13 +1,12 @@
 package coffer.node.storage.coded;
 
-import coffer.store.StoreException;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static coffer.node.storage.coded.CodedCluster.CHUNK;
 import static coffer.node.storage.coded.CodedCluster.REGION;
 import static coffer.node.storage.coded.CodedCluster.get;
 import static coffer.node.storage.coded.CodedCluster.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.envelope.Segments;
@@ -16,6 +15,7 @@ import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.replica.Stragglers;
 import coffer.store.Failure;
+import coffer.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -310,26 +310,29 @@ final class CodedBlobTest {
     assertEquals(List.of(), lone.paths);
   }
 
-@Test void fullDriveOfASingleNodeRefusesWhatAFailedOneAllows() {
- var alone = new CodedCluster(1, 1, 6).coded("4+2");
- var disk = alone.node(0).disk;
- disk.drives = 5;
- assertEquals(5, alone.shards(alone.write(2L * CHUNK)));
+  @Test
+  void fullDriveOfASingleNodeRefusesWhatAFailedOneAllows() {
+    var alone = new CodedCluster(1, 1, 6).coded("4+2");
+    var disk = alone.node(0).disk;
+    disk.drives = 5;
+    assertEquals(5, alone.shards(alone.write(2L * CHUNK)));
 
- disk.fullDrives = List.of("/mnt/5");
- assertEquals(3, alone.copies(alone.write(2L * CHUNK)));
- disk.drives = 2;
- var refused = assertThrows(StoreException.class, () -> alone.write(2L * CHUNK));
- assertTrue(refused.getMessage().endsWith("These drives are full: /mnt/5."), refused::getMessage);
-}
+    disk.fullDrives = List.of("/mnt/5");
+    assertEquals(3, alone.copies(alone.write(2L * CHUNK)));
+    disk.drives = 2;
+    var refused = assertThrows(StoreException.class, () -> alone.write(2L * CHUNK));
+    assertTrue(
+        refused.getMessage().endsWith("These drives are full: /mnt/5."), refused::getMessage);
+  }
 
-@Test void driveThatFillsDuringAWriteFailsIt() {
- var alone = new CodedCluster(1, 1, 6).coded("4+2");
- var disk = alone.node(0).disk;
- disk.fullFor = piece -> PieceId.parse(piece).number() == 2;
- for (long length : List.of(100L, 2L * CHUNK)) {
-  assertTrue(alone.upload(alone.node(0), length).isCompletedExceptionally());
- }
- assertEquals(Map.of(), disk.blobs);
-}
+  @Test
+  void driveThatFillsDuringAWriteFailsIt() {
+    var alone = new CodedCluster(1, 1, 6).coded("4+2");
+    var disk = alone.node(0).disk;
+    disk.fullFor = piece -> PieceId.parse(piece).number() == 2;
+    for (long length : List.of(100L, 2L * CHUNK)) {
+      assertTrue(alone.upload(alone.node(0), length).isCompletedExceptionally());
+    }
+    assertEquals(Map.of(), disk.blobs);
+  }
 }

@@ -1,9 +1,9 @@
 package coffer.node.storage.coded;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static coffer.node.storage.coded.CodedCluster.CHUNK;
 import static coffer.node.storage.coded.CodedCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
@@ -81,10 +81,11 @@ final class ShardPlanTest {
     cluster.nodes.forEach(node -> assertEquals(Set.of(blob), node.disk.blobs.keySet()));
   }
 
-@Test void minRedundancyRaisesTheQuorum() {
- var map = new CodedCluster(1, 1, 6).coded("4+2").map();
- assertTrue(ShardPlan.of(map, REGION, BLOB, 1, _ -> 5).isPresent());
- assertTrue(ShardPlan.of(map, REGION, BLOB, 2, _ -> 5).isEmpty());
- assertTrue(ShardPlan.of(map, REGION, BLOB, 2, _ -> 6).isPresent());
-}
+  @Test
+  void minRedundancyRaisesTheQuorum() {
+    var map = new CodedCluster(1, 1, 6).coded("4+2").map();
+    assertTrue(ShardPlan.of(map, REGION, BLOB, 1, _ -> 5).isPresent());
+    assertTrue(ShardPlan.of(map, REGION, BLOB, 2, _ -> 5).isEmpty());
+    assertTrue(ShardPlan.of(map, REGION, BLOB, 2, _ -> 6).isPresent());
+  }
 }
