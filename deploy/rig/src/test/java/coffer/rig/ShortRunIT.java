@@ -15,21 +15,24 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** One round of the most frequent faults under load. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ShortRunIT {
   /**
-   * Pauses the first leader for longer than its lease, and then isolates, kills and restarts that
-   * node.
+   * Pauses the first leader for longer than its lease, and isolates it. Then kills a node and
+   * restores its snapshot, twice cuts off what can fail, and restarts a node.
    */
-  private static final long ZONE_SEED = 36_839;
+  private static final long ZONE_SEED = 458_837;
 
-  /** Leaves an empty mount point in place of the second drive for eight seconds. */
-  private static final long DRIVE_SEED = 12;
+  /** Leaves an empty mount point in place of the second drive for eight seconds, then kills. */
+  private static final long DRIVE_SEED = 503;
 
   private static final int CLIENTS = 8;
-  private static final int RATE = 30;
+
+  /** Leaves two cores time for starts, and keeps the last scrub short. */
+  private static final int RATE = 15;
 
   /** Kept, so that the logs of the nodes can be read. */
   private static final Path FOLDER = Path.of("target", "short-run").toAbsolutePath();
@@ -37,7 +40,7 @@ final class ShortRunIT {
   @Test
   void zoneWithEventsSurvivesFaultsOfANode() throws Exception {
     var folder = FOLDER.resolve("zone");
-    var kinds = List.of("kill", "pause", "restart", "isolate");
+    var kinds = List.of("pause", "isolate", "snapshot", "can-fail", "restart");
     assertSurvivesEach(kinds, ZONE_SEED, new Topology(1, 3), true, folder);
     long kills = linesWith(folder.resolve("events.log"), "begin site-killed");
     assertTrue(kills > 0, "the second site was never killed");
@@ -50,9 +53,20 @@ final class ShortRunIT {
   /** First, beside {@link SoakIT} in the other JVM: the zone needs both cores. */
   @Test
   @Order(1)
-  void nodeSurvivesADriveThatIsGone() throws Exception {
+  void nodeSurvivesADriveThatIsGoneAndAKill() throws Exception {
     assertSurvivesEach(
-        List.of("drive-gone"), DRIVE_SEED, new Topology(1, 1, 6), false, FOLDER.resolve("drive"));
+        List.of("drive-gone", "kill"),
+        DRIVE_SEED,
+        new Topology(1, 1, 6),
+        false,
+        FOLDER.resolve("drive"));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "coffer.long", matches = "true")
+  void zoneSurvivesMachineAccidents() throws Exception {
+    var kinds = List.of("can-fail", "snapshot", "clone", "data-folder-lost", "new-addresses");
+    assertSurvivesEach(kinds, 1, new Topology(1, 3, 3), false, FOLDER.resolve("machines"));
   }
 
   private static void assertSurvivesEach(

@@ -204,7 +204,7 @@ final class NamespaceNetwork implements NodeNetwork {
   }
 
   /** Gives all nodes other ports for each other. */
-  void renumber() {
+  synchronized void renumber() {
     clusterPort += PORTS_BETWEEN_NODES;
   }
 
