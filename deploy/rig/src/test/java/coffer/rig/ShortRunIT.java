@@ -30,9 +30,7 @@ final class ShortRunIT {
   private static final long DRIVE_SEED = 503;
 
   private static final int CLIENTS = 8;
-
-  /** Leaves two cores time for starts, and keeps the last scrub short. */
-  private static final int RATE = 15;
+  private static final int RATE = 30;
 
   /** Kept, so that the logs of the nodes can be read. */
   private static final Path FOLDER = Path.of("target", "short-run").toAbsolutePath();
