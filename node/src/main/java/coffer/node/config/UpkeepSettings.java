@@ -21,8 +21,7 @@ public record UpkeepSettings(
       new UpkeepSettings(
           PaceLimits.USUAL,
           16L << 30,
-          Duration.ofMillis(Long.getLong("coffer.out.after.ms", 1_800_000)),
-          0);
+          Duration.ofMillis(Long.getLong("coffer.out.after.ms", 1_800_000)));
 
   static final String REPAIR = "repair";
   static final String SCRUB = "scrub";
@@ -31,6 +30,11 @@ public record UpkeepSettings(
 
   static final Set<String> REPAIR_NAMES = Set.of("floor", "cap", "out-after");
   static final Set<String> SCRUB_NAMES = Set.of("floor", "cap", "period");
+
+  /** With the default of {@code minRedundancy}. */
+  public UpkeepSettings(PaceLimits pace, long keptLogBytes, Duration outAfter) {
+    this(pace, keptLogBytes, outAfter, 0);
+  }
 
   /**
    * @throws StartException for an invalid value

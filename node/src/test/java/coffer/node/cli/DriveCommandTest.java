@@ -24,7 +24,7 @@ final class DriveCommandTest {
           drive add /a /b                | add needs one folder
           drive drain                    | drain needs the id or the folder of one drive
           drive replace /a /b /c         | replace needs the id or the folder of one drive
-          drive drain /a --force         | drain does not take --force
+          drive add /a --force           | add does not take --force
           drive remove /a --json         | remove does not take --json
           drive list                     | start it first
           drive add /a                   | start it with --drive for the new folder

@@ -37,7 +37,7 @@ final class UpkeepSettingsTest {
     var pace =
         new PaceLimits(
             new Rates(1 << 20, 2 << 20), new Rates(3 << 20, 4 << 20), Duration.ofDays(5));
-    assertEquals(new UpkeepSettings(pace, 0, Duration.ofMinutes(30), 0), read);
+    assertEquals(new UpkeepSettings(pace, 0, Duration.ofMinutes(30)), read);
   }
 
   @ParameterizedTest
