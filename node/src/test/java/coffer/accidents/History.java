@@ -74,6 +74,7 @@ final class History implements AutoCloseable {
           case FREE -> always(this::free);
           case ADD ->
               server.disks.size() < DISKS_MAX
+                  && always(server::awaitDisks)
                   && demand(Action.ADD, server.addDisk(server.newBay()).bays.getFirst());
           case ADD_FOLDER -> addFolder(pick(plugged, number));
           case DRAIN -> drain(pick(plugged, number));

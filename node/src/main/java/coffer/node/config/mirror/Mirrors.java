@@ -159,8 +159,10 @@ public final class Mirrors implements AutoCloseable {
       }
       failing = false;
       var drives = source.drives.get();
-      boolean reached = mirrors.adjust(drives, source.wanted.getAsInt());
-      if (reached && isLeaving(mirrors.home().seat(), drives) && !mirrors.current().isEmpty()) {
+      boolean leaving = isLeaving(mirrors.home().seat(), drives);
+      // With one drive left no mirror is wanted, but the node needs one to go on from.
+      boolean reached = mirrors.adjust(drives, Math.max(source.wanted.getAsInt(), leaving ? 1 : 0));
+      if (reached && leaving && !mirrors.current().isEmpty()) {
         LOG.warn("restarting the node, since the drive that it runs from is being drained");
         leave(mirrors, Departure.DRAINED);
       } else if (reached || !(mirrors.isBuilding() || wake.availablePermits() > 0)) {
