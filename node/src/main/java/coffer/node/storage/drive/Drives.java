@@ -161,7 +161,7 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   private BlobWriter write(
       PieceWrites.Way way, String id, OptionalLong storedBytes, Set<String> surplus) {
     var disk = only();
-    if (disk == null || !isCopy(id)) {
+    if (disk == null || !isCopy(id) || surplus.stream().anyMatch(Drives::isCopy)) {
       return writes.start(way, id, storedBytes, surplus);
     }
     if (id.length() > PieceId.BLOB_DIGITS) {

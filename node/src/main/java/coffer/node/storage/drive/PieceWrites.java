@@ -134,7 +134,10 @@ final class PieceWrites {
     }
     var to = chosen.or(() -> holders.stream().findFirst()).orElseThrow(this::noDrive);
     return way == Way.REPLACE
-        ? new PieceWriter.Target(to, to.blobs.replace(id, storedBytes), () -> remove(found, to))
+        ? new PieceWriter.Target(
+            to,
+            to.blobs.replace(id, storedBytes),
+            () -> remove(found, to).thenCompose(_ -> removeTwins(found, to, surplus)))
         : target(way, to, id, storedBytes);
   }
 
@@ -171,6 +174,31 @@ final class PieceWrites {
                       .map(drive -> drive.call(Manner.WORK, id, on -> on.delete(List.of(id))))
                       .toArray(CompletableFuture<?>[]::new));
             })
+        .exceptionally(
+            _ -> {
+              set.untidy.set(true);
+              return null;
+            });
+  }
+
+  /**
+   * Deletes the surplus copies beside a new one, which add nothing there. If a later layout wanted
+   * them again, the blob would pass for whole although one drive has all of it.
+   */
+  private CompletableFuture<Void> removeTwins(Lookup found, OpenDrive drive, Set<String> surplus) {
+    var twins =
+        surplus.stream()
+            .filter(
+                other ->
+                    found.piece() instanceof PieceId.Copy
+                        && PieceId.parse(other).isSiblingOf(found.piece()))
+            .toList();
+    if (twins.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return set.searches
+        .afterThose()
+        .thenCompose(_ -> drive.call(Manner.WORK, found.piece().text(), on -> on.delete(twins)))
         .exceptionally(
             _ -> {
               set.untidy.set(true);

@@ -197,4 +197,15 @@ final class DrivePlacementTest extends DrivesFixture {
     assertReadable(writeBlobs(1));
     assertTrue(drives.isOpened());
   }
+
+  @Test
+  void copyBesideASurplusOneTakesItsPlace() {
+    var drives = open();
+    var blob = newBlob(BlobId.Lane.FILE);
+    plant(copy(blob, 1), "data");
+    send(drives.replace(blob, length(), Set.of(copy(blob, 1)))).join();
+    assertArrayEquals(
+        new int[] {1, 0}, drives.held(List.of(blob, copy(blob, 1))).toCompletableFuture().join());
+    assertReadable(List.of(blob));
+  }
 }
