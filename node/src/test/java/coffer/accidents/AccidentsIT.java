@@ -21,8 +21,9 @@ final class AccidentsIT {
   /** Each has lost data or space, or broken a promise. */
   private static final List<String> KNOWN =
       List.of(
-          "disks 4, write 4, settle, fill_all_but 3, write 3, write 2, drain 3, settle, probe",
-          "disks 3, write 4, write 1, fill_all_but 0, add, probe, settle, probe",
+          "disks 4, write 4, settle, fill_all_but 3, write 3, write 2, settle, probe",
+          "disks 5, write 4, write 9, settle, fill_all_but 4, wait, drain 4, settle",
+          "disks 3, write 4, write 9, fill_all_but 0, add, add, add, wait, probe_stopped",
           "disks 3, write 3, write 2, unplug 2, delete 3, wait, return, settle, fill_inodes 2",
           "disks 2, add_folder, add_folder, write 3, probe",
           "disks 2, write 1, unplug 0, settle, drain 1, settle",

@@ -98,7 +98,7 @@ final class History implements AutoCloseable {
           case LATE_MOUNT -> !away.isEmpty() && always(() -> mountLate(plugged, away));
           case ROT -> rotMirror(pick(plugged, number));
           case RESTART -> always(server::stop);
-          case WAIT -> always(History::letDeletionsRun);
+          case WAIT -> always(History::letBackgroundWorkRun);
           case SETTLE -> always(this::settle);
           case PROBE -> claims.probe(number, false, 0) > 0;
           case PROBE_STOPPED -> claims.probe(number, true, 0) > 0;
@@ -286,7 +286,7 @@ final class History implements AutoCloseable {
       disk.plug();
     }
     if (started) {
-      letDeletionsRun();
+      letBackgroundWorkRun();
       server.stop();
     }
     if (!server.starts()) {
@@ -296,7 +296,7 @@ final class History implements AutoCloseable {
   }
 
   /** Waits long enough for the garbage collection, and for a sweep with its quarantine. */
-  private static void letDeletionsRun() {
+  private static void letBackgroundWorkRun() {
     LockSupport.parkNanos(Duration.ofMillis(1500).toNanos());
   }
 
@@ -329,6 +329,10 @@ final class History implements AutoCloseable {
     }
     if (!HARMLESS.containsAll(sinceRepair)) {
       free();
+    }
+    if (sinceRepair.contains(Kind.FILL_ALL_BUT)) {
+      // Until the repair has checked the new blobs, the status takes their redundancy on trust.
+      letBackgroundWorkRun();
     }
     sinceRepair.clear();
     for (var disk : server.disks) {
