@@ -88,6 +88,13 @@ class Replication(unittest.TestCase):
         self.assertEqual(["REPLICA", VERSION, '"kept"', "COMPLIANCE", "ON"], [head[name] for name in names])
         self.assertEqual([{"Key": "a", "Value": "b"}], S3.get_object_tagging(Bucket=bucket, Key="sent/k")["TagSet"])
 
+    def test_replica_refuses_an_earlier_revision(self):
+        bucket = versioned("rules-revision")
+        self.assertEqual(200, arrive("import", bucket, {**REPLICA, "x-amz-tagging": "a=b", "x-coffer-revision": "5"}))
+        self.assertEqual([412, 400], [arrive("replica", bucket, {"x-coffer-revision": late}) for late in ("0", "x")])
+        self.assertEqual([{"Key": "a", "Value": "b"}], S3.get_object_tagging(Bucket=bucket, Key="sent/k")["TagSet"])
+        self.assertNotIn("x-coffer-revision", S3.head_object(Bucket=bucket, Key="sent/k")["ResponseMetadata"]["HTTPHeaders"])
+
     def test_replicas_take_permissions_of_their_own(self):
         bucket = versioned("rules-permissions")
         S3.put_bucket_policy(Bucket=bucket, Policy=policy(f"arn:aws:s3:::{bucket}/*", ["s3:PutObject", "s3:ImportObject"]))

@@ -9,6 +9,7 @@ import coffer.store.lock.ObjectLock;
 import coffer.store.object.Provenance;
 import coffer.store.object.TagSet;
 import coffer.store.replication.ReplicationState;
+import coffer.store.replication.Revision;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -80,6 +81,7 @@ public final class ObjectHeaders {
     kept.remove(Acl.HEADER);
     kept.remove(Provenance.SOURCE_VERSION);
     kept.remove(ReplicationState.HEADER);
+    kept.remove(Revision.HEADER);
     kept.keySet().removeIf(name -> name.startsWith(ObjectLock.PREFIX));
     keepRedirect(kept, headers);
     StorageClasses.requested(bucket, headers)

@@ -14,6 +14,7 @@ import coffer.store.object.ObjectInfo;
 import coffer.store.object.TagSet;
 import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
+import coffer.store.replication.Revision;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ public final class ResponseHeaders {
                   && !name.equals(TagSet.HEADER)
                   && !name.equals(Acl.HEADER)
                   && !name.equals(ReplicationState.HEADER)
+                  && !name.equals(Revision.HEADER)
                   && !name.startsWith(ObjectLock.PREFIX)) {
                 headers.put(WIRE_NAMES.getOrDefault(name, name), encoded(name, value));
               }

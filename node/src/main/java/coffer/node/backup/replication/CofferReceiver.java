@@ -7,21 +7,30 @@ import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.ReplicationStatus;
+import coffer.store.replication.Revision;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Another Coffer, where a version keeps its id, time and ETag, and a repetition changes nothing.
+ *
+ * @param isCurrent whether a version that was read earlier has not changed since
  */
-record CofferReceiver(Link link, String bucketPath) implements Receiver {
+record CofferReceiver(Link link, String bucketPath, Predicate<ObjectInfo> isCurrent)
+    implements Receiver {
   private static final int ALREADY_THERE = 412;
+  private static final int HAS_LATER_REVISION = 412;
   private static final int ORDER_BITS_BELOW_MILLIS = 16;
 
   @Override
   public void put(Objects.Handle version, ReplicationRule rule, Upload upload) {
     var info = version.info();
     var headers = asReplica(ReplicaHeaders.of(info, rule));
+    if (Revision.of(info) > 0) {
+      headers.put(Revision.HEADER, Long.toString(Revision.of(info)));
+    }
     try {
       upload.send(new Upload.Request(version, query("import", info), headers, true));
     } catch (RemoteFailure failed) {
@@ -37,6 +46,22 @@ record CofferReceiver(Link link, String bucketPath) implements Receiver {
   @Override
   public boolean update(ObjectInfo version) {
     var headers = ReplicaHeaders.state(version);
+    headers.put(Revision.HEADER, Long.toString(Revision.of(version)));
+    try {
+      return update(version, headers);
+    } catch (RemoteFailure failed) {
+      if (failed.status() != HAS_LATER_REVISION) {
+        throw failed;
+      }
+      if (!isCurrent.test(version)) {
+        throw new IllegalStateException("a version was changed while it was sent", failed);
+      }
+      // This store has gone back in time, as after a restore, and is still the source.
+      return update(version, ReplicaHeaders.state(version));
+    }
+  }
+
+  private boolean update(ObjectInfo version, Map<String, String> headers) {
     try {
       link.client()
           .send("PUT", path(version.key()), query("replica", version), headers, new byte[0]);

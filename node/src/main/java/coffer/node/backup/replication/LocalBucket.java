@@ -3,9 +3,11 @@ package coffer.node.backup.replication;
 import coffer.policy.Principal;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
+import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Plaintext;
 import coffer.store.object.Requester;
+import coffer.store.replication.Revision;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -33,6 +35,13 @@ record LocalBucket(Bucket bucket, Objects objects, Materializer streams) {
       requireAbsence(failed);
       return Optional.empty();
     }
+  }
+
+  /** Whether a version that was read earlier is still there, with the same revision. */
+  boolean isCurrent(ObjectInfo read) {
+    return version(read.key(), read.versionId().orElse("null"))
+        .filter(now -> Revision.of(now.info()) == Revision.of(read))
+        .isPresent();
   }
 
   /** The time of a delete marker; empty if it has been deleted. */

@@ -8,6 +8,7 @@ import coffer.store.replication.ReplicationRule;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The destination of a rule. All calls block, and fail with {@link RemoteFailure}. */
 sealed interface Receiver permits CofferReceiver, PlainReceiver, SourceItself {
@@ -15,8 +16,9 @@ sealed interface Receiver permits CofferReceiver, PlainReceiver, SourceItself {
    * Finds out what kind of store the destination is, and fails unless it keeps versions.
    *
    * @param source the name of the bucket that is sent
+   * @param isCurrent whether a version that was read earlier has not changed since
    */
-  static Receiver at(Link link, String bucket, String source) {
+  static Receiver at(Link link, String bucket, String source, Predicate<ObjectInfo> isCurrent) {
     var path = "/" + bucket;
     var versioning = link.client().send("GET", path, Map.of("versioning", ""));
     if (!versioning
@@ -34,7 +36,7 @@ sealed interface Receiver permits CofferReceiver, PlainReceiver, SourceItself {
       return new SourceItself();
     }
     return listing.header("x-coffer-replicas").isPresent()
-        ? new CofferReceiver(link, path)
+        ? new CofferReceiver(link, path, isCurrent)
         : new PlainReceiver(link, path);
   }
 

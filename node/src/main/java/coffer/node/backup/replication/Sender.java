@@ -91,7 +91,11 @@ final class Sender {
   Receiver receiver(Destination destination) {
     var known = receivers.get(destination);
     if (known == null) {
-      known = asOutage(() -> Receiver.at(link, destination.bucket(), source.bucket().name()));
+      known =
+          asOutage(
+              () ->
+                  Receiver.at(
+                      link, destination.bucket(), source.bucket().name(), source::isCurrent));
       receivers.put(destination, known);
     }
     return known;

@@ -39,7 +39,7 @@ public record SiteTrial(Function<Site, String> secrets) {
         link.client().send("GET", "/", Map.of("max-buckets", "1")).xml("ListAllMyBucketsResult");
         return Optional.empty();
       }
-      Receiver.at(link, bucket.get(), "");
+      Receiver.at(link, bucket.get(), "", _ -> false);
       return Optional.empty();
     } catch (RuntimeException failure) {
       boolean mayNotList =

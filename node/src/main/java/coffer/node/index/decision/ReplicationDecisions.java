@@ -16,6 +16,7 @@ import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.TagSet;
 import coffer.store.replication.Outcome;
 import coffer.store.replication.ReplicationConfiguration;
+import coffer.store.replication.Revision;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -58,7 +59,8 @@ final class ReplicationDecisions {
 
   /**
    * Gives a version the tags and the lock that it has at another site. Fails with NoSuchVersion
-   * unless it is here, and with AccessDenied if that would weaken a retention in force.
+   * unless it is here, with PreconditionFailed if it has a later revision, and with AccessDenied if
+   * that would weaken a retention in force.
    */
   static Decision<Void> update(
       IndexView view, Bucket bucket, ReplicaUpdate update, Supplier<Optional<Instant>> trusted) {
@@ -69,7 +71,13 @@ final class ReplicationDecisions {
             .filter(row -> ImportDecisions.isSame(row, update.version()))
             .flatMap(VersionRow::object)
             .orElseThrow(() -> new StoreException(Failure.NO_SUCH_VERSION));
-    var tagged = present.withHeader(TagSet.HEADER, update.tags());
+    long stored = Revision.of(present.info());
+    long revision = update.revision().orElse(stored);
+    if (revision < stored) {
+      throw new StoreException(
+          Failure.CONDITION_FAILED, "The replica has the tags and the lock of a later revision.");
+    }
+    var tagged = present.withHeader(TagSet.HEADER, update.tags()).withRevision(revision);
     var headers = tagged.info().headers();
     var changed =
         tagged.withHeaders(lock(bucket, ObjectLock.of(headers), update, trusted).in(headers));

@@ -1,5 +1,6 @@
 package coffer.node.index.outbox;
 
+import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
@@ -9,6 +10,7 @@ import coffer.store.replication.ReplicationConfiguration;
 import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
+import coffer.store.replication.Revision;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -21,8 +23,11 @@ record ReplicationSubscriber(ReplicationConfiguration configuration) implements 
   @Override
   public void on(Change change, BiConsumer<String, Event> outboxes) {
     switch (change.type()) {
-      case PUT, POST, COPY, COMPLETE_UPLOAD, PUT_TAGS, DELETE_TAGS, PUT_RETENTION, PUT_LEGAL_HOLD ->
-          onVersion(change, change.written().orElseThrow(), outboxes);
+      case PUT, POST, COPY, COMPLETE_UPLOAD ->
+          onVersion(change, UnaryOperator.identity(), outboxes);
+      case PUT_TAGS, DELETE_TAGS, PUT_RETENTION, PUT_LEGAL_HOLD ->
+          onVersion(
+              change, row -> row.withRevision(Revision.after(row.info(), change.time())), outboxes);
       case DELETE_MARKER ->
           changeMarker(
               change,
@@ -33,15 +38,16 @@ record ReplicationSubscriber(ReplicationConfiguration configuration) implements 
   }
 
   private void onVersion(
-      Change change, WrittenVersion version, BiConsumer<String, Event> outboxes) {
+      Change change, UnaryOperator<ObjectRow> revised, BiConsumer<String, Event> outboxes) {
     if (change.origin().operation().equals(ReplicaUpdate.OPERATION)) {
       return;
     }
+    var version = change.written().orElseThrow();
     var info = version.row().info();
     var before = ReplicationState.of(info);
-    var after = queue(change, before, configuration.rulesFor(info), outboxes);
-    if (!after.equals(before)) {
-      version.replace(version.row().with(after));
+    var rules = configuration.rulesFor(info);
+    if (!before.isExempt() && !rules.isEmpty()) {
+      version.replace(revised.apply(version.row()).with(queue(change, before, rules, outboxes)));
     }
   }
 

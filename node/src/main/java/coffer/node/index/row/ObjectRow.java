@@ -6,6 +6,7 @@ import coffer.node.index.record.ObjectRecord;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
 import coffer.store.replication.ReplicationState;
+import coffer.store.replication.Revision;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,6 +89,10 @@ public record ObjectRow(
   /** A copy with another state of replication. */
   public ObjectRow with(ReplicationState state) {
     return withHeader(ReplicationState.HEADER, state.text());
+  }
+
+  public ObjectRow withRevision(long revision) {
+    return withHeader(Revision.HEADER, revision == 0 ? "" : Long.toString(revision));
   }
 
   /** A copy with different headers. */

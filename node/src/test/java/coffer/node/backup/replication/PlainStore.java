@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import coffer.store.event.Bound;
 import coffer.store.event.Site;
+import coffer.store.replication.Revision;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -25,6 +26,9 @@ final class PlainStore implements AutoCloseable {
   /** The status and the code, with a space between, of the next writes, which fail. */
   final Queue<String> errors = new ConcurrentLinkedQueue<>();
 
+  /** The revision that each request has named, or {@code none}. */
+  final List<String> revisions = new CopyOnWriteArrayList<>();
+
   private final HttpServer server;
 
   PlainStore() throws IOException {
@@ -41,6 +45,7 @@ final class PlainStore implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      revisions.addAll(exchange.getRequestHeaders().getOrDefault(Revision.HEADER, List.of("none")));
       if (exchange.getRequestMethod().equals("GET")) {
         var versioning =
             "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>";

@@ -112,7 +112,8 @@ final class IndexCodecTest {
                 new Provenance("1".repeat(32), false, Instant.EPOCH, "e", "v").asReplica(),
                 "a=b",
                 ObjectLock.NONE.withLegalHold(true),
-                true)),
+                true,
+                Optional.of(7L))),
         new IndexCall.Attributed(
             Origin.STORE, new IndexCall.Tag(bucket, "k", Optional.empty(), "")),
         new IndexCall.AddEvent("webhook/a", new byte[] {1}),

@@ -102,7 +102,7 @@ final class WireNamesTest {
       Rename(bucket, sourceKey, key, sourceCondition, condition, clientToken)
       Rename(rename)
       ReplaceBucket(changed)
-      ReplicaUpdate(key, version, tags, lock, bypassGovernance)
+      ReplicaUpdate(key, version, tags, lock, bypassGovernance, revision)
       ReplicationFailure(rule, bucket, written, reason)
       Restore(rows)
       Retention(mode, until)

@@ -37,6 +37,7 @@ import coffer.store.replication.Destination;
 import coffer.store.replication.Outcome;
 import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
+import coffer.store.replication.Revision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -122,8 +123,13 @@ final class ReplicationSubscriberTest {
   }
 
   private void update(Provenance version, String tags, ObjectLock lock) {
+    update(version, tags, lock, Optional.empty());
+  }
+
+  private void update(Provenance version, String tags, ObjectLock lock, Optional<Long> revision) {
     var update =
-        new IndexCall.UpdateReplica(BUCKET, new ReplicaUpdate("k", version, tags, lock, true));
+        new IndexCall.UpdateReplica(
+            BUCKET, new ReplicaUpdate("k", version, tags, lock, true, revision));
     call(new IndexCall.Attributed(new Origin(ReplicaUpdate.OPERATION, "", "", ""), update));
   }
 
@@ -280,5 +286,31 @@ final class ReplicationSubscriberTest {
   void versioningCannotBeSuspended() {
     var suspended = new IndexCall.ReplaceBucket(BUCKET.withVersioning(Versioning.SUSPENDED));
     assertRefused(Failure.INVALID_BUCKET_STATE, () -> call(suspended));
+  }
+
+  @Test
+  void eachChangeOfAPendingVersionRaisesItsRevision() {
+    put(Map.of());
+    assertEquals(0, Revision.of(latest()));
+    call(new IndexCall.Tag(BUCKET, "k", Optional.empty(), "a=b"));
+    assertEquals(Samples.NOW.toEpochMilli(), Revision.of(latest()));
+    call(new IndexCall.Tag(BUCKET, "k", Optional.empty(), ""));
+    assertEquals(Samples.NOW.toEpochMilli() + 1, Revision.of(latest()));
+  }
+
+  @Test
+  void lateUpdateUndoesNeitherTagsNorALegalHold() {
+    var version = replica(1, "e");
+    var held = ObjectLock.NONE.withLegalHold(true);
+    put(version.in(Map.of()));
+    update(version, "a=b", held, Optional.of(9L));
+    assertRefused(
+        Failure.CONDITION_FAILED,
+        () -> update(version, "", held.withLegalHold(false), Optional.of(8L)));
+    assertEquals("a=b", TagSet.of(latest()).header());
+    assertEquals(held, ObjectLock.of(latest().headers()));
+    update(version, "c=d", held, Optional.empty());
+    assertEquals("c=d", TagSet.of(latest()).header());
+    assertEquals(9, Revision.of(latest()));
   }
 }

@@ -10,13 +10,16 @@ import coffer.http.wire.Query;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Provenance;
 import coffer.store.replication.ReplicationStatus;
+import coffer.store.replication.Revision;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The id, time and ETag that a request with {@code ?import} gives its version. */
@@ -58,7 +61,17 @@ public final class RequestProvenance {
       return kept;
     }
     access.on(call, bucket).requireWrite(ACTION, key);
-    return marked(access, call, bucket, key, REPLICATE_OBJECT, ofObject(call, clock)).in(kept);
+    var version = marked(access, call, bucket, key, REPLICATE_OBJECT, ofObject(call, clock));
+    var headers = new LinkedHashMap<>(version.in(kept));
+    revision(call).ifPresent(revision -> headers.put(Revision.HEADER, revision.toString()));
+    return headers;
+  }
+
+  static Optional<Long> revision(S3Call call) {
+    return call.request()
+        .headers()
+        .first(Revision.HEADER)
+        .map(text -> NumberParameters.atLeastZero(Revision.HEADER, text));
   }
 
   static Provenance ofObject(S3Call call, Clock clock) {

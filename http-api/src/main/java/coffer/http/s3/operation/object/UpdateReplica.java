@@ -53,6 +53,11 @@ public record UpdateReplica(Access access, Objects objects, Clock clock) impleme
             "s3:BypassGovernanceRetention",
             Need.WRITE);
     return new ReplicaUpdate(
-        key, version, tags.map(TagSet::header).orElse(""), ObjectLock.of(lock), bypass);
+        key,
+        version,
+        tags.map(TagSet::header).orElse(""),
+        ObjectLock.of(lock),
+        bypass,
+        RequestProvenance.revision(call));
   }
 }
