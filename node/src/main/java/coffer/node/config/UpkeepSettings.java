@@ -13,10 +13,8 @@ import java.util.Set;
  * @param pace the limits of repair and scrub
  * @param keptLogBytes limit of the Raft log that a group keeps for replicas that catch up
  * @param outAfter how long a node may be away before its data is rebuilt on the others
- * @param minRedundancy number of drives whose loss each new object must survive
  */
-public record UpkeepSettings(
-    PaceLimits pace, long keptLogBytes, Duration outAfter, int minRedundancy) {
+public record UpkeepSettings(PaceLimits pace, long keptLogBytes, Duration outAfter) {
   static final UpkeepSettings DEFAULT =
       new UpkeepSettings(
           PaceLimits.USUAL,
@@ -31,9 +29,9 @@ public record UpkeepSettings(
   static final Set<String> REPAIR_NAMES = Set.of("floor", "cap", "out-after");
   static final Set<String> SCRUB_NAMES = Set.of("floor", "cap", "period");
 
-  /** With the default of {@code minRedundancy}. */
-  public UpkeepSettings(PaceLimits pace, long keptLogBytes, Duration outAfter) {
-    this(pace, keptLogBytes, outAfter, 0);
+  /** The number of drives whose loss each new object must survive. */
+  public int minRedundancy() {
+    return pace.minRedundancy();
   }
 
   /**
@@ -51,16 +49,15 @@ public record UpkeepSettings(
     var ofScrub =
         new PaceLimits.Change(none, none, rate(scrub, "floor"), rate(scrub, "cap"), period);
     var pace = changed(DEFAULT.pace, ofRepair, file.find(REPAIR));
+    int minRedundancy =
+        file.find(MIN_REDUNDANCY).map(setting -> setting.number(0, Code.PARITY_MAX)).orElse(0);
     return new UpkeepSettings(
-        changed(pace, ofScrub, file.find(SCRUB)),
+        changed(pace, ofScrub, file.find(SCRUB)).withMinRedundancy(minRedundancy),
         file.bytes(KEPT_LOG).orElse(DEFAULT.keptLogBytes),
         repair
             .flatMap(group -> group.find("out-after"))
             .map(UpkeepSettings::outAfter)
-            .orElse(DEFAULT.outAfter),
-        file.find(MIN_REDUNDANCY)
-            .map(setting -> setting.number(0, Code.PARITY_MAX))
-            .orElse(DEFAULT.minRedundancy));
+            .orElse(DEFAULT.outAfter));
   }
 
   private static Duration outAfter(Setting setting) {

@@ -55,4 +55,11 @@ final class UpkeepSettingsTest {
 
     assertTrue(said.contains("line 1") && said.contains(expected), said);
   }
+
+  @Test
+  void minRedundancyLeavesTheReleasedComponentsAsTheyAre() throws IOException {
+    assertTrue(
+        read("min-redundancy = 2") instanceof UpkeepSettings(var pace, var kept, var out)
+            && new UpkeepSettings(pace, kept, out).minRedundancy() == 2);
+  }
 }

@@ -7,8 +7,9 @@ import java.util.Optional;
  * The limits that an operator gives a node's background work.
  *
  * @param scrubPeriod the time in which the scrub aims to read everything once
+ * @param minRedundancy the redundancy that a write must not leave to the repair
  */
-public record PaceLimits(Rates repair, Rates scrub, Duration scrubPeriod) {
+public record PaceLimits(Rates repair, Rates scrub, Duration scrubPeriod, int minRedundancy) {
   /** What a floor or a cap may be. */
   public static final Rates RATES = new Rates(64L << 10, 1L << 40);
 
@@ -35,6 +36,14 @@ public record PaceLimits(Rates repair, Rates scrub, Duration scrubPeriod) {
     }
   }
 
+  public PaceLimits(Rates repair, Rates scrub, Duration scrubPeriod) {
+    this(repair, scrub, scrubPeriod, 0);
+  }
+
+  public PaceLimits withMinRedundancy(int drives) {
+    return new PaceLimits(repair, scrub, scrubPeriod, drives);
+  }
+
   /** Values that replace some of the limits; rates in bytes per second. */
   public record Change(
       Optional<Long> repairFloor,
@@ -59,7 +68,8 @@ public record PaceLimits(Rates repair, Rates scrub, Duration scrubPeriod) {
     return new PaceLimits(
         changed(repair, change.repairFloor(), change.repairCap()),
         changed(scrub, change.scrubFloor(), change.scrubCap()),
-        change.scrubPeriod().orElse(scrubPeriod));
+        change.scrubPeriod().orElse(scrubPeriod),
+        minRedundancy);
   }
 
   private static Rates changed(Rates rates, Optional<Long> floor, Optional<Long> cap) {
