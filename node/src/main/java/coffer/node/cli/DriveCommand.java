@@ -92,7 +92,9 @@ final class DriveCommand implements Runnable {
       case DRAIN -> drain(data, subject(answer), options);
       case REMOVE -> removed(subject(answer));
     }
-    if (action == Action.REPLACE || action == Action.REMOVE || action == Action.DRAIN) {
+    if (action == Action.REPLACE
+        || action == Action.REMOVE
+        || (action == Action.DRAIN && !subject(answer).dataFolder())) {
       System.out.println(
           "coffer: erase the old disk before it leaves your control: its blocks may still hold keys"
               + " and data");

@@ -129,7 +129,8 @@ final class ClientServices {
                     base.disk(),
                     settings.drives(),
                     () -> health.status().toCompletableFuture().join().blobs(),
-                    base.layouts()::objectionToDraining),
+                    id ->
+                        base.layouts().objectionToDraining(id, settings.upkeep().minRedundancy())),
                 health::pace,
                 base.layouts()::answer,
                 keys::rotateRootCredentials));

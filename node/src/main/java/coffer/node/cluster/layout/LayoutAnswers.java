@@ -70,8 +70,8 @@ record LayoutAnswers(Region region, Planning planning, InstantSource clock) {
                         reason -> "without this node, " + reason + ": first add a node or drives"));
   }
 
-  /** Why the data would not fit if a node had this capacity, if so. */
-  Optional<String> objectionToShrinking(Member node, NodeCapacity less) {
+  /** Why a node must not shrink to this capacity, if so. */
+  Optional<String> objectionToShrinking(Member node, NodeCapacity less, int minRedundancy) {
     // The drives have their own refusal for the last one.
     if (less.workingDrives() == 0) {
       return Optional.empty();
@@ -81,7 +81,11 @@ record LayoutAnswers(Region region, Planning planning, InstantSource clock) {
     answers.put(node.nodeId(), less);
     try {
       var then = Draft.of(now.members(), now.rows(), answers).planned(planning);
-      return DrainFit.objection(then, node, less, scope -> region.bytes(scope, answers.keySet()));
+      return DrainFit.belowMinimum(then, minRedundancy)
+          .or(
+              () ->
+                  DrainFit.objection(
+                      then, node, less, scope -> region.bytes(scope, answers.keySet())));
     } catch (Refusal unplannable) {
       return DrainFit.onNode(less);
     }

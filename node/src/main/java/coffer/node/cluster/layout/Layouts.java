@@ -161,10 +161,10 @@ public final class Layouts implements AutoCloseable {
     return answers.objectionToLeaving(nodeId);
   }
 
-  /** Why the drain of one of this node's drives could not finish, if so. Blocks. */
-  public Optional<String> objectionToDraining(String driveId) {
+  /** Why the drain of one of this node's drives must not begin, if so. Blocks. */
+  public Optional<String> objectionToDraining(String driveId, int minRedundancy) {
     return answers.objectionToShrinking(
-        index.view().self(), DriveCapacity.without(driveId, drives.get()));
+        index.view().self(), DriveCapacity.without(driveId, drives.get()), minRedundancy);
   }
 
   /** Adds the metrics of layouts. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.check.Question;
+import coffer.node.index.record.NodeCapacity;
 import coffer.node.peer.Member;
 import java.util.Arrays;
 import java.util.List;
@@ -131,5 +132,24 @@ final class LayoutAnswersTest {
     assertTrue(region.answers.objectionToLeaving("a6").orElseThrow().contains("first add a node"));
     assertEquals(
         Optional.empty(), region.turn("a6", Member.State.LEAVING).answers.objectionToLeaving("a6"));
+  }
+
+  @Test
+  void drainNeedsRoomDrivesInServiceAndTheMinimumRedundancy() {
+    var region = new FakeRegion(true, true).add("a1", 3, TB).settle();
+    var roomy = NodeCapacity.even(6 * TB, 2);
+    assertEquals("", objection(region, roomy, 1));
+    assertTrue(objection(region, roomy, 2).startsWith("min-redundancy = 2 would refuse"));
+    assertTrue(
+        objection(region, NodeCapacity.even(2 * TB, 2), 0).startsWith("there would be room"));
+    var oneFailed = new NodeCapacity(List.of(6 * TB), 0, 2, false);
+    assertTrue(objection(region, oneFailed, 0).startsWith("too few drives"));
+  }
+
+  private static String objection(FakeRegion region, NodeCapacity less, int minRedundancy) {
+    return region
+        .answers
+        .objectionToShrinking(region.members().getFirst(), less, minRedundancy)
+        .orElse("");
   }
 }
