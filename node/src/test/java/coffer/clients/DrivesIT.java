@@ -78,6 +78,9 @@ final class DrivesIT {
 
       server.kill();
       assertPrints("no node is running in", command("list"));
+      assertPrints(
+          "not ok to stop drive data: no node is running in",
+          Coffer.run("ok-to-stop", "drive", "data", "--wait=1s", "--data=" + data));
       Folders.delete(drive(1));
       Folders.delete(drive(6));
       server.startAgain();

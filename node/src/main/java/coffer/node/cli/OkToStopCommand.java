@@ -1,13 +1,12 @@
 package coffer.node.cli;
 
+import coffer.kms.stage.Reason;
+import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.DriveReport;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StopCheck;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
-import coffer.node.peer.tls.ClusterAuthority;
-import coffer.node.peer.tls.TlsContexts;
-import coffer.node.start.ClusterFolder;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,12 +93,16 @@ final class OkToStopCommand implements Runnable {
 
   private List<String> objections() {
     var data = folder.settings().data();
-    var status =
-        url == null
-            ? LayoutCommand.status(data)
-            : StatusPage.ask(
-                url,
-                ClusterAuthority.certificateIn(ClusterFolder.tls(data)).map(TlsContexts::trusting));
+    ClusterStatus status;
+    try {
+      status =
+          url == null
+              ? LayoutCommand.status(data)
+              : StatusPage.ask(url, StatusCommand.authorityIn(data));
+    } catch (StartException silent) {
+      // In a rolling restart, the node that is asked may still be starting.
+      return List.of(Reason.of(silent));
+    }
     var check = new StopCheck(status, !ignoresDirectoryBuckets);
     var name = words.getLast();
     return switch (words.getFirst()) {

@@ -83,9 +83,11 @@ final class StatusCommand implements Runnable {
       return Optional.empty();
     }
     var folder = data == null ? NodeSettings.DATA : UserPath.of(data);
-    return ClusterAuthority.certificateIn(ClusterFolder.tls(folder))
-        .or(() -> ClusterAuthority.certificateIn(ClusterFolder.tls(home())))
-        .map(TlsContexts::trusting);
+    return authorityIn(folder).or(() -> authorityIn(home()));
+  }
+
+  static Optional<SSLContext> authorityIn(Path data) {
+    return ClusterAuthority.certificateIn(ClusterFolder.tls(data)).map(TlsContexts::trusting);
   }
 
   /** A mirror, if the data folder is lost. */
