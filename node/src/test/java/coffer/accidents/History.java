@@ -38,6 +38,7 @@ final class History implements AutoCloseable {
           Kind.FILL_ALL_BUT,
           Kind.FILL_INODES,
           Kind.FREE,
+          Kind.WAIT,
           Kind.SETTLE);
 
   final Server server;
