@@ -1,7 +1,7 @@
 package coffer.node.config;
 
 import coffer.kms.stage.Reason;
-import coffer.node.peer.Lineage;
+import coffer.node.peer.SuccessorIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ record FolderIdentity(String cluster, String node, String zone) {
     var properties = CheckedFile.load(file);
     if (!predecessor.equals(Optional.ofNullable(properties.getProperty(PREDECESSOR)))) {
       properties.setProperty(
-          "node", predecessor.map(Lineage::successorOf).orElseGet(FolderIdentity::random));
+          "node", predecessor.map(SuccessorIds::successorOf).orElseGet(FolderIdentity::random));
       properties.remove(PREDECESSOR);
       predecessor.ifPresent(id -> properties.setProperty(PREDECESSOR, id));
       CheckedFile.write(file, properties);

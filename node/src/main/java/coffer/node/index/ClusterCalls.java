@@ -11,7 +11,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.group.IndexGroup;
-import coffer.node.index.history.Histories;
+import coffer.node.index.history.GroupHistories;
 import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.ReplicatedLog;
@@ -51,7 +51,7 @@ final class ClusterCalls {
   private final ReplicatedView view;
   private final PeerCalls calls;
   private final Transfers transfers;
-  private final Histories histories;
+  private final GroupHistories histories;
   private final List<RowScrubber> scrubbers = new CopyOnWriteArrayList<>();
   private volatile @Nullable IndexClient client;
   private volatile @Nullable LevelKeeper keeper;
@@ -76,7 +76,7 @@ final class ClusterCalls {
     transfers =
         new Transfers(
             rows, bound::keyring, raft, settings.keptLogBytes(), calls, this::snapshotSources);
-    histories = new Histories(replica(), rows, raft, settings.calls(), this::byRaftPeer);
+    histories = new GroupHistories(replica(), rows, raft, settings.calls(), this::byRaftPeer);
   }
 
   /** Opens the logs of the groups, by Raft. */
@@ -98,7 +98,7 @@ final class ClusterCalls {
     return settings.self().raftPeer();
   }
 
-  Histories histories() {
+  GroupHistories histories() {
     return histories;
   }
 

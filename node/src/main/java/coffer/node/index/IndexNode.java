@@ -12,7 +12,7 @@ import coffer.node.index.database.RowCache;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.group.IndexGroup;
-import coffer.node.index.history.Histories;
+import coffer.node.index.history.GroupHistories;
 import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogApplier;
@@ -319,13 +319,13 @@ public final class IndexNode implements AutoCloseable {
   }
 
   /** The comparisons with other replicas; empty for a standalone node. */
-  public Optional<Histories> histories() {
+  public Optional<GroupHistories> histories() {
     return cluster.map(ClusterCalls::histories);
   }
 
-  /** As {@link Histories#diverged}. */
+  /** As {@link GroupHistories#diverged}. */
   public boolean diverged() {
-    return histories().filter(Histories::diverged).isPresent();
+    return histories().filter(GroupHistories::diverged).isPresent();
   }
 
   /** The scrubs of the groups' rows; none on a standalone node. */

@@ -8,8 +8,8 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.JoiningFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
-import coffer.node.peer.Lineage;
 import coffer.node.peer.Member;
+import coffer.node.peer.SuccessorIds;
 import coffer.node.storage.drive.Adoption;
 import coffer.node.storage.drive.DriveException;
 import coffer.node.storage.repair.AdoptedPieces;
@@ -99,7 +99,7 @@ record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoi
   }
 
   private boolean isRelated(String nodeId) {
-    return Lineage.related(folder.nodeId(), nodeId);
+    return SuccessorIds.related(folder.nodeId(), nodeId);
   }
 
   private Adoption drives() {

@@ -7,7 +7,7 @@ import coffer.node.config.part.Flaw;
 import coffer.node.config.part.Part;
 import coffer.node.config.part.StoreParts;
 import coffer.node.index.IndexNode;
-import coffer.node.index.history.Histories;
+import coffer.node.index.history.GroupHistories;
 import coffer.node.index.log.DamagedLogException;
 import java.io.IOException;
 import java.util.List;
@@ -69,16 +69,16 @@ final class Refill {
 
   /** A replica with another history is never refilled: it may alone have acknowledged writes. */
   private IndexNode compared(Supplier<IndexNode> opening) {
-    peering.server().register(Histories.PATH, Histories.OPENING);
+    peering.server().register(GroupHistories.PATH, GroupHistories.OPENING);
     IndexNode index;
     try {
       index = opening.get();
     } catch (RuntimeException failed) {
-      peering.server().register(Histories.PATH, Histories.UNOPENED);
+      peering.server().register(GroupHistories.PATH, GroupHistories.UNOPENED);
       throw failed;
     }
     var histories = index.histories().orElseThrow();
-    peering.server().register(Histories.PATH, histories);
+    peering.server().register(GroupHistories.PATH, histories);
     try {
       var outvoted = histories.start();
       if (!outvoted.isEmpty()) {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.peer.Lineage;
+import coffer.node.peer.SuccessorIds;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -23,11 +23,11 @@ final class JoiningFolderTest {
   @Test
   void idFollowsTheDrivesUntilTheNodeHasJoined() {
     var heir = identify(Optional.of(LOST));
-    assertTrue(Lineage.related(LOST, heir));
+    assertTrue(SuccessorIds.related(LOST, heir));
     assertEquals(heir, identify(Optional.of(LOST)));
     var stranger = identify(Optional.empty());
     assertFalse(
-        Lineage.related(LOST, stranger), "an attempt with the wrong drives leaves no claim");
+        SuccessorIds.related(LOST, stranger), "an attempt with the wrong drives leaves no claim");
     DataFolder.openUnlocked(data).save(new DataFolder.Place("one", 7350, false, false));
     assertEquals(stranger, identify(Optional.of(LOST)));
   }

@@ -1,7 +1,7 @@
 package coffer.node.cluster.layout;
 
 import coffer.node.index.record.ScopeLayout;
-import coffer.node.peer.Lineage;
+import coffer.node.peer.SuccessorIds;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.SlotTable;
 import coffer.node.peer.planner.Coding;
@@ -24,7 +24,7 @@ final class Succession {
     for (var gone : placed) {
       if (!nodeIds.contains(gone)) {
         nodeIds.stream()
-            .filter(id -> Lineage.related(gone, id) && !placed.contains(id))
+            .filter(id -> SuccessorIds.related(gone, id) && !placed.contains(id))
             .findFirst()
             .ifPresent(heir -> heirs.put(gone, heir));
       }

@@ -4,9 +4,9 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.MemberCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
-import coffer.node.peer.Lineage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Member.State;
+import coffer.node.peer.SuccessorIds;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.nio.charset.StandardCharsets;
@@ -112,7 +112,7 @@ public final class MemberDecisions {
   private static Optional<Member> replaced(List<Member> present, Member newcomer) {
     var there = present.stream().filter(newcomer::sharesAddress).toList();
     return present.stream()
-        .filter(each -> Lineage.related(each.nodeId(), newcomer.nodeId()))
+        .filter(each -> SuccessorIds.related(each.nodeId(), newcomer.nodeId()))
         .findFirst()
         .or(() -> there.size() == 1 ? Optional.of(there.getFirst()) : Optional.empty());
   }

@@ -2,7 +2,7 @@ package coffer.node.storage.drive;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
-import coffer.node.peer.Lineage;
+import coffer.node.peer.SuccessorIds;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +80,7 @@ public record Adoption(List<Path> drives, String store) {
   }
 
   private Finding tried(DriveFolder folder, String node) throws Exception {
-    var owner = owner(folder.path()).filter(other -> Lineage.related(node, other));
+    var owner = owner(folder.path()).filter(other -> SuccessorIds.related(node, other));
     var finding = folder.inspect(store, owner.orElse(node));
     if (finding.isAdoptable()) {
       DurableFile.createFolders(folder.path());

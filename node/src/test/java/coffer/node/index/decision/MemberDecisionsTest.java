@@ -3,9 +3,9 @@ package coffer.node.index.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.peer.Lineage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Member.State;
+import coffer.node.peer.SuccessorIds;
 import coffer.store.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,7 @@ final class MemberDecisionsTest {
   @Test
   void successorReplacesTheOwnerOfItsDrivesAtAnyAddress() {
     var lost = "a".repeat(32);
-    var heir = Lineage.successorOf(lost);
+    var heir = SuccessorIds.successorOf(lost);
     announce(lost, "zone1-az1", 1);
     announce("b", "zone2-az1", 4);
     assertEquals(heir, announce(heir, "zone1-az1", 4));

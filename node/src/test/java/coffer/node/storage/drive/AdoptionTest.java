@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.peer.Lineage;
+import coffer.node.peer.SuccessorIds;
 import coffer.node.runtime.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class AdoptionTest {
   private static final String STORE = "c".repeat(32);
   private static final String LOST = "a".repeat(32);
-  private static final String HEIR = Lineage.successorOf(LOST);
+  private static final String HEIR = SuccessorIds.successorOf(LOST);
 
   @TempDir private Path top;
 

@@ -8,11 +8,11 @@ import java.util.HexFormat;
  * first half, so the members, the layouts and the drives all tell a successor without a record of
  * it.
  */
-public final class Lineage {
+public final class SuccessorIds {
   private static final int ID_DIGITS = 32;
   private static final int KEPT_DIGITS = 16;
 
-  private Lineage() {}
+  private SuccessorIds() {}
 
   /** A new id for the node that takes this one's place. */
   public static String successorOf(String nodeId) {

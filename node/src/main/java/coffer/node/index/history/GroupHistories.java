@@ -28,7 +28,7 @@ import java.util.function.Function;
 /**
  * The comparisons of all replicas of a node with those of other nodes, and the handler of theirs.
  */
-public final class Histories implements PeerHandler, AutoCloseable {
+public final class GroupHistories implements PeerHandler, AutoCloseable {
   /** Path prefix of an inquiry; the group's name follows. */
   public static final String PATH = "/history/";
 
@@ -64,7 +64,7 @@ public final class Histories implements PeerHandler, AutoCloseable {
    * @param raft the folder of the logs
    * @param byRaftPeer finds another node
    */
-  public Histories(
+  public GroupHistories(
       String self,
       Map<String, IndexRows> rows,
       Path raft,
