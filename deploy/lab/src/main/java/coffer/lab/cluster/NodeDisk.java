@@ -138,6 +138,11 @@ public final class NodeDisk implements AutoCloseable {
   /** Mounts the disk again; no process may have files open on it. */
   public void powerOn() throws IOException {
     unmount();
+    // A mount namespace that was made meanwhile, as for a container, would keep the dead file
+    // system, and the next mount would get that again. Deleting the mount point ends all its
+    // mounts.
+    Files.delete(mount);
+    Files.createDirectory(mount);
     mount();
   }
 

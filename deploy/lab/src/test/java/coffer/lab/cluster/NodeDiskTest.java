@@ -64,4 +64,22 @@ final class NodeDiskTest {
       assertEquals(big.length, Files.size(disk.data().resolve("big")));
     }
   }
+
+  @Test
+  void powerReturnsWhileAnotherMountNamespaceHasTheDisk() throws IOException {
+    var obstacle = NodeDisk.obstacle(folder);
+    assumeTrue(obstacle.isEmpty(), obstacle);
+    try (var disk = NodeDisk.mounted(folder.resolve("z1n1"), 32)) {
+      write(disk.data(), true);
+      var other = new ProcessBuilder("unshare", "--mount", "sh", "-c", "echo; exec cat").start();
+      try {
+        assertEquals('\n', other.getInputStream().read());
+        disk.losePower();
+        disk.powerOn();
+        assertArrayEquals(CONTENT, Files.readAllBytes(disk.data()));
+      } finally {
+        other.destroy();
+      }
+    }
+  }
 }
