@@ -22,7 +22,7 @@ final class AccidentsIT {
   private static final List<String> KNOWN =
       List.of(
           "disks 4, write 4, settle, fill_all_but 3, write 3, write 2, settle, probe",
-          "disks 5, write 4, write 9, settle, fill_all_but 4, wait, drain 4, settle",
+          "disks 5, write 4, write 9, settle, fill 0, fill 1, fill 2, wait, drain 4, settle",
           "disks 3, write 4, write 9, fill_all_but 0, add, add, add, wait, probe_stopped",
           "disks 3, write 3, write 2, unplug 2, delete 3, wait, return, settle, fill_inodes 2",
           "disks 2, add_folder, add_folder, write 3, probe",
