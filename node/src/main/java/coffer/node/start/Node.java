@@ -9,6 +9,7 @@ import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
+import coffer.node.config.StartException;
 import coffer.node.config.UserPolicyReview;
 import coffer.node.config.mirror.Home;
 import coffer.node.config.mirror.LateMounts;
@@ -20,15 +21,19 @@ import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.disk.Disk;
+import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +52,11 @@ public final class Node implements AutoCloseable {
   private volatile boolean restarting;
   private volatile boolean leavingHome;
   private boolean several;
+  private Optional<FolderWatch> watch = Optional.empty();
+  private Optional<String> store = Optional.empty();
+
+  /** The drives by which the next start finds the mirrors, if the data folder has gone. */
+  private volatile List<Path> lastDrives = List.of();
 
   /** A started part that must be stopped. */
   private record Running(String name, AutoCloseable stop) {
@@ -56,8 +66,10 @@ public final class Node implements AutoCloseable {
   }
 
   private final Runnable restart;
+  private final Runnable displaced;
 
-  private Node(Home home, Clock clock, Runnable restart) {
+  private Node(Home home, Clock clock, Runnable restart, Runnable displaced) {
+    this.displaced = displaced;
     this.home = home;
     this.settings = home.settings();
     this.clock = clock;
@@ -81,19 +93,36 @@ public final class Node implements AutoCloseable {
    * @throws RuntimeException when a part cannot start; started parts are stopped again
    */
   public static Started start(NodeSettings settings, Clock clock, Runnable restart) {
-    LateMounts.await(settings);
-    return startAtOnce(settings, clock, restart);
+    return start(settings, clock, restart, () -> {});
   }
 
-  /** As {@link #start}, without waiting for drives that may be mounted late. */
-  static Started startAtOnce(NodeSettings settings, Clock clock, Runnable restart) {
+  /**
+   * @param displaced ends the process; see {@link FolderWatch}
+   */
+  static Started start(NodeSettings settings, Clock clock, Runnable restart, Runnable displaced) {
+    LateMounts.await(settings);
+    return start(settings, Optional.empty(), home -> new Node(home, clock, restart, displaced));
+  }
+
+  /**
+   * Starts the successor of this node, once that is closed. It does not wait for late mounts, knows
+   * the drives that were added meanwhile, and never creates a store.
+   */
+  Started startAgain(NodeSettings given) {
+    var added = lastDrives.stream().filter(path -> !path.equals(given.data().normalize()));
+    var all = Stream.concat(given.drives().stream(), added).distinct().toList();
+    return start(given.withDrives(all), store, next -> new Node(next, clock, restart, displaced));
+  }
+
+  private static Started start(
+      NodeSettings settings, Optional<String> earlier, Function<Home, Node> create) {
     // Runs in the background, since it is needed only later.
     CompletableFuture.runAsync(Disk::loadLibrary, StartupFutures.ASIDE);
     var damaged = new HashSet<Path>();
     while (true) {
-      var node = new Node(Home.choose(settings, damaged), clock, restart);
+      var node = create.apply(Home.choose(settings, damaged));
       try {
-        return node.start();
+        return node.start(earlier);
       } catch (RuntimeException failed) {
         node.close();
         if (!node.home.isToBlame(failed) || !damaged.add(node.folder())) {
@@ -113,8 +142,17 @@ public final class Node implements AutoCloseable {
     return !several;
   }
 
-  private Started start() {
+  private void requireStore(String id) {
+    if (!DataFolder.exists(folder()) || !DataFolder.clusterIdOf(folder()).equals(id)) {
+      throw new StartException(
+          "%s no longer has store %s, which this process has served. Mount its disks again"
+              .formatted(folder(), id));
+    }
+  }
+
+  private Started start(Optional<String> earlier) {
     stopWith("locks of the drives", home);
+    earlier.ifPresent(this::requireStore);
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
     StoreParts.requireStoreOrNew(settings.data(), settings.store().filter(id -> joining.isEmpty()));
@@ -127,6 +165,10 @@ public final class Node implements AutoCloseable {
     // The lock keeps a new mirror out of the folder while old parts may still write there.
     stopWith("data folder", () -> abandoned.afterAll(folder::close));
     several = settings.cluster().isPresent() || folder.place().isPresent();
+    watch = Optional.of(new FolderWatch(folder.path(), several, displaced));
+    stopWith("watch of the data folder", watch.get());
+    store = Optional.of(folder.clusterId());
+
     if (several) {
       home.endMirrors();
     }
@@ -181,7 +223,10 @@ public final class Node implements AutoCloseable {
         several
             ? Optional.<Mirrors>empty()
             : Optional.of(NodeMirrors.start(home, base.index(), base.disk(), this::leaveHome));
-    mirrors.ifPresent(started -> stopWith("mirrors", started));
+    if (mirrors.isPresent()) {
+      stopWith("mirrors", mirrors.get());
+      stopWith("list of the drives", () -> lastDrives = inService(base.disk()));
+    }
     var port =
         new ClientServices(settings, clock, base, pacing, () -> ready, this::stopWith)
             .serve(
@@ -207,6 +252,13 @@ public final class Node implements AutoCloseable {
         settings.tls() && settings.clients().certificate().isEmpty()
             ? base.authority().map(authority -> authority.certificateFile().toString())
             : Optional.empty());
+  }
+
+  private static List<Path> inService(Drives drives) {
+    return drives.status().stream()
+        .filter(drive -> drive.state().inService())
+        .map(DriveStatus::path)
+        .toList();
   }
 
   private StoreParts checkedParts(DataFolder folder) {
@@ -238,6 +290,7 @@ public final class Node implements AutoCloseable {
   /** Waits for requests in progress, then stops all parts in reverse order. */
   @Override
   public synchronized void close() {
+    watch.ifPresent(FolderWatch::lookNow);
     while (!running.isEmpty()) {
       var part = running.pop();
       long begun = System.nanoTime();

@@ -39,7 +39,8 @@ public final class NodeSupervisor implements AutoCloseable {
 
   /** Starts the node; blocks until it serves requests. */
   public synchronized Started start() {
-    return supervise(Node.start(settings, clock, this::restart));
+    return supervise(
+        Node.start(settings, clock, this::restart, () -> Runtime.getRuntime().halt(1)));
   }
 
   private Started supervise(Started started) {
@@ -66,12 +67,11 @@ public final class NodeSupervisor implements AutoCloseable {
 
   /** Restarts the node; blocks until it serves requests. */
   synchronized void startAgain() {
-    if (closed) {
+    if (closed || node.isEmpty()) {
       return;
     }
     LOG.warn("restarting the node");
     node.ifPresent(Node::close);
-    node = Optional.empty();
     restarting = false;
     for (int attempt = 1; !started(attempt); attempt++) {
       try {
@@ -93,7 +93,7 @@ public final class NodeSupervisor implements AutoCloseable {
    */
   private boolean started(int attempt) {
     try {
-      supervise(Node.startAtOnce(settings, clock, this::restart));
+      supervise(node.orElseThrow().startAgain(settings));
       return true;
     } catch (RuntimeException failed) {
       exitIfFenced();

@@ -1,14 +1,21 @@
 package coffer.node.start;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,5 +35,25 @@ final class NodeSupervisorIT {
         assertTrue(socket.isConnected());
       }
     }
+  }
+
+  @Test
+  void restartFindsAddedDrivesAndNeverCreatesAStore() throws IOException {
+    var data = folder.resolve("data");
+    var added = folder.resolve("added");
+    var settings = NodeSettings.of(NodeOptions.parse("--data=" + data, "--port=0"), Map.of());
+    Node.start(settings.withDrives(List.of(added)), Clock.systemUTC(), () -> {}).node().close();
+    var first = Node.start(settings, Clock.systemUTC(), () -> {}).node();
+    first.close();
+
+    Folders.delete(data);
+    var second = first.startAgain(settings).node();
+    second.close();
+    assertEquals(added.resolve("mirror"), second.folder());
+
+    Folders.delete(added);
+    var refused = assertThrows(StartException.class, () -> second.startAgain(settings));
+    assertTrue(refused.getMessage().contains("no longer has store"), refused.getMessage());
+    assertFalse(Files.exists(data) || Files.exists(added));
   }
 }

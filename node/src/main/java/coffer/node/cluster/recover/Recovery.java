@@ -29,6 +29,9 @@ public final class Recovery {
       return;
     }
     if (folder.place().isEmpty()) {
+      operator.tell(
+          "coffer: the content of the parts was not read. If a start says that one is damaged,"
+              + " restore a backup, or move that part away and run this again");
       operator.tell("coffer: this standalone node has all its parts; there is nothing to recover");
       return;
     }
