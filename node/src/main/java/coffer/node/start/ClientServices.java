@@ -129,8 +129,7 @@ final class ClientServices {
                     base.disk(),
                     settings.drives(),
                     () -> health.status().toCompletableFuture().join().blobs(),
-                    id ->
-                        base.layouts().objectionToDraining(id, settings.upkeep().minRedundancy())),
+                    base.layouts()::objectionToDraining),
                 health::pace,
                 base.layouts()::answer,
                 keys::rotateRootCredentials));

@@ -120,6 +120,7 @@ record OpenedFolder(
                 calls,
                 folder.hasStrictDefaults(),
                 settings.upkeep().outAfter(),
+                settings.upkeep().minRedundancy(),
                 time.dates()));
     drives.onChange(layouts::review);
     return layouts;

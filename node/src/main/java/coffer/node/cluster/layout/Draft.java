@@ -7,6 +7,7 @@ import coffer.node.index.record.NodeCapacity;
 import coffer.node.index.record.ScopeLayout;
 import coffer.node.index.record.StoredLayouts;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
@@ -14,6 +15,7 @@ import coffer.node.peer.planner.Coding;
 import coffer.node.peer.planner.Outlook;
 import coffer.node.peer.planner.Planner;
 import coffer.node.peer.planner.Topology;
+import coffer.node.runtime.Count;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +113,29 @@ record Draft(List<Member> members, StoredLayouts rows, Map<String, NodeCapacity>
     return rows.basis().coding().orElse(Coding.OFF) instanceof Coding.Fixed(var code)
         ? topology(new Scope.Region()).flatMap(topology -> Planner.refusal(code, topology))
         : Optional.empty();
+  }
+
+  /**
+   * Why the setting {@code min-redundancy} would refuse writes in these layouts, unless it does so
+   * now.
+   */
+  Optional<String> redundancyRefusal(Draft now, int minimum) {
+    return spare() < minimum && now.spare() >= minimum
+        ? Optional.of(
+            "objects would survive the loss of %s, so min-redundancy = %d would refuse writes"
+                .formatted(Count.of(spare(), "drive"), minimum))
+        : Optional.empty();
+  }
+
+  /** The pieces that each blob of the region can lose. */
+  private int spare() {
+    var region = new Scope.Region();
+    int copies =
+        layout(region)
+            .map(layout -> layout.copies().width())
+            .orElse(Placement.copiesWanted(region, members));
+    return Math.min(
+        copies - 1, layout(region).flatMap(Layout::code).map(Code::parity).orElse(copies));
   }
 
   /** Why the data of the store as it is would not fit into these layouts, if so. */

@@ -59,15 +59,6 @@ final class DrainFit {
         : Optional.empty();
   }
 
-  static Optional<String> belowMinimum(Draft then, int minRedundancy) {
-    return then.layout(new Scope.Region())
-        .filter(layout -> layout.copies().width() <= minRedundancy)
-        .map(
-            _ ->
-                "min-redundancy = %d would refuse writes: first add a drive or lower that setting"
-                    .formatted(minRedundancy));
-  }
-
   /** Without a layout, the node keeps all that it has. */
   static Optional<String> onNode(NodeCapacity less) {
     return less.usedBytes() > less.bytes()

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A node's side of {@code coffer layout} and {@code coffer maintenance}. Methods block. */
-record LayoutAnswers(Region region, Planning planning, InstantSource clock) {
+record LayoutAnswers(Region region, Planning planning, int minRedundancy, InstantSource clock) {
   private static final Logger LOG = LoggerFactory.getLogger(LayoutAnswers.class);
 
   /** Attempts to store a change, while the keeper or another operator stores theirs. */
@@ -66,12 +66,13 @@ record LayoutAnswers(Region region, Planning planning, InstantSource clock) {
         .or(
             () ->
                 then.roomRefusal(now)
+                    .or(() -> then.redundancyRefusal(now, minRedundancy))
                     .map(
                         reason -> "without this node, " + reason + ": first add a node or drives"));
   }
 
   /** Why a node must not shrink to this capacity, if so. */
-  Optional<String> objectionToShrinking(Member node, NodeCapacity less, int minRedundancy) {
+  Optional<String> objectionToShrinking(Member node, NodeCapacity less) {
     // The drives have their own refusal for the last one.
     if (less.workingDrives() == 0) {
       return Optional.empty();
@@ -81,7 +82,8 @@ record LayoutAnswers(Region region, Planning planning, InstantSource clock) {
     answers.put(node.nodeId(), less);
     try {
       var then = Draft.of(now.members(), now.rows(), answers).planned(planning);
-      return DrainFit.belowMinimum(then, minRedundancy)
+      return then.redundancyRefusal(now, minRedundancy)
+          .map(reason -> reason + ": first add a drive or lower that setting")
           .or(
               () ->
                   DrainFit.objection(
@@ -131,6 +133,9 @@ record LayoutAnswers(Region region, Planning planning, InstantSource clock) {
         then.codeRefusal().filter(_ -> asked.code() != null || now.codeRefusal().isEmpty());
     if (refusal.isEmpty()) {
       refusal = then.roomRefusal(now);
+    }
+    if (refusal.isEmpty()) {
+      refusal = then.redundancyRefusal(now, minRedundancy);
     }
     if (refusal.isPresent()) {
       throw new Refusal(refusal.get());

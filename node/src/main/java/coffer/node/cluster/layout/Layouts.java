@@ -69,6 +69,7 @@ public final class Layouts implements AutoCloseable {
       PeerCalls calls,
       boolean codedFromBirth,
       Duration outAfter,
+      int minRedundancy,
       InstantSource clock) {}
 
   public Layouts(Parts parts) {
@@ -84,7 +85,7 @@ public final class Layouts implements AutoCloseable {
             GroupRows.of(index));
     var region = new IndexRegion(index, calls);
     keeper = new LayoutKeeper(region, planning, parts.outAfter(), clock, System::nanoTime);
-    answers = new LayoutAnswers(region, planning, clock);
+    answers = new LayoutAnswers(region, planning, parts.minRedundancy(), clock);
   }
 
   /** Starts on a node of a cluster. */
@@ -162,9 +163,9 @@ public final class Layouts implements AutoCloseable {
   }
 
   /** Why the drain of one of this node's drives must not begin, if so. Blocks. */
-  public Optional<String> objectionToDraining(String driveId, int minRedundancy) {
+  public Optional<String> objectionToDraining(String driveId) {
     return answers.objectionToShrinking(
-        index.view().self(), DriveCapacity.without(driveId, drives.get()), minRedundancy);
+        index.view().self(), DriveCapacity.without(driveId, drives.get()));
   }
 
   /** Adds the metrics of layouts. */

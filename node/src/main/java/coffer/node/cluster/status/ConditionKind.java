@@ -32,10 +32,14 @@ public enum ConditionKind {
           + " docs/operate/backup.md."),
   LOG_STOPPED(
       Severity.ERROR, "Look for a full or failing disk in the node's log, then restart the node."),
-  DISK_FULL(Severity.ERROR, "Delete objects, enlarge the disk, or add drives or nodes."),
+  DISK_FULL(
+      Severity.ERROR,
+      "Delete objects, enlarge the disk, or add drives or nodes. If deletes fail too, remove other"
+          + " files from the disk of the data folder."),
   BELOW_MIN_REDUNDANCY(
       Severity.ERROR,
-      "Bring back, replace or add drives or nodes, or lower the setting min-redundancy."),
+      "Bring back, replace or add drives or nodes, choose a stronger code, or lower the setting"
+          + " min-redundancy."),
   CERTIFICATE_EXPIRED(
       Severity.ERROR,
       "Renew it. The node reloads the files automatically; do not stop it before then."),

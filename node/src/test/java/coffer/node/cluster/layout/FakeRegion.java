@@ -41,7 +41,11 @@ final class FakeRegion implements Region {
   FakeRegion(boolean codedFromBirth, boolean standalone) {
     planning = new Planning(codedFromBirth, standalone);
     keeper = new LayoutKeeper(this, planning, OUT_AFTER, this::now, () -> elapsed.toNanos());
-    answers = new LayoutAnswers(this, planning, this::now);
+    answers = answersWith(0);
+  }
+
+  LayoutAnswers answersWith(int minRedundancy) {
+    return new LayoutAnswers(this, planning, minRedundancy, this::now);
   }
 
   /** A new cluster of nodes that hold a tenth of their capacity; an id begins with its zone. */

@@ -135,11 +135,22 @@ final class LayoutAnswersTest {
   }
 
   @Test
-  void drainNeedsRoomDrivesInServiceAndTheMinimumRedundancy() {
+  void noChangeTakesAStoreBelowTheMinimumRedundancy() {
+    var words = "min-redundancy = 2 would refuse";
+    var alone = new FakeRegion(true, true).add("a1", 4, TB).settle();
+    assertTrue(objection(alone, NodeCapacity.even(6 * TB, 3), 2).contains(words));
+    assertRefused(
+        words, alone.answersWith(2).answer(new Question.Layout(true, "3+1", List.of(), List.of())));
+    var zone = FakeRegion.of(1, "a1", "a2", "a3");
+    assertTrue(zone.answersWith(2).objectionToLeaving("a3").orElseThrow().contains(words));
+  }
+
+  @Test
+  void drainNeedsRoomAndDrivesInService() {
     var region = new FakeRegion(true, true).add("a1", 3, TB).settle();
     var roomy = NodeCapacity.even(6 * TB, 2);
     assertEquals("", objection(region, roomy, 1));
-    assertTrue(objection(region, roomy, 2).startsWith("min-redundancy = 2 would refuse"));
+
     assertTrue(
         objection(region, NodeCapacity.even(2 * TB, 2), 0).startsWith("there would be room"));
     var oneFailed = new NodeCapacity(List.of(6 * TB), 0, 2, false);
@@ -148,8 +159,8 @@ final class LayoutAnswersTest {
 
   private static String objection(FakeRegion region, NodeCapacity less, int minRedundancy) {
     return region
-        .answers
-        .objectionToShrinking(region.members().getFirst(), less, minRedundancy)
+        .answersWith(minRedundancy)
+        .objectionToShrinking(region.members().getFirst(), less)
         .orElse("");
   }
 }
