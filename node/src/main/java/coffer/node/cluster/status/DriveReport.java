@@ -1,5 +1,6 @@
 package coffer.node.cluster.status;
 
+import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.util.Objects;
@@ -65,6 +66,11 @@ public record DriveReport(
   /** Whether new pieces go to it, if it has room. */
   boolean stays() {
     return !outOfService && !leaving;
+  }
+
+  /** Whether even its reserve is used up, so that a vote or a start may fail to write there. */
+  boolean isExhausted() {
+    return !outOfService && freeBytes < FreeSpace.lastPartOf(bytes);
   }
 
   /** The same for drives that fail together, and share their free space. */

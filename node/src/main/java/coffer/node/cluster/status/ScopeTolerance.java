@@ -78,6 +78,10 @@ final class ScopeTolerance {
     limitDrives(slots.reachable().pieces(), "too few drives are in service");
     limitDrives(mirrors.current().size(), "keys and index have too few mirrors");
     limitDrives(mirrors.spareDrives(), "a start needs half of the drives");
+    int exhausted =
+        (int) drives.stream().filter(drive -> isUsed(drive) && drive.isExhausted()).count();
+    limitDrives(
+        Math.max(0, mirrors.current().size() - exhausted), "the reserve of some drives is used up");
     if (mirrors.diverged()) {
       limitDrives(0, "the drives have two histories");
     }
@@ -203,6 +207,8 @@ final class ScopeTolerance {
                         && group.applied() - replica.applied() <= Reports.LAG_MAX)
             .filter(replica -> group.leader().isEmpty() || replica.leader().equals(group.leader()))
             .isPresent()
+        && reports.drives(nodeId).stream()
+            .noneMatch(drive -> drive.holdsIndex() && (drive.outOfService() || drive.isExhausted()))
         && reports
             .map()
             .member(nodeId)

@@ -60,6 +60,11 @@ public final class FreeSpace {
     return Math.min(RESERVE_BYTES_MAX, totalBytes / 4);
   }
 
+  /** The free bytes below which a disk of this size takes no change of the index. */
+  public static long lastPartOf(long totalBytes) {
+    return reserveOf(totalBytes) / LAST_PART;
+  }
+
   /** The guard of the disk that contains the folder. */
   public static FreeSpace of(Path folder) throws IOException {
     var disk = Files.getFileStore(folder);

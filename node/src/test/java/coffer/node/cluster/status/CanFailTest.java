@@ -16,6 +16,7 @@ import coffer.node.peer.placement.SlotTable;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,26 @@ final class CanFailTest {
     assertEquals(Tolerance.NONE, figure().now());
     assertEquals(List.of("the index would have no quorum"), check().node("b"));
     assertEquals(OK, check().node("c"));
+  }
+
+  @Test
+  void voterWithoutItsDataFolderIsNoSpare() {
+    drives("c", State.EMPTY, State.SERVING, State.SERVING);
+    assertEquals(Tolerance.NONE, figure().now());
+    assertEquals(List.of("the index would have no quorum"), check().node("b"));
+    assertEquals(OK, check().node("c"));
+  }
+
+  @Test
+  void voterWithoutAFreeByteIsNoSpare() {
+    var drives = new ArrayList<>(cluster.node("c").drives);
+    drives.set(
+        0,
+        new DriveReport(
+            "0", "data", "full", false, false, false, 1 << 30, 0, 0, 0, 0, null, false));
+    cluster.node("c").drives = drives;
+    assertEquals(Tolerance.NONE, figure().now());
+    assertEquals("the index has no voter to spare", figure().limit());
   }
 
   @Test
