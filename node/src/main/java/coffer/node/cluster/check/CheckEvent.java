@@ -35,8 +35,9 @@ public sealed interface CheckEvent {
    * What has been looked at since the last event of this kind.
    *
    * @param bytes stored bytes that were read, without their further copies
+   * @param badPieces pieces of readable blobs that could not be read
    */
-  record Progress(long buckets, long objects, long bytes) implements CheckEvent {}
+  record Progress(long buckets, long objects, long bytes, long badPieces) implements CheckEvent {}
 
   /** The last line. */
   record End() implements CheckEvent {}

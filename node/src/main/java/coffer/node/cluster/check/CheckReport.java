@@ -33,6 +33,7 @@ public final class CheckReport implements CheckEvent.Sink {
   private long buckets;
   private long objects;
   private long bytes;
+  private long badPieces;
   private long unreadable;
 
   /**
@@ -73,6 +74,7 @@ public final class CheckReport implements CheckEvent.Sink {
         buckets += more.buckets();
         objects += more.objects();
         bytes += more.bytes();
+        badPieces += more.badPieces();
         heartbeat.offer(() -> "coffer: " + checked() + " so far, " + unreadable + " unreadable");
       }
       case CheckEvent.End end -> {}
@@ -91,6 +93,9 @@ public final class CheckReport implements CheckEvent.Sink {
     if (json) {
       out.print(unreadable == 0 ? "{\"unreadable\":[" : "\n");
       out.print("],\"objects\":" + objects + ",\"bytesRead\":" + bytes);
+      if (badPieces > 0) {
+        out.print(",\"badPieces\":" + badPieces);
+      }
       if (!mirrors.isEmpty()) {
         out.print(",\"damagedMirrors\":" + StatusPage.json(mirrors));
       }
@@ -98,6 +103,11 @@ public final class CheckReport implements CheckEvent.Sink {
     }
     if (out.checkError()) {
       gaps.add("cannot write the list");
+    }
+    if (badPieces > 0) {
+      notes.println(
+          "coffer: readable objects have %s; coffer status shows the repair"
+              .formatted(Count.of(badPieces, "missing or damaged piece")));
     }
     var found =
         checked()

@@ -31,6 +31,7 @@ final class GroupCheck {
   private long buckets;
   private long objects;
   private long bytes;
+  private long badPieces;
   private long reportedAt = System.nanoTime();
 
   GroupCheck(GroupRows rows, Holders holders, Question.Check question, CheckEvent.Sink sink) {
@@ -149,6 +150,13 @@ final class GroupCheck {
             .distinct()
             .filter(piece -> reads.isBad(piece) == known.sound().contains(piece))
             .toList());
+    if (reads.isReadable()) {
+      badPieces +=
+          Stream.concat(pieces.stream(), lacking.stream())
+              .distinct()
+              .filter(piece -> !pieces.contains(piece) || reads.isBad(piece))
+              .count();
+    }
     return reads.isReadable();
   }
 
@@ -159,7 +167,8 @@ final class GroupCheck {
   }
 
   private void report() throws IOException {
-    sink.accept(new CheckEvent.Progress(buckets, objects, bytes));
+    sink.accept(new CheckEvent.Progress(buckets, objects, bytes, badPieces));
+    badPieces = 0;
     buckets = 0;
     objects = 0;
     bytes = 0;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.status.StatusPage;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -50,7 +51,7 @@ final class CheckReportTest {
     var report = report(true);
     report.accept(LOST);
     report.accept(new CheckEvent.Unreadable("kept", "u", null, "17", CheckEvent.Cause.UNAVAILABLE));
-    report.accept(new CheckEvent.Progress(1, 7, 0));
+    report.accept(new CheckEvent.Progress(1, 7, 0, 0));
     report.finish();
     var document = new JsonMapper().readTree(out.toByteArray());
     assertEquals(KEY, document.at("/unreadable/0/key").asText());
@@ -70,9 +71,9 @@ final class CheckReportTest {
   @Test
   void progressIsShownNowAndThen() {
     var report = report(false);
-    report.accept(new CheckEvent.Progress(1, 2, 1 << 20));
+    report.accept(new CheckEvent.Progress(1, 2, 1 << 20, 0));
     now += Duration.ofSeconds(5).toNanos();
-    report.accept(new CheckEvent.Progress(0, 1, 1 << 20));
+    report.accept(new CheckEvent.Progress(0, 1, 1 << 20, 0));
     assertEquals(
         "coffer: 3 objects checked, 2 MiB read so far, 0 unreadable\n",
         notes.toString(StandardCharsets.UTF_8));
@@ -87,5 +88,18 @@ final class CheckReportTest {
         IOException.class,
         () -> JsonLines.relay(new ByteArrayInputStream(out.toByteArray()), seen::add));
     assertEquals(List.of(LOST), seen);
+  }
+
+  @Test
+  void badPiecesOfReadableObjectsAreReportedWithoutAFailure() throws IOException {
+    var report = report(true);
+    report.accept(
+        StatusPage.parse(
+            "{\"event\":\"progress\",\"objects\":1}".getBytes(StandardCharsets.UTF_8),
+            CheckEvent.class));
+    report.accept(new CheckEvent.Progress(1, 7, 0, 2));
+    assertEquals(Optional.empty(), report.finish());
+    assertEquals(2, new JsonMapper().readTree(out.toByteArray()).get("badPieces").asInt());
+    assertTrue(notes.toString(StandardCharsets.UTF_8).contains("2 missing or damaged pieces"));
   }
 }
