@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -180,6 +181,13 @@ final class DriveAccidentsIT {
       assertThrows(S3Exception.class, () -> node.put("refused"));
       var shown = Coffer.run("history", "--data", at("a"));
       assertTrue(shown.contains("history 2") && shown.endsWith("exit 1"), shown);
+      for (var command : List.of("ok-to-stop drive data", "backup --to " + at("backups"))) {
+        var said =
+            Coffer.run((command + " --data " + at("a") + " --drive " + at("b")).split(" ", -1));
+        assertTrue(said.contains("has two histories") && said.endsWith("exit 1"), said);
+      }
+      var listed = Coffer.run("drive", "list", "--data", at("a"), "--drive", at("b"));
+      assertTrue(listed.contains("must not be erased") && !listed.contains("replace"), listed);
       assertEquals(before, times("a"));
     }
     assertRefused("coffer history", "a", "b");

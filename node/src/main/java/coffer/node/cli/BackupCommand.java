@@ -8,6 +8,7 @@ import coffer.node.backup.Prune;
 import coffer.node.backup.Verification;
 import coffer.node.backup.format.Manifest;
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.cluster.check.ServingNode;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.Quantities;
@@ -126,6 +127,19 @@ final class BackupCommand implements Runnable {
                   + " Start the nodes that are down and back up again; coffer check shows what is"
                   + " lost")
               .formatted(Count.of(made.unreadable(), "blob")));
+    }
+    if (hasTwoHistories(settings.data())) {
+      throw new StartException(
+          "the store has two histories, and the backup has only one: see coffer status, and prune"
+              + " no backups");
+    }
+  }
+
+  private static boolean hasTwoHistories(Path data) {
+    try (var node = ServingNode.of(data).orElse(null)) {
+      return node != null && node.status().hasTwoHistories();
+    } catch (IOException earlierRelease) {
+      return false;
     }
   }
 

@@ -4,6 +4,7 @@ import static coffer.node.cluster.status.ActivityText.size;
 
 import coffer.node.cluster.check.DriveAnswer.Drive;
 import coffer.node.runtime.Count;
+import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +44,9 @@ public final class DriveTable {
 
   private static Optional<String> note(Drive drive, String options) {
     var named = drive.folder() + " " + options;
+    if (drive.reason().contains(DriveStatus.OTHER_HISTORY)) {
+      return Optional.of(drive.folder() + " must not be erased: " + drive.reason());
+    }
     if (drive.outOfService()) {
       var note =
           """

@@ -209,4 +209,11 @@ public record ClusterStatus(
         status.map(NodeStatus::background).orElse(Background.NONE).activities(),
         status.map(NodeStatus::drives).orElse(List.of()));
   }
+
+  /** Whether drives or replicas of the index have writes that exclude each other. */
+  public boolean hasTwoHistories() {
+    var names =
+        Set.of(ConditionKind.HISTORIES_DIVERGED.name(), ConditionKind.INDEX_DIVERGED.name());
+    return conditions.stream().map(Condition::name).anyMatch(names::contains);
+  }
 }

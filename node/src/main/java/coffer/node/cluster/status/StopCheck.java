@@ -60,6 +60,9 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
             .filter(named)
             .min(Comparator.comparing(DriveReport::outOfService))
             .orElseThrow();
+    if (status.hasTwoHistories()) {
+      return List.of("the store has two histories, and needs all drives until one is kept");
+    }
     if (drive.outOfService() || (!drive.inService() && !drive.holdsIndex())) {
       return List.of();
     }

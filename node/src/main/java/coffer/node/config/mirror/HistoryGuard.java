@@ -3,6 +3,7 @@ package coffer.node.config.mirror;
 import coffer.node.config.part.Part;
 import coffer.node.index.log.standalone.LogExtent;
 import coffer.node.storage.drive.DriveGuard;
+import coffer.node.storage.drive.DriveStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class HistoryGuard implements DriveGuard {
       rival = Optional.of(folder);
       onFreeze.run();
     }
-    return Optional.of("it has writes that the running node lacks; see coffer history");
+    return Optional.of(DriveStatus.OTHER_HISTORY);
   }
 
   private boolean isRival(Path drive) throws IOException {

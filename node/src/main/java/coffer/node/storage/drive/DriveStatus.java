@@ -38,6 +38,10 @@ public record DriveStatus(
   /** The reason of a drive that is full although it may have free bytes. */
   public static final String NO_INODES = "no inodes left";
 
+  /** The reason for a drive that must not be replaced. */
+  public static final String OTHER_HISTORY =
+      "it has writes that the running node lacks; see coffer history";
+
   /** The {@link #fileSystem} that a file is on. Blocks. */
   public static String fileSystemOf(Path file) throws IOException {
     return Hardware.name(Files.getFileStore(file), file);
