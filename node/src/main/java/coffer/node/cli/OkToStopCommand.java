@@ -5,6 +5,7 @@ import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.DriveReport;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StopCheck;
+import coffer.node.config.DataFolder;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import java.net.URI;
@@ -108,8 +109,17 @@ final class OkToStopCommand implements Runnable {
     return switch (words.getFirst()) {
       case "node" -> check.node(name);
       case "zone" -> check.zone(name);
-      default -> check.drive(drive(name), Optional.ofNullable(node));
+      default -> check.drive(drive(name), Optional.ofNullable(node).or(() -> owner(name, status)));
     };
+  }
+
+  /** The path of a data folder also tells its node. */
+  private Optional<String> owner(String word, ClusterStatus status) {
+    return status.nodes().size() > 1
+            && !word.equals(DriveReport.DATA_FOLDER)
+            && drive(word).equals(DriveReport.DATA_FOLDER)
+        ? Optional.of(DataFolder.openUnlocked(folder.configured().data()).nodeId())
+        : Optional.empty();
   }
 
   /** The status does not have the path of the data folder. */
