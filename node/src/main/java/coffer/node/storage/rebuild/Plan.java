@@ -28,13 +28,23 @@ public record Plan(List<PieceId> build, List<PieceId> waiting, List<PieceId> sou
   public record Facts(
       String nodeId, List<PieceId> lacking, List<Slot> slots, List<Slot> copies, Stock stock) {
 
-    /** The node's pieces that fill no slot. They need not keep a sibling off their drive. */
+    /**
+     * The node's pieces that fill no slot. They need not keep a sibling off their drive, unless
+     * that fills none either, since the layout has changed after it was found missing.
+     */
     public Set<PieceId> surplus() {
+      if (!lacking.stream().map(this::here).allMatch(this::isWanted)) {
+        return Set.of();
+      }
       return stock.held().stream()
           .filter(slot -> slot.nodeId().equals(nodeId))
-          .filter(slot -> !slots.contains(slot) && !copies.contains(slot))
+          .filter(slot -> !isWanted(slot))
           .map(Slot::piece)
           .collect(Collectors.toSet());
+    }
+
+    private boolean isWanted(Slot slot) {
+      return slots.contains(slot) || copies.contains(slot);
     }
 
     private Slot here(PieceId piece) {

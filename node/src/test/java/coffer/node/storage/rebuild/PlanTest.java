@@ -134,4 +134,15 @@ final class PlanTest {
     assertFalse(
         mayGo(BLOB.shard("4+2", 0), shards("4+2", "abcdef"), shards("4+2", "abcde"), List.of()));
   }
+
+  @Test
+  void shardOfAnEarlierLayoutSharesNoDriveWithItsSiblings() {
+    var held = new Stock(shards("2+1", "-aa"));
+    var wanted = copies("a");
+    assertEquals(
+        Set.of(),
+        new Plan.Facts("a", List.of(BLOB.shard("2+1", 0)), wanted, wanted, held).surplus());
+    assertEquals(
+        2, new Plan.Facts("a", List.of(BLOB.copy(0)), wanted, wanted, held).surplus().size());
+  }
 }
