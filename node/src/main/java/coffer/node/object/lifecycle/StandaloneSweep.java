@@ -94,10 +94,10 @@ final class StandaloneSweep {
     long blobs = Math.min(blobsBefore, catalogue.totals().blobs());
     quarantine.sweep(found, (partition, unnamed) -> earlier(unnamed), blobs, held);
     if (!held.getAsBoolean()) {
-      looked = true;
+      looked = earlier(quarantine.skipped()).isEmpty();
       failed = false;
       lookedAt = nanoTime.getAsLong();
-      pause = INTERVAL;
+      pause = looked ? INTERVAL : RETRY;
     }
   }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +50,7 @@ public final class Quarantine {
   private final Duration period;
   private final InstantSource steady;
   private final Consumer<QuarantineList> keep;
+  private final Set<String> skipped = new HashSet<>();
   private volatile QuarantineList list;
   private Instant listAt;
   private Optional<QuarantineList.Entry> oldest;
@@ -124,6 +126,7 @@ public final class Quarantine {
   public long sweep(Differences found, LeftBehind rule, long pieces, BooleanSupplier held) {
     // With several pieces of each blob here, their number would make a loss look small.
     long blobs = index.digests().stream().mapToLong(Digest::count).sum();
+    skipped.clear();
     var review = new Review(list);
     for (int partition = 0; partition < Partitions.COUNT; partition++) {
       var all = found.unnamed(partition);
@@ -142,8 +145,17 @@ public final class Quarantine {
     return deleted;
   }
 
+  /**
+   * The blobs that the last sweep has left out, since they were being written or moved. For its
+   * thread.
+   */
+  public List<String> skipped() {
+    return List.copyOf(skipped);
+  }
+
   private List<String> closed(List<String> blobs) {
-    return blobs.stream().filter(blob -> !local.isOpen(blob)).toList();
+    blobs.stream().filter(local::isOpen).forEach(skipped::add);
+    return blobs.stream().filter(blob -> !skipped.contains(blob)).toList();
   }
 
   private synchronized void review(Review review, long blobs) {

@@ -50,6 +50,16 @@ final class StandaloneSweepTest {
   }
 
   @Test
+  void blobThatIsBeingMovedIsLookedAtAgain() {
+    disk.open.add(write());
+    var sweep = start();
+    runAfter(sweep, DELAY);
+    disk.open.clear();
+    runAfter(sweep, DELAY);
+    assertEquals(new State(1, false), quarantine.state());
+  }
+
+  @Test
   void backupPostponesTheSweep() {
     write();
     var sweep = start();
