@@ -48,8 +48,10 @@ final class NodeMirrors {
     Use use;
     if (drive.state().isFault()) {
       use = Use.OUT;
+    } else if (!drive.leaving() || drive.dataFolder()) {
+      use = Use.SERVING;
     } else {
-      use = drive.leaving() && !drive.dataFolder() ? Use.LEAVING : Use.SERVING;
+      use = drive.state() == DriveStatus.State.DRAINED ? Use.DRAINED : Use.LEAVING;
     }
     return new MirrorDrive(drive.path(), drive.dataFolder(), use);
   }

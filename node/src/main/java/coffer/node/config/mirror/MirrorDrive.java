@@ -9,6 +9,8 @@ public record MirrorDrive(Path path, boolean isDataFolder, Use use) {
     SERVING,
     /** Keeps its mirror until another drive has one. */
     LEAVING,
+    /** Has nothing any more, and may be gone. */
+    DRAINED,
     /** Is not written to. */
     OUT
   }

@@ -106,6 +106,10 @@ final class MirrorSet {
             .toList();
     setbacks.keepOnly(uses.keySet().stream().filter(path -> uses.get(path) != Use.OUT).toList());
     serving.forEach(this::admit);
+    // One that was away during its drain needs its seat back, for its mirror to be removed.
+    drives.stream()
+        .filter(drive -> drive.use() == Use.LEAVING && !clean.contains(drive.path()))
+        .forEach(this::admit);
     if (guard.isFrozen()) {
       return false;
     }

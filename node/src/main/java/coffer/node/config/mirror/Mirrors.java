@@ -160,8 +160,8 @@ public final class Mirrors implements AutoCloseable {
       failing = false;
       var drives = source.drives.get();
       boolean leaving = isLeaving(mirrors.home().seat(), drives);
-      // With one drive left no mirror is wanted, but the node needs one to go on from.
-      boolean reached = mirrors.adjust(drives, Math.max(source.wanted.getAsInt(), leaving ? 1 : 0));
+      // The mirror that the node goes on from is no mirror any more.
+      boolean reached = mirrors.adjust(drives, source.wanted.getAsInt() + (leaving ? 1 : 0));
       if (reached && leaving && !mirrors.current().isEmpty()) {
         LOG.warn("restarting the node, since the drive that it runs from is being drained");
         leave(mirrors, Departure.DRAINED);
@@ -192,7 +192,10 @@ public final class Mirrors implements AutoCloseable {
   private static boolean isLeaving(Rosters.Seat home, List<MirrorDrive> drives) {
     return !home.isDataFolder()
         && drives.stream()
-            .anyMatch(drive -> drive.path().equals(home.path()) && drive.use() == Use.LEAVING);
+            .anyMatch(
+                drive ->
+                    drive.path().equals(home.path())
+                        && (drive.use() == Use.LEAVING || drive.use() == Use.DRAINED));
   }
 
   private void homeFailed(MirrorSet mirrors, String reason) {

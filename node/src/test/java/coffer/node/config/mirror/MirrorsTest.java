@@ -224,6 +224,28 @@ final class MirrorsTest extends MirrorsFixture {
   }
 
   @Test
+  void nodeLeavesADrainedDriveWithAllItsMirrors() throws IOException {
+    createWith(5, "a");
+    unmount(0);
+    try (var store = open(5)) {
+      store.uses.put(drive(1), Use.LEAVING);
+      await(store.restarted::get);
+    }
+    assertEquals(3, RosterFile.in(drive(2)).orElseThrow().roster().current().size());
+  }
+
+  @Test
+  void driveThatWasAwayDuringItsDrainLosesItsMirror() throws IOException {
+    try (var store = MirroredStore.create(root(), 5)) {
+      store.uses.put(drive(1), Use.OUT);
+      await(() -> store.current().equals(List.of(mirror(2), mirror(3))));
+      assertTrue(Files.exists(mirror(1)));
+      store.uses.put(drive(1), Use.LEAVING);
+      await(() -> Files.notExists(mirror(1)));
+    }
+  }
+
+  @Test
   void damagedTableIsNotCopiedAndTheNodeLeavesIt() throws IOException {
     try (var store = MirroredStore.create(root(), 2)) {
       store.put("a");
