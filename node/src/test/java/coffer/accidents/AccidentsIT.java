@@ -27,6 +27,7 @@ final class AccidentsIT {
           "disks 3, write 3, write 2, unplug 2, delete 3, wait, return, settle, fill_inodes 2",
           "disks 2, add_folder, add_folder, write 3, probe",
           "disks 2, write 1, unplug 0, settle, drain 1, settle",
+          "disks 3, drain 0, settle, restart, settle",
           "disks 2, minimum 1, unplug 1, write 0, write 2");
 
   private static final String TOO_MUCH = "disks 3, write 3, overstep 0";

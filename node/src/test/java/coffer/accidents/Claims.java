@@ -11,7 +11,8 @@ import java.util.Optional;
 record Claims(Server server, Client client) {
   /** Takes as many disks as the status says can fail, reads everything, and puts them back. */
   int probe(int tieBreak, boolean stopped, int extra) throws Exception {
-    int claimed = server.counted().canFail().now().drives();
+    var status = server.counted();
+    int claimed = status.canFail().now().drives();
     if (stopped) {
       server.stop();
     }
@@ -25,7 +26,9 @@ record Claims(Server server, Client client) {
       server.awaitDisks();
       client.readAll();
     } catch (AssertionError | StartException untrue) {
-      throw new AssertionError("%d can fail, but not %s".formatted(claimed, lost), untrue);
+      throw new AssertionError(
+          "%d can fail, but not %s; it had counted %s".formatted(claimed, lost, status.blobs()),
+          untrue);
     }
     for (var disk : lost) {
       disk.plug();

@@ -10,6 +10,7 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.start.Node;
 import coffer.node.storage.drive.DriveStatus;
 import java.io.IOException;
@@ -196,9 +197,15 @@ final class Server implements AutoCloseable {
   /** For the report of a failure. */
   String describe() {
     try {
-      return running == null
-          ? "the node is stopped"
-          : StatusPage.text(status()) + DriveTable.of(drives(), "");
+      var pieces = new StringBuilder();
+      for (var disk : disks) {
+        pieces.append(
+            "%s has %s\n".formatted(disk, disk.pieces().stream().map(PieceId::text).toList()));
+      }
+      return pieces
+          + (running == null
+              ? "the node is stopped"
+              : StatusPage.text(status()) + DriveTable.of(drives(), ""));
     } catch (Exception | AssertionError silent) {
       return "no status: " + silent;
     }

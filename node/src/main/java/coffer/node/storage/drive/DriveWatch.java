@@ -152,6 +152,7 @@ final class DriveWatch {
       measure(open, set.setup.data());
     } else if (drive.known().role() == Role.DRAINED) {
       drive.close();
+      measureForIndex();
     } else if (isItself(open == null && adopts)) {
       if (open != null) {
         requireSame(open.store);
@@ -160,6 +161,17 @@ final class DriveWatch {
       } else if (closed.isDone() && set.time() >= retryAt) {
         open();
       }
+    }
+  }
+
+  /** A drained data folder still has the index, whose own watch notices a failure. */
+  private void measureForIndex() {
+    try {
+      if (drive.folder.isData()) {
+        measure(null, drive.folder.path());
+      }
+    } catch (IOException gone) {
+      LOG.debug("cannot look at {}: {}", drive, Reason.of(gone));
     }
   }
 
