@@ -161,7 +161,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   @Override
   public BlobWriter replace(String blobId, OptionalLong storedBytes) {
-    return writer(store.begin(BlobId.parse(blobId), storedBytes, true));
+    return new DiskWriter(store.begin(BlobId.parse(blobId), storedBytes, true), actors, open);
   }
 
   private BlobWriter writer(OpenBlob blob) {

@@ -129,7 +129,10 @@ public interface LocalBlobs {
   /** Whether the piece is being written here; for the id of a blob, any of its pieces. */
   boolean isOpen(String blobId);
 
-  /** False only if no writer has begun the blob since this store was opened. */
+  /**
+   * False only if no upload or restore has begun the blob since this store was opened. A repair or
+   * move does not count: no row is waiting for it.
+   */
   default boolean mayBeNew(String blobId) {
     return true;
   }

@@ -61,8 +61,10 @@ final class PieceWrites {
   BlobWriter start(Way way, String id, OptionalLong storedBytes, Set<String> surplus) {
     var parsed = BlobId.parse(id);
     var piece = parsed.piece();
-    earliest.accumulate(parsed.millis());
-    latest.accumulate(parsed.millis());
+    if (way != Way.REPLACE) {
+      earliest.accumulate(parsed.millis());
+      latest.accumulate(parsed.millis());
+    }
     return claimed(
         piece,
         claim -> {

@@ -208,4 +208,15 @@ final class DrivePlacementTest extends DrivesFixture {
         new int[] {1, 0}, drives.held(List.of(blob, copy(blob, 1))).toCompletableFuture().join());
     assertReadable(List.of(blob));
   }
+
+  @Test
+  void repairMakesNoBlobLookNew() {
+    var drives = open("b");
+    var blob = newBlob(BlobId.Lane.FILE);
+
+    send(drives.replace(blob, length())).join();
+    send(drives.replace(copy(blob, 1), length())).join();
+
+    assertFalse(drives.mayBeNew(blob));
+  }
 }
