@@ -72,6 +72,8 @@ record Claims(Server server, Client client) {
     Server.await(
         "the end of the drains",
         () -> server.drives().stream().noneMatch(drive -> drive.is(DriveStatus.State.DRAINING)));
+    // The target follows the layout, which is stored a moment after a drive has come or gone.
+    Server.await("the layout", server::hasPlannedLayout);
     Server.await("the target", () -> reachesTarget(server.counted()));
     Server.await(
         "the space of deleted objects",

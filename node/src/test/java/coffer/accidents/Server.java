@@ -140,6 +140,13 @@ final class Server implements AutoCloseable {
     }
   }
 
+  /** Whether a new plan would change nothing. */
+  boolean hasPlannedLayout() throws Exception {
+    try (var node = connect()) {
+      return !node.layouts(new Question.Layout(false, null, List.of(), List.of())).changed();
+    }
+  }
+
   DriveAnswer drive(Action action, Path bay) throws Exception {
     try (var node = connect()) {
       return node.drive(
