@@ -31,7 +31,7 @@ final class DiskFullIT {
       try (var s3 = server.s3()) {
         var bucket = DirectoryBuckets.create(s3, "full");
         var ballast = disk.folder().resolve("ballast");
-        takeAllBut(disk, ballast, 400L << 20);
+        takeAllBut(disk, ballast, 300L << 20);
         int objects = fill(s3, bucket);
         assertTrue(objects > 5, objects + " objects");
         // A quarter of the disk is kept, and a quarter of that for deletions. Flushes move the

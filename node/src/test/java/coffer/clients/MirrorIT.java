@@ -95,7 +95,14 @@ final class MirrorIT {
 
   private boolean isStored(S3Client s3, String key) {
     try {
-      put(s3, key);
+      // A request that has reached the frozen disk gets no answer.
+      s3.putObject(
+          b ->
+              b.bucket(BUCKET)
+                  .key(key)
+                  .overrideConfiguration(call -> call.apiCallTimeout(Duration.ofSeconds(3))),
+          RequestBody.fromString(key));
+      acknowledged.add(key);
       return true;
     } catch (SdkException notYet) {
       return false;
