@@ -28,6 +28,7 @@ final class AccidentsIT {
           "disks 2, add_folder, add_folder, write 3, probe",
           "disks 2, write 1, unplug 0, settle, drain 1, settle",
           "disks 3, drain 0, settle, restart, settle",
+          "disks 3, write 4, fill 0, wait, add, wait, restart, write 0, settle",
           "disks 2, minimum 1, unplug 1, write 0, write 2");
 
   private static final String TOO_MUCH = "disks 3, write 3, overstep 0";

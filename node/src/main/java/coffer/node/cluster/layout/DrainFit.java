@@ -21,7 +21,12 @@ final class DrainFit {
    * @param then the store with the layouts that would follow
    */
   static Optional<String> objection(
-      Draft then, Member node, NodeCapacity less, Function<Scope, Optional<StoredBytes>> stored) {
+      Draft now,
+      Draft then,
+      Member node,
+      NodeCapacity less,
+      int fullDrives,
+      Function<Scope, Optional<StoredBytes>> stored) {
     double fill = 0;
     long data = 0;
     for (var scope : List.<Scope>of(new Scope.Region(), new Scope.Zone(node.zone()))) {
@@ -40,12 +45,23 @@ final class DrainFit {
               .filter(_ -> bytes.codable() > 0)
               .map(Layout.Shards::table)
               .orElse(layout.copies());
-      if (table.spreads().stream()
-          .anyMatch(
-              spread -> spread.slots().getOrDefault(node.nodeId(), 0) > less.workingDrives())) {
+      int slots =
+          table.spreads().stream()
+              .mapToInt(spread -> spread.slots().getOrDefault(node.nodeId(), 0))
+              .max()
+              .orElse(0);
+      if (slots > less.workingDrives()) {
         return Optional.of(
             "too few drives would be in service for the pieces of an object: first bring back,"
                 + " replace or remove those that are out of service");
+      }
+      // The old pieces on a full drive make room only once the new ones are written.
+      boolean converts =
+          bytes.codable() > 0 && !now.layout(scope).flatMap(Layout::code).equals(layout.code());
+      if (converts && slots > less.workingDrives() - fullDrives) {
+        return Optional.of(
+            "objects would need another code, and too few drives have room for its pieces:"
+                + " first add a drive or free space");
       }
       var outlook = Outlook.of(layout, topology);
       double asLarge =

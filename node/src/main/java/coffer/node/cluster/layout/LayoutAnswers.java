@@ -71,8 +71,12 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
                         reason -> "without this node, " + reason + ": first add a node or drives"));
   }
 
-  /** Why a node must not shrink to this capacity, if so. */
-  Optional<String> objectionToShrinking(Member node, NodeCapacity less) {
+  /**
+   * Why a node must not shrink to this capacity, if so.
+   *
+   * @param fullDrives how many of the drives that stay are full
+   */
+  Optional<String> objectionToShrinking(Member node, NodeCapacity less, int fullDrives) {
     // The drives have their own refusal for the last one.
     if (less.workingDrives() == 0) {
       return Optional.empty();
@@ -87,7 +91,12 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
           .or(
               () ->
                   DrainFit.objection(
-                      then, node, less, scope -> region.bytes(scope, answers.keySet())));
+                      now,
+                      then,
+                      node,
+                      less,
+                      fullDrives,
+                      scope -> region.bytes(scope, answers.keySet())));
     } catch (Refusal unplannable) {
       return DrainFit.onNode(less);
     }

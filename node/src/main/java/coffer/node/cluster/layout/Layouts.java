@@ -99,6 +99,10 @@ public final class Layouts implements AutoCloseable {
   /** Starts on a standalone node. Blocks until the layout suits its drives, if it can be stored. */
   public void startAlone() {
     round.run();
+    // The code depends on the free space, which counts only once it has lasted.
+    if (drives.get().size() > 1) {
+      tick();
+    }
   }
 
   /** Has the layout checked soon, since drives or members have changed. Never blocks. */
@@ -112,7 +116,9 @@ public final class Layouts implements AutoCloseable {
     }
   }
 
-  /** A standalone node needs no thread, unless a change could not be stored at once. */
+  /**
+   * A standalone node with one drive needs no thread, unless a change could not be stored at once.
+   */
   private void tick() {
     if (!ticking.getAndSet(true)) {
       thread.scheduleWithFixedDelay(round, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
@@ -164,8 +170,13 @@ public final class Layouts implements AutoCloseable {
 
   /** Why the drain of one of this node's drives must not begin, if so. Blocks. */
   public Optional<String> objectionToDraining(String driveId) {
+    var all = drives.get();
+    long full =
+        all.stream()
+            .filter(drive -> drive.state() == DriveStatus.State.FULL && !drive.id().equals(driveId))
+            .count();
     return answers.objectionToShrinking(
-        index.view().self(), DriveCapacity.without(driveId, drives.get()));
+        index.view().self(), DriveCapacity.without(driveId, all), (int) full);
   }
 
   /** Adds the metrics of layouts. */

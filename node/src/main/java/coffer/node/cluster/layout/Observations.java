@@ -9,6 +9,7 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.peer.planner.OutPolicy;
 import coffer.node.peer.planner.OutPolicy.Presence;
 import coffer.node.peer.planner.OutPolicy.Verdict;
+import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -30,7 +31,7 @@ final class Observations {
   private static final double STEP = 0.05;
 
   /** A drive may hang for a moment, and a starting node has not counted all its pieces. */
-  private static final Duration SETTLED_AFTER_MAX = Duration.ofMinutes(1);
+  private static final Duration SETTLED_AFTER_MAX = Intervals.seconds(60);
 
   /** For so long, a layout waits for a new node that has not told its capacity. */
   private static final Duration NEWCOMER_MAX = Duration.ofMinutes(10);

@@ -157,10 +157,23 @@ final class LayoutAnswersTest {
     assertTrue(objection(region, oneFailed, 0).startsWith("too few drives"));
   }
 
+  @Test
+  void drainThatChangesTheCodeNeedsRoomForEveryNewShard() {
+    var four = new FakeRegion(true, true).add("a1", 4, TB).settle();
+    var eight = new FakeRegion(true, true).add("a1", 8, TB).settle();
+    var node = four.members().getFirst();
+    var three = NodeCapacity.even(6 * TB, 3);
+
+    assertEquals("", objection(four, three, 0));
+    assertTrue(
+        four.answers.objectionToShrinking(node, three, 1).orElse("").contains("another code"));
+    assertTrue(eight.answers.objectionToShrinking(node, NodeCapacity.even(7 * TB, 7), 2).isEmpty());
+  }
+
   private static String objection(FakeRegion region, NodeCapacity less, int minRedundancy) {
     return region
         .answersWith(minRedundancy)
-        .objectionToShrinking(region.members().getFirst(), less)
+        .objectionToShrinking(region.members().getFirst(), less, 0)
         .orElse("");
   }
 }
