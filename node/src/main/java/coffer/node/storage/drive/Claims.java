@@ -34,6 +34,7 @@ final class Claims {
     private long endedAt = OPEN;
     private @Nullable Drive drive;
     private volatile boolean deleted;
+    private volatile boolean blobDeleted;
 
     private Claim(PieceId piece, boolean isFresh, long openedAt) {
       this.piece = piece;
@@ -44,6 +45,11 @@ final class Claims {
     /** Whether somebody has asked for the piece to be deleted since. */
     boolean isDeleted() {
       return deleted;
+    }
+
+    /** Whether that was for all pieces of its blob. */
+    boolean isBlobDeleted() {
+      return blobDeleted;
     }
   }
 
@@ -162,7 +168,7 @@ final class Claims {
   }
 
   /**
-   * Tells the movers of pieces that these are being deleted.
+   * Tells those who move or repair pieces that these are being deleted.
    *
    * @param wholeBlobs whether the ids stand for all pieces of blobs
    */
@@ -171,6 +177,9 @@ final class Claims {
       for (var claim : claimsOf(PieceId.blobOf(id))) {
         if (wholeBlobs || claim.piece.text().equals(id)) {
           claim.deleted = true;
+        }
+        if (wholeBlobs) {
+          claim.blobDeleted = true;
         }
       }
     }

@@ -139,7 +139,10 @@ final class PieceWrites {
         ? new PieceWriter.Target(
             to,
             to.blobs.replace(id, storedBytes),
-            () -> remove(found, to).thenCompose(_ -> removeTwins(found, to, surplus)))
+            () ->
+                claim.isBlobDeleted()
+                    ? remove(found, null)
+                    : remove(found, to).thenCompose(_ -> removeTwins(found, to, surplus)))
         : target(way, to, id, storedBytes);
   }
 

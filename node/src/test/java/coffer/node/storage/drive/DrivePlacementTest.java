@@ -219,4 +219,16 @@ final class DrivePlacementTest extends DrivesFixture {
 
     assertFalse(drives.mayBeNew(blob));
   }
+
+  @Test
+  void repairDoesNotBringBackADeletedBlob() {
+    var drives = open("b");
+    var blob = newBlob(BlobId.Lane.FILE);
+    var repair = drives.replace(copy(blob, 1), length());
+
+    drives.deleteAll(List.of(blob)).toCompletableFuture().join();
+    send(repair).join();
+
+    assertEquals(List.of(), drives.pieces(List.of(blob)).toCompletableFuture().join());
+  }
 }
