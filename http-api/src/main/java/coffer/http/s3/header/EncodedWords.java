@@ -113,13 +113,16 @@ public final class EncodedWords {
    * base64, as S3 does.
    */
   static String encode(String value) {
+    return Ascii.only(value, c -> c < 0x7F) ? value : asWord(value);
+  }
+
+  /** Encodes any value. */
+  public static String asWord(String value) {
     int ascii = 0;
     for (int at = 0; at < value.length(); at++) {
       ascii += value.charAt(at) < 0x7F ? 1 : 0;
     }
-    if (ascii == value.length()) {
-      return value;
-    }
+
     var utf8 = value.getBytes(StandardCharsets.UTF_8);
     return ascii > value.length() - ascii
         ? "=?UTF-8?Q?" + quoted(utf8) + END

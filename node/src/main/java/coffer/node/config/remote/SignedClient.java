@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.net.ssl.TrustManager;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
@@ -177,8 +178,10 @@ public final class SignedClient implements AutoCloseable {
             query,
             body,
             (rawPath, rawQuery) ->
-                signer.signWithoutBody(
-                    "PUT", rawPath, rawQuery, withHost(headers), Instant.now())));
+                signed(
+                    headers,
+                    some ->
+                        signer.signWithoutBody("PUT", rawPath, rawQuery, some, Instant.now()))));
   }
 
   private Download open(
@@ -195,7 +198,9 @@ public final class SignedClient implements AutoCloseable {
         query,
         method.equals("PUT") || method.equals("POST") ? new ByteArrayEntity(body, null) : null,
         (rawPath, rawQuery) ->
-            signer.sign(method, rawPath, rawQuery, withHost(headers), body, Instant.now()));
+            signed(
+                headers,
+                some -> signer.sign(method, rawPath, rawQuery, some, body, Instant.now())));
   }
 
   private RequestSigner signer(String service) {
@@ -211,9 +216,22 @@ public final class SignedClient implements AutoCloseable {
     return known.signer;
   }
 
-  private Map<String, String> withHost(Map<String, String> headers) {
+  /**
+   * Stores disagree on the canonical form of tabs and of spaces beyond ASCII, such as the U+202F in
+   * the names of macOS's screenshots. So such a header is signed only if it has to be.
+   */
+  private Map<String, String> signed(
+      Map<String, String> headers, UnaryOperator<Map<String, String>> signer) {
+    var toSign = new HashMap<>(headers);
+    toSign
+        .entrySet()
+        .removeIf(
+            one ->
+                !one.getKey().startsWith("x-")
+                    && !Ascii.only(one.getValue(), c -> c >= ' ' && c <= '~'));
+    toSign.put("host", hostHeader);
     var all = new HashMap<>(headers);
-    all.put("host", hostHeader);
+    all.putAll(signer.apply(toSign));
     return all;
   }
 

@@ -1,11 +1,10 @@
 package coffer.node.cli.importer.object;
 
 import coffer.node.cli.importer.side.SideFailure;
+import coffer.node.config.remote.copy.StateChange;
 import coffer.node.config.remote.listing.State;
 import coffer.node.config.remote.listing.Version;
-import coffer.store.lock.ObjectLock;
 import coffer.store.lock.Retention;
-import coffer.store.text.XmlWriter;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -35,15 +34,10 @@ record Counterpart(Job job, SourceBucket bucket, Version source, Version target)
     var present = present();
     if (job.mode() == Job.Mode.COPY) {
       if (!wanted.tags().equals(present.tags())) {
-        job.target().put(path(), query("tagging"), wanted.tags().xml());
+        send(StateChange.tags(wanted.tags()));
       }
       if (wanted.lock().isHeld() != present.lock().isHeld()) {
-        var status = wanted.lock().isHeld() ? ObjectLock.ON : ObjectLock.OFF;
-        job.target()
-            .put(
-                path(),
-                query("legal-hold"),
-                XmlWriter.document("LegalHold").text("Status", status).bytes());
+        send(StateChange.legalHold(wanted.lock().isHeld()));
       }
       if (!wanted.lock().retention().equals(present.lock().retention())) {
         retain(wanted.lock().retention());
@@ -54,11 +48,8 @@ record Counterpart(Job job, SourceBucket bucket, Version source, Version target)
 
   /** An import bypasses no retention: one that the source has shortened is reported. */
   private void retain(Optional<Retention> wanted) {
-    var xml = XmlWriter.document("Retention");
-    wanted.ifPresent(
-        one -> xml.text("Mode", one.mode().name()).text("RetainUntilDate", one.until().toString()));
     try {
-      job.target().put(path(), query("retention"), xml.bytes());
+      send(StateChange.retention(wanted));
     } catch (SideFailure failed) {
       if (failed.status() != 403 || failed.isGeneral()) {
         throw failed;
@@ -67,8 +58,9 @@ record Counterpart(Job job, SourceBucket bucket, Version source, Version target)
     }
   }
 
-  private Map<String, String> query(String subresource) {
-    return Map.of(subresource, "", "versionId", target.id());
+  private void send(StateChange change) {
+    var side = job.target();
+    side.repeated(() -> side.once(() -> change.send(side.client(), path(), target.id())));
   }
 
   /** Reads the version from both sides; returns the first difference. */

@@ -9,6 +9,7 @@ import coffer.node.cli.importer.report.Tally;
 import coffer.node.cli.importer.report.Tally.Outcome;
 import coffer.node.cli.importer.side.SideFailure;
 import coffer.node.config.StartException;
+import coffer.node.config.remote.copy.CopyHeaders;
 import coffer.node.config.remote.listing.Version;
 import coffer.store.StoreException;
 import java.util.Map;
@@ -174,7 +175,7 @@ record KeyWork(Job job, SourceBucket source, Tally tally) {
     }
     boolean needsKey =
         failure.status() == 400 && Reason.of(failure).contains("Server Side Encryption");
-    return failed(version, needsKey ? Metadata.NEEDS_KEY : Reason.of(failure));
+    return failed(version, needsKey ? CopyHeaders.NEEDS_KEY : Reason.of(failure));
   }
 
   private Outcome ofTarget(Version version, SideFailure failure) {

@@ -1,5 +1,9 @@
 package coffer.node.cli.importer.object;
 
+import static coffer.node.config.remote.copy.CopyHeaders.ENCRYPTION;
+import static coffer.node.config.remote.copy.CopyHeaders.NEEDS_KEY;
+import static coffer.node.config.remote.copy.CopyHeaders.USER;
+
 import coffer.http.error.S3Exception;
 import coffer.http.s3.header.EncodedWords;
 import coffer.http.s3.header.ObjectHeaders;
@@ -7,39 +11,24 @@ import coffer.http.s3.header.ObjectKeys;
 import coffer.http.s3.header.StorageClasses;
 import coffer.http.wire.Headers;
 import coffer.kms.stage.Reason;
+import coffer.node.config.remote.copy.CopyHeaders;
 import coffer.node.config.remote.listing.State;
 import coffer.node.config.remote.listing.Version;
 import coffer.store.StoreException;
 import coffer.store.object.TagSet;
-import java.util.Base64;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** The headers of an object in the source, and what Coffer makes of them. Pure functions. */
 final class Metadata {
-  static final String ENCRYPTION = "x-amz-server-side-encryption";
-  static final String KMS_KEY = ENCRYPTION + "-aws-kms-key-id";
-  static final String NEEDS_KEY = "it is encrypted with SSE-C, and only its owner has the key";
 
-  private static final String USER = "x-amz-meta-";
   private static final String CHECKSUM = "x-amz-checksum-";
-  private static final Set<String> SYSTEM =
-      Set.of(
-          "cache-control",
-          "content-disposition",
-          "content-encoding",
-          "content-language",
-          "content-type",
-          "expires",
-          ObjectHeaders.WEBSITE_REDIRECT);
+
   private static final Set<String> ARCHIVES = Set.of("DEEP_ARCHIVE", "GLACIER");
-  private static final Pattern MD5 = Pattern.compile("[0-9a-f]{32}");
 
   private Metadata() {}
 
@@ -50,7 +39,7 @@ final class Metadata {
         (name, value) -> {
           if (name.startsWith(USER)) {
             kept.put(name, EncodedWords.decode(value));
-          } else if (SYSTEM.contains(name) && !value.isEmpty()) {
+          } else if (CopyHeaders.isMetadata(name) && !value.isEmpty()) {
             kept.put(name, value);
           }
         });
@@ -66,24 +55,23 @@ final class Metadata {
 
   /** The headers of the write, without those of its encryption. */
   static Map<String, String> ofWrite(Map<String, String> headers, State state) {
-    var all = new HashMap<>(state.lock().in(kept(headers)));
+    var all = CopyHeaders.forCoffer(kept(headers));
+    all.putAll(CopyHeaders.of(state));
     // The names of MinIO's tiers mean nothing here.
     Optional.ofNullable(headers.get(StorageClasses.HEADER))
         .filter(StorageClasses::isOfGeneralPurpose)
         .ifPresent(name -> all.put(StorageClasses.HEADER, name));
-    if (!state.tags().tags().isEmpty()) {
-      all.put(TagSet.HEADER, state.tags().header());
-    }
+
     return all;
   }
 
   /** The headers by which the target checks that the whole body is what the source was given. */
   static Map<String, String> checksums(Version version, Map<String, String> headers) {
     var found = new HashMap<String, String>();
-    if (MD5.matcher(version.etag()).matches()) {
+    var md5 = CopyHeaders.md5OfEtag(version.etag());
+    if (md5.isPresent()) {
       if (!isUnderKms(headers)) {
-        var md5 = HexFormat.of().parseHex(version.etag());
-        found.put("content-md5", Base64.getEncoder().encodeToString(md5));
+        found.put(CopyHeaders.MD5, md5.get());
       }
       headers.keySet().stream()
           .filter(name -> name.startsWith(CHECKSUM) && !name.equals(CHECKSUM + "type"))

@@ -1,21 +1,32 @@
 package coffer.node.cli.importer.object;
 
+import coffer.node.cli.importer.side.Side;
 import coffer.node.cli.importer.side.SideFailure;
+import coffer.node.config.remote.Answer;
+import coffer.node.config.remote.copy.CopyHeaders;
+import coffer.node.config.remote.copy.Original;
+import coffer.node.config.remote.copy.VersionUpload;
 import coffer.node.config.remote.listing.Version;
-import java.util.HashMap;
+import coffer.store.object.ObjectInfo.PartInfo;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /** The copy of one version or delete marker. It appears in the target whole, or not at all. */
 final class VersionCopy {
   /** A larger object is copied in parts, so that a failure repeats only one of them. */
   static final long WHOLE_BYTES_MAX = Long.getLong("coffer.import.whole-bytes", 128L << 20);
 
+  private static final int PARTS_MAX = 10_000;
+
   private final Job job;
   private final SourceBucket source;
   private final Version version;
   private final String path;
-  private final Map<String, String> query = new HashMap<>();
+  private final Map<String, String> query;
   private int mismatches;
 
   /** A version that the target would refuse. */
@@ -30,10 +41,7 @@ final class VersionCopy {
     this.source = source;
     version = step.source();
     path = source.path(version.key());
-    query.put("import", "");
-    query.put("position", step.position());
-    query.put("last-modified", version.time().toString());
-    query.put("source-version-id", version.id());
+    query = CopyHeaders.provenance("import", step.position(), version.id(), version.time());
   }
 
   /** What a dry run does instead of a copy: fails as the copy would, as far as headers tell. */
@@ -55,7 +63,7 @@ final class VersionCopy {
       query.put("etag", version.etag());
       version.metadata().ifPresent(this::headers);
       if (version.size() > WHOLE_BYTES_MAX) {
-        new PartCopy(job, source, version, partDone).copy(query, headers(source.headers(version)));
+        copyParts(partDone);
       } else {
         while (!job.target().repeated(this::copyWhole)) {
           mismatches++;
@@ -77,8 +85,14 @@ final class VersionCopy {
       if (mismatches < 2) {
         headers.putAll(Metadata.checksums(version, download.headers()));
       }
-      var body = new Relay(job, source.side(), download.body(), version.size());
-      target.once(() -> target.client().upload(path, query, headers, body));
+      Original original = (_, length) -> new Relay(job, source.side(), download, length);
+      var request =
+          new VersionUpload.Request(
+              query, headers, version.size(), List.of(), Optional.empty(), original);
+      target.once(
+          () ->
+              new VersionUpload(target.client(), path, VersionUpload.Policy.ONE_ATTEMPT)
+                  .send(request));
     } catch (SideFailure failed) {
       if (failed.remote().code().equals("BadDigest") && mismatches < 2) {
         return false;
@@ -94,6 +108,55 @@ final class VersionCopy {
     return true;
   }
 
+  /** A later run takes the upload up where it ended. */
+  private void copyParts(LongConsumer partDone) {
+    long partBytes = Math.max(WHOLE_BYTES_MAX / 2, Math.ceilDiv(version.size(), PARTS_MAX));
+    var parts = new ArrayList<PartInfo>();
+    for (long left = version.size(); left > 0; left -= partBytes) {
+      parts.add(new PartInfo(parts.size() + 1, Math.min(left, partBytes), Optional.empty()));
+    }
+    Original original =
+        (from, length) -> new Relay(job, source.side(), source.open(version, from, length), length);
+    var upload =
+        new VersionUpload(job.target().client(), path, new Resumed(job.target(), partDone));
+    try {
+      upload.send(
+          new VersionUpload.Request(
+              query,
+              headers(source.headers(version)),
+              version.size(),
+              parts,
+              Optional.empty(),
+              original));
+    } catch (SourceBucket.Overtaken changed) {
+      upload.abort();
+      throw changed;
+    } catch (SideFailure failed) {
+      // What may pass, and a lack of space or rights, leaves the parts for the next run.
+      if (!failed.remote().isPassing() && failed.status() != 403) {
+        upload.abort();
+      }
+      throw failed;
+    }
+  }
+
+  private record Resumed(Side target, LongConsumer partDone) implements VersionUpload.Policy {
+    @Override
+    public Answer step(Supplier<Answer> request) {
+      return target.repeated(() -> target.once(request));
+    }
+
+    @Override
+    public boolean resumes() {
+      return true;
+    }
+
+    @Override
+    public void arrived(long bytes) {
+      partDone.accept(bytes);
+    }
+  }
+
   private Map<String, String> headers(Map<String, String> ofSource) {
     var state = source.state(version, ofSource);
     Metadata.obstacle(version.key(), ofSource, state)
@@ -103,10 +166,10 @@ final class VersionCopy {
             });
     var headers = Metadata.ofWrite(ofSource, state);
     if (Metadata.isUnderKms(ofSource)) {
-      headers.put(Metadata.ENCRYPTION, ofSource.get(Metadata.ENCRYPTION));
+      headers.put(CopyHeaders.ENCRYPTION, ofSource.get(CopyHeaders.ENCRYPTION));
       job.keys()
-          .of(ofSource.getOrDefault(Metadata.KMS_KEY, ""))
-          .ifPresent(arn -> headers.put(Metadata.KMS_KEY, arn));
+          .of(ofSource.getOrDefault(CopyHeaders.KMS_KEY, ""))
+          .ifPresent(arn -> headers.put(CopyHeaders.KMS_KEY, arn));
     }
     return headers;
   }

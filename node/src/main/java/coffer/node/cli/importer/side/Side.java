@@ -4,9 +4,9 @@ import coffer.node.config.StartException;
 import coffer.node.config.remote.Answer;
 import coffer.node.config.remote.RemoteFailure;
 import coffer.node.config.remote.SignedClient;
+import coffer.node.config.remote.copy.CopyHeaders;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -55,8 +55,7 @@ public final class Side {
 
   /** Sends a document, with the checksum that some operations require. */
   public Answer put(String path, Map<String, String> query, byte[] document) {
-    var md5 = Base64.getEncoder().encodeToString(Digests.of("MD5", document));
-    return send("PUT", path, query, Map.of("content-md5", md5), document);
+    return send("PUT", path, query, CopyHeaders.ofDocument(document), document);
   }
 
   /** As {@link #send}; empty if the answer is 404 for something else than the bucket. */

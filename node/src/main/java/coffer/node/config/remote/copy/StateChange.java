@@ -1,0 +1,38 @@
+package coffer.node.config.remote.copy;
+
+import coffer.node.config.remote.Answer;
+import coffer.node.config.remote.SignedClient;
+import coffer.store.lock.ObjectLock;
+import coffer.store.lock.Retention;
+import coffer.store.object.TagSet;
+import coffer.store.text.XmlWriter;
+import java.util.Map;
+import java.util.Optional;
+
+/** A request that changes the tags, the legal hold or the retention of a copied version. */
+public record StateChange(String subresource, byte[] document) {
+  public static StateChange tags(TagSet tags) {
+    return new StateChange("tagging", tags.xml());
+  }
+
+  public static StateChange legalHold(boolean isHeld) {
+    var status = isHeld ? ObjectLock.ON : ObjectLock.OFF;
+    return new StateChange(
+        "legal-hold", XmlWriter.document("LegalHold").text("Status", status).bytes());
+  }
+
+  /**
+   * @param retention empty to remove it
+   */
+  public static StateChange retention(Optional<Retention> retention) {
+    var xml = XmlWriter.document("Retention");
+    retention.ifPresent(
+        one -> xml.text("Mode", one.mode().name()).text("RetainUntilDate", one.until().toString()));
+    return new StateChange("retention", xml.bytes());
+  }
+
+  public Answer send(SignedClient client, String path, String versionId) {
+    var query = Map.of(subresource, "", "versionId", versionId);
+    return client.send("PUT", path, query, CopyHeaders.ofDocument(document), document);
+  }
+}
