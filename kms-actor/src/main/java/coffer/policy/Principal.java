@@ -312,9 +312,21 @@ public record Principal(
         Map.of());
   }
 
-  /** Whether this is an AWS service that acts for the given resource. */
+  /**
+   * The identity for which replication to a site reads a bucket: a session, named after the bucket,
+   * of the built-in role {@code arn:aws:iam::ACCOUNT:role/coffer:replication}. Its identity policy
+   * allows {@code kms:Decrypt} and nothing else, so it can use the keys that trust its account.
+   *
+   * @param account the owner of the bucket
+   * @param bucketArn the value of {@code aws:SourceArn}
+   */
+  public static Principal replication(String account, String bucketArn, Instant now) {
+    return ReplicationRole.session(account, bucketArn, now);
+  }
+
+  /** Whether this is an AWS service, or replication, that acts for the given resource. */
   public boolean actsFor(String sourceArn) {
-    return isAwsService() && claim(GlobalKeys.SOURCE_ARN).contains(sourceArn);
+    return claim(GlobalKeys.SOURCE_ARN).contains(sourceArn);
   }
 
   /** Coffer's own identity in {@code account}. */

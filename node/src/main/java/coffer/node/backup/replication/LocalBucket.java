@@ -68,11 +68,16 @@ record LocalBucket(Bucket bucket, Objects objects, Materializer streams) {
     return Waits.of(objects.listVersions(query));
   }
 
-  /** The store reads for the bucket's owner: a rule that names a replica key is the consent. */
+  /** Reads as the replication role of the bucket's owner, which the key's policy can deny. */
   Plaintext read(Objects.Handle version, long from, long length) {
     return length == 0
         ? new Plaintext.Whole(ByteString.emptyByteString())
-        : Waits.of(version.read(from, length, Requester.of(Principal.service(bucket.account()))));
+        : Waits.of(
+            version.read(
+                from,
+                length,
+                Requester.of(
+                    Principal.replication(bucket.account(), bucket.arn(), Instant.now()))));
   }
 
   void copy(Plaintext plaintext, Writer to) throws IOException {
