@@ -112,7 +112,9 @@ public final class ControlEndpoint {
                 + (directory ? "general purpose" : "directory")
                 + " buckets.");
       }
-      var narrowed = S3Parameters.narrow(operation.name(), call);
+      var guarded =
+          call.with(bucket -> authentication.admission().requireActiveOwner(bucket.account()));
+      var narrowed = S3Parameters.narrow(operation.name(), guarded);
       answer = operation.handler().handle(new ControlCall(narrowed, found.subject()));
     } catch (S3Exception | StoreException refused) {
       answer = CompletableFuture.failedFuture(refused);

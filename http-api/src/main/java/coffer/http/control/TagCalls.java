@@ -147,8 +147,9 @@ final class TagCalls {
     }
     var request = call.call().request().to(Optional.of(arn.substring(name)), Optional.empty());
     var ofBucket = new S3Call(request, call.call().caller(), call.call().payload());
+    var guarded = ofBucket.with(ofBucket.found().andThen(call.call().found()));
     return access
-        .authorizeControl(ofBucket, action, asked)
+        .authorizeControl(guarded, action, asked)
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedStage(

@@ -52,7 +52,7 @@ final class MessageCalls {
             .await(
                 queue.id(),
                 Duration.ofSeconds(wait),
-                () -> call.request().connection().isClosed() || !isUnchanged(queue),
+                () -> call.isOver(queue.account()) || !isUnchanged(queue),
                 () -> messages.receive(queue.id(), limit, hidden));
     if (received.messages().isEmpty() && received.overLimit()) {
       throw new SqsException(

@@ -1,5 +1,6 @@
 package coffer.http.sqs;
 
+import coffer.http.auth.admission.Admission;
 import coffer.http.wire.S3Request;
 import coffer.policy.Principal;
 import coffer.policy.Verdict;
@@ -17,7 +18,8 @@ record SqsCall(
     Principal caller,
     S3Request request,
     String region,
-    Instant now) {
+    Instant now,
+    Admission admission) {
   /** As on AWS, no policy lets another account make these calls. */
   private static final Set<String> OF_OWNER =
       Set.of("DeleteQueue", "SetQueueAttributes", "ListQueueTags", "TagQueue", "UntagQueue");
@@ -47,6 +49,11 @@ record SqsCall(
   }
 
   void authorize(String action, QueueName queue, QueuePolicy policy) {
+    if (admission.refusesOwner(queue.account())) {
+      throw new SqsException(
+          SqsError.AccessDeniedException,
+          "All access to this queue is disabled: its account is suspended.");
+    }
     boolean owner = caller.account().equals(queue.account());
     if (owner && caller.type() == Principal.Type.ROOT && OF_ROOT.contains(action)) {
       return;
@@ -56,6 +63,13 @@ record SqsCall(
     if (counted.decide(action, queue.arn(region), facts) instanceof Verdict.Denied denied) {
       throw new SqsException(SqsError.AccessDeniedException, denied.message());
     }
+  }
+
+  /** Whether the caller has left, or its account or that of the queue has been suspended since. */
+  boolean isOver(String owner) {
+    return request.connection().isClosed()
+        || !admission.serves(owner)
+        || !admission.serves(caller.account());
   }
 
   private QueueRequest.Client client() {

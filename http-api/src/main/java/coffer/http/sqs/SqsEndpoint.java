@@ -96,7 +96,8 @@ public final class SqsEndpoint {
             caller.principal(),
             request,
             region,
-            clock.instant());
+            clock.instant(),
+            authentication.admission());
     Fields result;
     try {
       result = operation.apply(call);

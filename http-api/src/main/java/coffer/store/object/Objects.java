@@ -141,7 +141,8 @@ public interface Objects {
    * Adds a delete marker of another store. Fails with PreconditionFailed if the key has it already,
    * and with ConditionalRequestConflict if it would replace a version that was not imported.
    */
-  default CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker) {
+  default CompletionStage<Void> importMarker(
+      Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial) {
     throw new StoreException(Failure.NOT_SUPPORTED, "This bucket does not support imports");
   }
 

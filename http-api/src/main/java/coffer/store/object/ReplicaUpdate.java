@@ -10,6 +10,8 @@ import java.util.Optional;
  * @param tags as {@link TagSet#header}; empty for none
  * @param bypassGovernance whether the sender may weaken a retention in governance mode
  * @param revision of these tags and this lock; empty to replace those of any revision
+ * @param tagsDenial why the sender must not change the tags, as the message of its AccessDenied
+ * @param retentionDenial the same for the retention
  */
 public record ReplicaUpdate(
     String key,
@@ -17,7 +19,9 @@ public record ReplicaUpdate(
     String tags,
     ObjectLock lock,
     boolean bypassGovernance,
-    Optional<Long> revision) {
+    Optional<Long> revision,
+    Optional<String> tagsDenial,
+    Optional<String> retentionDenial) {
   /** The operation that brings it. What that changes is not replicated, or it would go back. */
   public static final String OPERATION = "UpdateReplica";
 }

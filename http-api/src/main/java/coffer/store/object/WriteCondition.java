@@ -16,6 +16,8 @@ import java.util.OptionalLong;
  *     existing object
  * @param ifModifiedSince the object must have been modified after this time (rename)
  * @param ifUnmodifiedSince the object must not have been modified after this time (rename)
+ * @param deletionDenial why an import must not replace a version, as the message of its
+ *     AccessDenied
  */
 public record WriteCondition(
     Optional<String> ifMatch,
@@ -24,7 +26,8 @@ public record WriteCondition(
     Optional<Instant> ifLastModified,
     Optional<String> ifNoneMatch,
     Optional<Instant> ifModifiedSince,
-    Optional<Instant> ifUnmodifiedSince) {
+    Optional<Instant> ifUnmodifiedSince,
+    Optional<String> deletionDenial) {
 
   /** No conditions. */
   public static final WriteCondition NONE =
@@ -36,4 +39,36 @@ public record WriteCondition(
           Optional.empty(),
           Optional.empty(),
           Optional.empty());
+
+  /** The conditions that a request can state. */
+  public WriteCondition(
+      Optional<String> ifMatch,
+      boolean ifNoneMatchAny,
+      OptionalLong ifSize,
+      Optional<Instant> ifLastModified,
+      Optional<String> ifNoneMatch,
+      Optional<Instant> ifModifiedSince,
+      Optional<Instant> ifUnmodifiedSince) {
+    this(
+        ifMatch,
+        ifNoneMatchAny,
+        ifSize,
+        ifLastModified,
+        ifNoneMatch,
+        ifModifiedSince,
+        ifUnmodifiedSince,
+        Optional.empty());
+  }
+
+  public WriteCondition withDeletionDenial(Optional<String> denial) {
+    return new WriteCondition(
+        ifMatch,
+        ifNoneMatchAny,
+        ifSize,
+        ifLastModified,
+        ifNoneMatch,
+        ifModifiedSince,
+        ifUnmodifiedSince,
+        denial);
+  }
 }

@@ -228,5 +228,6 @@ public interface ObjectIndex {
   CompletionStage<Void> updateReplica(Bucket bucket, ReplicaUpdate update);
 
   /** As {@link Objects#importMarker}. */
-  CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker);
+  CompletionStage<Void> importMarker(
+      Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial);
 }

@@ -167,10 +167,12 @@ record ReplicatedIndex(
   }
 
   @Override
-  public CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker) {
+  public CompletionStage<Void> importMarker(
+      Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial) {
     return features
         .apply(FeatureCheck.IMPORTS)
-        .thenCompose(all -> change(bucket, new IndexCall.ImportMarker(bucket, key, marker)));
+        .thenCompose(
+            all -> change(bucket, new IndexCall.ImportMarker(bucket, key, marker, deletionDenial)));
   }
 
   @Override

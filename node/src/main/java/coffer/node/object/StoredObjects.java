@@ -62,8 +62,9 @@ public final class StoredObjects implements Objects {
   }
 
   @Override
-  public CompletionStage<Void> importMarker(Bucket bucket, String key, Provenance marker) {
-    return index.importMarker(bucket, key, marker);
+  public CompletionStage<Void> importMarker(
+      Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial) {
+    return index.importMarker(bucket, key, marker, deletionDenial);
   }
 
   @Override

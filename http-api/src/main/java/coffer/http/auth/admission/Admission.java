@@ -45,7 +45,7 @@ public final class Admission {
         () -> limited);
     metrics.counter(
         "coffer_suspended_refusals_total",
-        "Requests refused because their account, or that of their bucket, is suspended.",
+        "Requests refused because their account, or that of their bucket or queue, is suspended.",
         "account",
         () -> suspended);
   }
@@ -113,10 +113,18 @@ public final class Admission {
     return current().accounts().isActive(account);
   }
 
+  /** Whether the owner of what a request addresses is suspended; counts the refusal. */
+  public boolean refusesOwner(String owner) {
+    boolean refused = !serves(owner);
+    if (refused) {
+      suspended.merge(owner, 1L, Long::sum);
+    }
+    return refused;
+  }
+
   /** Fails with AllAccessDisabled if the owner of a bucket is suspended. */
   public void requireActiveOwner(String owner) {
-    if (!current().accounts().isActive(owner)) {
-      suspended.merge(owner, 1L, Long::sum);
+    if (refusesOwner(owner)) {
       throw new S3Exception(S3Error.AllAccessDisabled);
     }
   }

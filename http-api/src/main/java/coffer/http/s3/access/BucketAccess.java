@@ -41,6 +41,11 @@ public final class BucketAccess {
     this.bucket = bucket;
   }
 
+  /** The Deny statements that imports and replicas obey, in a general purpose bucket. */
+  public ExplicitDenials denials() {
+    return new ExplicitDenials(general, call, bucket);
+  }
+
   /** Requires an action that writes to a key, such as {@code s3:PutObjectRetention}. */
   public void requireWrite(String action, String key) {
     Refusal.raise(refusal(Need.WRITE, Action.of(action, key)));

@@ -105,6 +105,13 @@ final class GeneralPurposeAccess {
         : decide(call, bucket, asked.onMissingObject()).or(() -> ofListing);
   }
 
+  /** The refusal by a Deny statement; empty if none applies, even if nothing allows the action. */
+  Optional<Refusal> explicitDenial(S3Call call, Bucket bucket, Action asked) {
+    return points
+        .refusal(call, bucket, question(call, asked, AclOutcome.NO_ACLS))
+        .filter(Refusal::explicit);
+  }
+
   /** Refuses those who can be allowed no key, before the body with the keys is read. */
   Optional<Refusal> earlyRefusal(S3Call call, Bucket bucket) {
     return Refusal.unless(
@@ -149,6 +156,10 @@ final class GeneralPurposeAccess {
   }
 
   private Optional<Refusal> decide(S3Call call, Bucket bucket, Action asked, AclOutcome acl) {
+    return decide(call, bucket, question(call, asked, acl));
+  }
+
+  private static Question question(S3Call call, Action asked, AclOutcome acl) {
     var subject =
         new Subject(
             asked.versionId(),
@@ -158,7 +169,7 @@ final class GeneralPurposeAccess {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    return decide(call, bucket, new Question(asked.action(), asked.key(), subject, acl));
+    return new Question(asked.action(), asked.key(), subject, acl);
   }
 
   private Optional<Refusal> decide(S3Call call, Bucket bucket, Question question) {

@@ -134,7 +134,8 @@ public sealed interface IndexCall {
       implements Write {}
 
   /** Adds a delete marker of another store. Earlier versions refuse it. */
-  record ImportMarker(Bucket bucket, String key, Provenance marker) implements Write {}
+  record ImportMarker(Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial)
+      implements Write {}
 
   /** Stores how the sending of a version has ended. Earlier versions refuse it. */
   record NoteReplication(Bucket bucket, Outcome outcome) implements Write {}

@@ -71,8 +71,8 @@ public final class CallDecisions {
       case IndexCall.Reencrypt(var bucket, var key, var versionId, var keys) ->
           KeyDecisions.reencrypt(view, bucket, key, versionId, keys, trusted)
               .map(IndexReply.Found::new);
-      case IndexCall.ImportMarker(var bucket, var key, var marker) ->
-          done(ImportDecisions.marker(view, bucket, key, marker, now));
+      case IndexCall.ImportMarker(var bucket, var key, var marker, var denial) ->
+          done(ImportDecisions.marker(view, bucket, key, marker, denial, now));
       case IndexCall.NoteReplication(var bucket, var outcome) ->
           done(ReplicationDecisions.note(view, bucket, outcome));
       case IndexCall.UpdateReplica(var bucket, var update) ->

@@ -82,7 +82,8 @@ final class CompleteDecision {
             Optional.of(upload.sealedKey()),
             Optional.empty());
     var changes = new RowChanges();
-    var placed = ObjectDecisions.place(view, changes, bucket, target, row, now);
+    var placed =
+        ObjectDecisions.place(view, changes, bucket, target, row, complete.condition(), now);
     dropUnlisted(changes, view, complete, group, now);
     OtherChecksums.drop(view, changes, bucket.id(), group);
     var digest = CompletionDigest.of(complete);

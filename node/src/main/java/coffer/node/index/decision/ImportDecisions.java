@@ -17,8 +17,8 @@ import java.util.Optional;
 /**
  * The decisions about versions that come with their id and time. Such a version takes its place by
  * its position, also below the latest, whatever the state of versioning. Only a replica gets the
- * default retention. It replaces nothing but a version {@code null} that was imported too. Pure
- * functions.
+ * default retention. It replaces nothing but a version {@code null} that was imported too, and in a
+ * bucket with versioning not if the writer is denied its deletion. Pure functions.
  */
 final class ImportDecisions {
   private ImportDecisions() {}
@@ -30,6 +30,7 @@ final class ImportDecisions {
       Bucket bucket,
       ObjectRow written,
       Provenance from,
+      Optional<String> deletionDenial,
       Instant now) {
     var key = written.info().key();
     var row = written.withInfo(from.appliedTo(written.info()));
@@ -46,12 +47,17 @@ final class ImportDecisions {
           LockDecisions.withDefault(
               bucket, versioned.with(ReplicationState.REPLICA), from.lastModified());
     }
-    insert(view, changes, bucket, key, VersionRow.of(versioned), from, now);
+    insert(view, changes, bucket, key, VersionRow.of(versioned), from, deletionDenial, now);
     return versioned;
   }
 
   static Decision<Void> marker(
-      IndexView view, Bucket bucket, String key, Provenance from, Instant now) {
+      IndexView view,
+      Bucket bucket,
+      String key,
+      Provenance from,
+      Optional<String> deletionDenial,
+      Instant now) {
     BucketDecisions.require(view, bucket);
     var changes = new RowChanges();
     insert(
@@ -62,6 +68,7 @@ final class ImportDecisions {
         VersionRow.marker(version(from), from.lastModified())
             .with(from.replicated() ? ReplicationState.REPLICA : ReplicationState.NONE),
         from,
+        deletionDenial,
         now);
     return BucketDecisions.done(changes);
   }
@@ -84,6 +91,7 @@ final class ImportDecisions {
       String key,
       VersionRow added,
       Provenance from,
+      Optional<String> deletionDenial,
       Instant now) {
     if (!hasVersions(view, bucket)) {
       throw new StoreException(
@@ -101,6 +109,7 @@ final class ImportDecisions {
     }
     var latest = VersionDecisions.latest(view, bucket, key);
     if (replaced.isPresent()) {
+      requireNoDenial(deletionDenial);
       var old = replaced.get();
       LockDecisions.requireNoLock(old.object());
       VersionDecisions.drop(view, changes, bucket, key, old, now);
@@ -123,6 +132,16 @@ final class ImportDecisions {
     } else {
       changes.delete(RowKeys.object(bucket.id(), key));
       VersionDecisions.put(changes, bucket, key, row);
+    }
+  }
+
+  /**
+   * Fails with AccessDenied if a policy denies the writer an effect that its write turns out to
+   * have.
+   */
+  static void requireNoDenial(Optional<String> denial) {
+    if (denial.isPresent()) {
+      throw new StoreException(Failure.FORBIDDEN, denial.get());
     }
   }
 

@@ -96,7 +96,7 @@ final class ObjectDecisions {
       return Decision.unchanged(present.flatMap(row -> row.info().versionId()));
     }
     Conditions.checkWrite(condition, present.map(ObjectRow::info));
-    return replacing(view, bucket, present, record, fresh, now);
+    return replacing(view, bucket, present, record, fresh, condition, now);
   }
 
   private static Decision<Optional<String>> replacing(
@@ -105,9 +105,10 @@ final class ObjectDecisions {
       Optional<ObjectRow> present,
       ObjectRecord record,
       ObjectRow fresh,
+      WriteCondition condition,
       Instant now) {
     var changes = new RowChanges();
-    var placed = place(view, changes, bucket, present, fresh, now);
+    var placed = place(view, changes, bucket, present, fresh, condition, now);
     for (var extent : record.extents()) {
       changes.put(
           RowKeys.extent(bucket.id(), fresh.group(), extent.partNumber()),
@@ -123,10 +124,12 @@ final class ObjectDecisions {
       Bucket bucket,
       Optional<ObjectRow> present,
       ObjectRow fresh,
+      WriteCondition condition,
       Instant now) {
     var imported = Provenance.of(fresh.info().headers());
     if (imported.isPresent()) {
-      return ImportDecisions.object(view, changes, bucket, fresh, imported.get(), now);
+      return ImportDecisions.object(
+          view, changes, bucket, fresh, imported.get(), condition.deletionDenial(), now);
     }
     var key = fresh.info().key();
     var version = VersionDecisions.displace(view, changes, bucket, key, present, fresh.tail(), now);
@@ -178,7 +181,7 @@ final class ObjectDecisions {
         throw new StoreException(Failure.INVALID_WRITE_OFFSET);
       }
       var fresh = ObjectRow.of(draft);
-      return replacing(view, bucket, present, draft, fresh, now)
+      return replacing(view, bucket, present, draft, fresh, condition, now)
           .map(version -> fresh.record(draft.extents()));
     }
     return appendTo(view, bucket, present.get(), draft, offset);

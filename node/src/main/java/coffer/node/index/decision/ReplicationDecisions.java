@@ -12,6 +12,7 @@ import coffer.store.event.EventDocuments;
 import coffer.store.lock.LockChange;
 import coffer.store.lock.ObjectLock;
 import coffer.store.lock.ObjectLockConfiguration;
+import coffer.store.object.ObjectInfo;
 import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.TagSet;
 import coffer.store.replication.Outcome;
@@ -60,7 +61,7 @@ final class ReplicationDecisions {
   /**
    * Gives a version the tags and the lock that it has at another site. Fails with NoSuchVersion
    * unless it is here, with PreconditionFailed if it has a later revision, and with AccessDenied if
-   * that would weaken a retention in force.
+   * that would weaken a retention in force, or change what the sender is denied.
    */
   static Decision<Void> update(
       IndexView view, Bucket bucket, ReplicaUpdate update, Supplier<Optional<Instant>> trusted) {
@@ -81,11 +82,22 @@ final class ReplicationDecisions {
     var headers = tagged.info().headers();
     var changed =
         tagged.withHeaders(lock(bucket, ObjectLock.of(headers), update, trusted).in(headers));
+    requireNotDenied(present.info(), changed.info(), update);
     return BucketDecisions.done(
         changed.info().headers().equals(present.info().headers())
             ? new RowChanges()
             : VersionDecisions.change(view, bucket, update.key(), Optional.of(id), row -> changed)
                 .changes());
+  }
+
+  private static void requireNotDenied(ObjectInfo before, ObjectInfo after, ReplicaUpdate update) {
+    if (!TagSet.of(before).tags().equals(TagSet.of(after).tags())) {
+      ImportDecisions.requireNoDenial(update.tagsDenial());
+    }
+    var retention = ObjectLock.of(before.headers()).retention();
+    if (!retention.equals(ObjectLock.of(after.headers()).retention())) {
+      ImportDecisions.requireNoDenial(update.retentionDenial());
+    }
   }
 
   /**

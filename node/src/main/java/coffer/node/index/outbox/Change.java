@@ -69,7 +69,7 @@ record Change(
               removal(delete.judged().isPresent(), delete.versionId().isEmpty()),
               delete.key(),
               of.versionId());
-      case IndexCall.ImportMarker(var _, var key, var marker) ->
+      case IndexCall.ImportMarker(var _, var key, var marker, var _) ->
           of.removed(
               EventType.DELETE_MARKER,
               key,

@@ -96,7 +96,10 @@ final class IndexCodecTest {
         new IndexCall.SetAcl(bucket, "k", Optional.empty(), "a FULL_CONTROL:a"),
         new IndexCall.Tag(bucket, "k", Optional.empty(), "a=b"),
         new IndexCall.ImportMarker(
-            bucket, "k", new Provenance("1".repeat(32), true, Instant.EPOCH, "", "null")),
+            bucket,
+            "k",
+            new Provenance("1".repeat(32), true, Instant.EPOCH, "", "null"),
+            Optional.of("denied")),
         new IndexCall.NoteReplication(
             bucket,
             Outcome.ofMarker(
@@ -113,7 +116,9 @@ final class IndexCodecTest {
                 "a=b",
                 ObjectLock.NONE.withLegalHold(true),
                 true,
-                Optional.of(7L))),
+                Optional.of(7L),
+                Optional.of("denied"),
+                Optional.empty())),
         new IndexCall.Attributed(
             Origin.STORE, new IndexCall.Tag(bucket, "k", Optional.empty(), "")),
         new IndexCall.AddEvent("webhook/a", new byte[] {1}),

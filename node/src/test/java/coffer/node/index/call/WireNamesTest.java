@@ -56,7 +56,7 @@ final class WireNamesTest {
       Found(object)
       Garbage(runId, since)
       GarbageRuns(runs)
-      ImportMarker(bucket, key, marker)
+      ImportMarker(bucket, key, marker, deletionDenial)
       Info(info)
       Judged(bucketVersion, made, tags, stream, latest)
       LayoutWrite(scope, row)
@@ -102,7 +102,7 @@ final class WireNamesTest {
       Rename(bucket, sourceKey, key, sourceCondition, condition, clientToken)
       Rename(rename)
       ReplaceBucket(changed)
-      ReplicaUpdate(key, version, tags, lock, bypassGovernance, revision)
+      ReplicaUpdate(key, version, tags, lock, bypassGovernance, revision, tagsDenial, retentionDenial)
       ReplicationFailure(rule, bucket, written, reason)
       Restore(rows)
       Retention(mode, until)
@@ -123,7 +123,7 @@ final class WireNamesTest {
       VersionPage(listing)
       VersionQuery(bucket, prefix, delimiter, after, afterVersionId, limit)
       VoterTerm(voter, term)
-      WriteCondition(ifMatch, ifNoneMatchAny, ifSize, ifLastModified, ifNoneMatch, ifModifiedSince, ifUnmodifiedSince)
+      WriteCondition(ifMatch, ifNoneMatchAny, ifSize, ifLastModified, ifNoneMatch, ifModifiedSince, ifUnmodifiedSince, deletionDenial)
       WriteKeyRing(writes)
       """;
 

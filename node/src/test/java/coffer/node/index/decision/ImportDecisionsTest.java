@@ -34,6 +34,7 @@ final class ImportDecisionsTest {
   private MapView view = new MapView();
   private Bucket bucket = PLAIN;
   private int writes;
+  private Optional<String> denial = Optional.empty();
 
   private void create(Bucket chosen) {
     view = new MapView();
@@ -51,7 +52,9 @@ final class ImportDecisionsTest {
     writes++;
     var sample = Samples.object("k", "own", Samples.extent(1, writes, 3, Samples.run(writes)));
     var object = new ObjectRecord(sample.info().withHeaders(headers), sample.extents());
-    view.apply(ObjectDecisions.put(view, bucket, object, WriteCondition.NONE, Samples.NOW));
+    view.apply(
+        ObjectDecisions.put(
+            view, bucket, object, WriteCondition.NONE.withDeletionDenial(denial), Samples.NOW));
   }
 
   private void object(int number, boolean isNull) {
@@ -59,7 +62,9 @@ final class ImportDecisionsTest {
   }
 
   private void marker(int number, boolean isNull) {
-    view.apply(ImportDecisions.marker(view, bucket, "k", version(number, isNull, ""), Samples.NOW));
+    view.apply(
+        ImportDecisions.marker(
+            view, bucket, "k", version(number, isNull, ""), denial, Samples.NOW));
   }
 
   /** Newest first: ETags, and a dash for a delete marker. */
@@ -124,6 +129,28 @@ final class ImportDecisionsTest {
     assertEquals("e3", current().orElseThrow().etag());
     marker(6, true);
     assertEquals(List.of("-", "e3"), history());
+  }
+
+  @Test
+  void denialOfDeletionsRefusesOnlyWhatWouldDestroyAVersion() {
+    create(VERSIONED);
+    denial = Optional.of("denied");
+    object(1, true);
+    object(2, false);
+    marker(3, false);
+    assertRefused(Failure.CONDITION_FAILED, () -> object(1, true));
+    assertRefused(Failure.FORBIDDEN, () -> object(4, true));
+    assertRefused(Failure.FORBIDDEN, () -> marker(4, true));
+    assertEquals(List.of("-", "e2", "e1"), history());
+  }
+
+  @Test
+  void overwritingWithoutVersioningIsNoDeletion() {
+    create(PLAIN);
+    denial = Optional.of("denied");
+    object(1, true);
+    object(2, true);
+    assertEquals("e2", current().orElseThrow().etag());
   }
 
   @Test

@@ -129,7 +129,9 @@ final class ReplicationSubscriberTest {
   private void update(Provenance version, String tags, ObjectLock lock, Optional<Long> revision) {
     var update =
         new IndexCall.UpdateReplica(
-            BUCKET, new ReplicaUpdate("k", version, tags, lock, true, revision));
+            BUCKET,
+            new ReplicaUpdate(
+                "k", version, tags, lock, true, revision, Optional.empty(), Optional.empty()));
     call(new IndexCall.Attributed(new Origin(ReplicaUpdate.OPERATION, "", "", ""), update));
   }
 
@@ -252,7 +254,7 @@ final class ReplicationSubscriberTest {
     put(replica(1, "e").in(Map.of()));
     call(new IndexCall.Tag(BUCKET, "k", Optional.empty(), "a=b"));
     note(latest(), COMPLETED);
-    call(new IndexCall.ImportMarker(BUCKET, "k", replica(2, "")));
+    call(new IndexCall.ImportMarker(BUCKET, "k", replica(2, ""), Optional.empty()));
     assertEquals(List.of("REPLICA", "REPLICA"), states());
     assertEquals(List.of(), events(OUTBOX));
   }

@@ -59,10 +59,14 @@ public final class ListObjectVersions implements S3Operation {
                 access.on(call, bucket).requireWrite(RequestProvenance.ACTION, "*");
               }
               var asked = query(bucket, query);
+              var denials = access.on(call, bucket).denials();
               return page(asked)
                   .thenApply(
                       page ->
-                          S3Response.xml(200, VersionsXml.of(bucket, query, page, asked.limit()))
+                          VersionsXml.of(bucket, query, page, asked.limit(), denials::hidesState))
+                  .thenApply(
+                      xml ->
+                          S3Response.xml(200, xml)
                               .withAll(RequestProvenance.isIn(call) ? forSites : Map.of()));
             });
   }

@@ -5,6 +5,7 @@ import coffer.http.wire.Query;
 import coffer.store.bucket.Bucket;
 import coffer.store.identity.CanonicalId;
 import coffer.store.lock.ObjectLock;
+import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects.ListedVersion;
 import coffer.store.object.Objects.VersionListing;
 import coffer.store.object.Provenance;
@@ -13,12 +14,21 @@ import coffer.store.text.XmlWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** The XML of ListObjectVersions. */
 final class VersionsXml {
   private VersionsXml() {}
 
-  static byte[] of(Bucket bucket, Query query, VersionListing page, int maxKeys) {
+  /**
+   * @param hidden by a version and its id, whether {@code ?import} leaves out its tags and lock
+   */
+  static byte[] of(
+      Bucket bucket,
+      Query query,
+      VersionListing page,
+      int maxKeys,
+      BiPredicate<ObjectInfo, String> hidden) {
     var text = KeyEncoding.of(query);
     boolean imports = query.has("import");
     var xml = XmlWriter.listing(imports ? "ListImportedVersionsResult" : "ListVersionsResult");
@@ -32,13 +42,18 @@ final class VersionsXml {
     xml.text("MaxKeys", Integer.toString(maxKeys));
     xml.text("EncodingType", text.encodingType());
     xml.text("IsTruncated", Boolean.toString(page.next().isPresent()));
-    page.versions().forEach(version -> version(xml, bucket, version, text, imports));
+    page.versions().forEach(version -> version(xml, bucket, version, text, imports, hidden));
     ListingXml.commonPrefixes(xml, page.commonPrefixes(), text);
     return xml.bytes();
   }
 
   private static void version(
-      XmlWriter xml, Bucket bucket, ListedVersion version, KeyEncoding text, boolean imports) {
+      XmlWriter xml,
+      Bucket bucket,
+      ListedVersion version,
+      KeyEncoding text,
+      boolean imports,
+      BiPredicate<ObjectInfo, String> hidden) {
     xml.open(version.object().isPresent() ? "Version" : "DeleteMarker");
     xml.text("VersionId", version.versionId());
     xml.text("IsLatest", Boolean.toString(version.latest()));
@@ -47,7 +62,11 @@ final class VersionsXml {
     }
     if (version.object().isPresent()) {
       if (imports) {
-        state(xml, version.object().get().headers());
+        var headers = version.object().get().headers();
+        xml.text("SourceVersionId", Optional.ofNullable(headers.get(Provenance.SOURCE_VERSION)));
+        if (!hidden.test(version.object().get(), version.versionId())) {
+          state(xml, headers);
+        }
       }
       ListingXml.entry(xml, bucket, version.object().get(), text, true);
     } else {
@@ -60,7 +79,6 @@ final class VersionsXml {
 
   /** What can change without a new version, in the elements of MinIO's listings with metadata. */
   private static void state(XmlWriter xml, Map<String, String> headers) {
-    xml.text("SourceVersionId", Optional.ofNullable(headers.get(Provenance.SOURCE_VERSION)));
     xml.text("UserTags", Optional.ofNullable(headers.get(TagSet.HEADER)));
     xml.open("UserMetadata");
     for (var name : List.of(ObjectLock.MODE, ObjectLock.RETAIN_UNTIL, ObjectLock.LEGAL_HOLD)) {

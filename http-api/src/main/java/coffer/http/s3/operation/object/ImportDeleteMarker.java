@@ -39,8 +39,9 @@ public final class ImportDeleteMarker implements S3Operation {
                       key,
                       "s3:ReplicateDelete",
                       RequestProvenance.parse(call.request().query(), "", clock));
+              var denial = access.on(call, bucket).denials().ofDeletion(key, marker.versionId());
               return call.changing(objects, bucket, "DeleteObject")
-                  .importMarker(bucket, key, marker)
+                  .importMarker(bucket, key, marker, denial)
                   .thenApply(
                       done ->
                           S3Response.empty(204)

@@ -121,8 +121,9 @@ public final class PutObject implements S3Operation {
     if (plan.offset().isPresent()) {
       body = NonEmptyBody.of(body);
     }
-    var put =
-        new Objects.Put(bucket, plan.key(), kept, how, rule, plan.condition(), body, requester);
+    var denial = RequestProvenance.deletionDenial(access, call, bucket, plan.key(), kept);
+    var condition = plan.condition().withDeletionDenial(denial);
+    var put = new Objects.Put(bucket, plan.key(), kept, how, rule, condition, body, requester);
     return plan.offset().isPresent()
         ? objects.append(put, plan.offset().getAsLong())
         : call.changing(

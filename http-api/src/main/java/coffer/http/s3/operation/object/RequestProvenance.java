@@ -99,6 +99,13 @@ public final class RequestProvenance {
     return version.asReplica();
   }
 
+  /** Why a write with these headers must not replace a version; empty unless it imports. */
+  public static Optional<String> deletionDenial(
+      Access access, S3Call call, Bucket bucket, String key, Map<String, String> headers) {
+    return Provenance.of(headers)
+        .flatMap(version -> access.on(call, bucket).denials().ofDeletion(key, version.versionId()));
+  }
+
   /** Fails with AccessDenied if an upload imports, and the caller may not. */
   public static void authorize(
       Access access, S3Call call, Bucket bucket, String key, Map<String, String> ofUpload) {

@@ -27,22 +27,27 @@ public record UpdateReplica(Access access, Objects objects, Clock clock) impleme
     return access
         .authorize(call, RequestProvenance.REPLICATE_OBJECT, Need.WRITE)
         .thenCompose(
-            bucket -> {
-              var update = update(call, bucket);
-              return call.changing(objects, bucket, ReplicaUpdate.OPERATION)
-                  .updateReplica(bucket, update)
-                  .thenApply(
-                      done ->
-                          S3Response.empty(200)
-                              .with(VersionIds.HEADER, update.version().versionId()));
-            });
+            bucket -> update(call, bucket).thenCompose(update -> store(call, bucket, update)));
   }
 
-  private ReplicaUpdate update(S3Call call, Bucket bucket) {
+  private CompletionStage<S3Response> store(S3Call call, Bucket bucket, ReplicaUpdate update) {
+    return call.changing(objects, bucket, ReplicaUpdate.OPERATION)
+        .updateReplica(bucket, update)
+        .thenApply(
+            done -> S3Response.empty(200).with(VersionIds.HEADER, update.version().versionId()));
+  }
+
+  private CompletionStage<ReplicaUpdate> update(S3Call call, Bucket bucket) {
     var key = ObjectKeys.of(call.request());
     var version = RequestProvenance.ofObject(call, clock);
     access.on(call, bucket).requireWrite("s3:ReplicateTags", key);
-    var tags = call.request().headers().first(TagSet.HEADER).map(TagSet::ofRequest);
+    var tags =
+        call.request()
+            .headers()
+            .first(TagSet.HEADER)
+            .map(TagSet::ofRequest)
+            .map(TagSet::header)
+            .orElse("");
     var lock = RequestLock.add(access, call, bucket, key, clock, version.in(Map.of()));
     boolean bypass =
         access.permits(
@@ -52,12 +57,21 @@ public record UpdateReplica(Access access, Objects objects, Clock clock) impleme
             Optional.of(version.versionId()),
             "s3:BypassGovernanceRetention",
             Need.WRITE);
-    return new ReplicaUpdate(
-        key,
-        version,
-        tags.map(TagSet::header).orElse(""),
-        ObjectLock.of(lock),
-        bypass,
-        RequestProvenance.revision(call));
+    var revision = RequestProvenance.revision(call);
+    var denials = access.on(call, bucket).denials();
+    var ofRetention = denials.ofRetention(key, version.versionId());
+    return denials
+        .ofTagging(key, version.versionId(), tags.isEmpty())
+        .thenApply(
+            ofTags ->
+                new ReplicaUpdate(
+                    key,
+                    version,
+                    tags,
+                    ObjectLock.of(lock),
+                    bypass,
+                    revision,
+                    ofTags,
+                    ofRetention));
   }
 }

@@ -91,6 +91,9 @@ public final class CompleteMultipartUpload implements S3Operation {
                           found.ifPresent(upload -> requireFit(call, bucket, upload, customerKey));
                           var upload = found.orElseGet(() -> unknownUpload(bucket, key, id));
                           requireAlgorithm(upload, parts);
+                          var denial =
+                              RequestProvenance.deletionDenial(
+                                  access, call, bucket, key, upload.headers());
                           return call.changing(uploads, bucket)
                               .complete(
                                   new Complete(
@@ -99,7 +102,7 @@ public final class CompleteMultipartUpload implements S3Operation {
                                       parts,
                                       ChecksumHeaders.ofWhole(headers, upload.checksumType()),
                                       size,
-                                      condition,
+                                      condition.withDeletionDenial(denial),
                                       bucket.kind() == BucketKind.DIRECTORY));
                         }))
         .thenApply(

@@ -95,7 +95,9 @@ class ListingTest {
             List.of(),
             Optional.of("a"),
             Optional.of("a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0"));
-    var root = XmlElement.parse(VersionsXml.of(bucket, query(), page, 2), "ListVersionsResult");
+    var root =
+        XmlElement.parse(
+            VersionsXml.of(bucket, query(), page, 2, (_, _) -> false), "ListVersionsResult");
     assertEquals(List.of(true, false), latest(root));
     assertEquals(Optional.of("null"), root.child("Version").orElseThrow().childText("VersionId"));
     assertEquals(Optional.of("a"), root.child("DeleteMarker").orElseThrow().childText("Key"));
