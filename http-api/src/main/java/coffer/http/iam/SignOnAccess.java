@@ -1,5 +1,6 @@
 package coffer.http.iam;
 
+import coffer.http.auth.oidc.ClientRegistration;
 import coffer.http.auth.oidc.IdentityToken;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the settings for single sign-on give to the holder of a token. */
 record SignOnAccess(SignOnSettings settings, IamDirectory directory) {
@@ -24,7 +26,9 @@ record SignOnAccess(SignOnSettings settings, IamDirectory directory) {
         settings.account(),
         url.substring(url.indexOf("://") + "://".length()),
         url,
-        List.of(settings.client().clientId()),
+        Stream.concat(Stream.of(settings.client()), settings.deviceClient().stream())
+            .map(ClientRegistration::clientId)
+            .toList(),
         List.of(),
         0,
         Map.of());

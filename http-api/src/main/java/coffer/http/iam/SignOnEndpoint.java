@@ -49,7 +49,7 @@ public final class SignOnEndpoint {
   public SignOnEndpoint(
       SignOnSettings settings, StsOperations sts, AuditRecords audit, Clock clock) {
     this.settings = settings;
-    this.client = new ProviderClient(settings.client(), clock);
+    this.client = new ProviderClient(settings.client().issuer(), clock);
     this.exchange = sts.webIdentities();
     this.audit = audit;
   }
@@ -112,7 +112,7 @@ public final class SignOnEndpoint {
     return String.join(" ", settings.scopes()) + (offline ? " offline_access" : "");
   }
 
-  /** RFC 8628 has no PKCE, but Keycloak demands it here too of a client that must use it. */
+  /** Google calls the address {@code verification_url}, as the drafts of RFC 8628 did. */
   private CompletionStage<Fields> startDevice(ProviderMetadata provider, IamParameters given) {
     var endpoint =
         provider
@@ -121,14 +121,16 @@ public final class SignOnEndpoint {
                 () ->
                     new IamException(
                         Code.InvalidAction, "The identity provider has no device flow."));
+    var as = SignOnClient.forDevice(settings);
     var form =
-        Map.of(
-            "client_id", settings.client().clientId(),
-            "scope", lastingScope(provider),
-            "code_challenge", given.required("CodeChallenge", 128),
-            "code_challenge_method", "S256");
+        new HashMap<>(
+            Map.of("client_id", as.registration().clientId(), "scope", lastingScope(provider)));
+    if (as.usesPkce()) {
+      form.put("code_challenge", given.required("CodeChallenge", 128));
+      form.put("code_challenge_method", "S256");
+    }
     return client
-        .post(provider, endpoint, form)
+        .post(provider, as.registration(), endpoint, form)
         .thenApply(ProviderAnswer::accepted)
         .thenApply(
             answer ->
@@ -139,6 +141,8 @@ public final class SignOnEndpoint {
                         "VerificationUri",
                         answer
                             .text("verification_uri_complete")
+                            .or(() -> answer.text("verification_uri"))
+                            .or(() -> answer.text("verification_url"))
                             .orElseGet(() -> answer.required("verification_uri")))
                     .with("ExpiresIn", answer.required("expires_in"))
                     .with("Interval", answer.text("interval").orElse("5")));
@@ -146,30 +150,46 @@ public final class SignOnEndpoint {
 
   private CompletionStage<Fields> redeem(ProviderMetadata provider, StsCall call) {
     return client
-        .post(provider, provider.tokenEndpoint(), grant(call.parameters()))
+        .post(
+            provider,
+            clientOf(call.parameters()).registration(),
+            provider.tokenEndpoint(),
+            grant(call.parameters()))
         .thenCompose(
             answer ->
-                answer.text("error").filter(WAITING::contains).isPresent()
+                answer.error().filter(WAITING::contains).isPresent()
                     ? CompletableFuture.completedFuture(
-                        new Fields().with("Pending", answer.text("error")))
+                        new Fields().with("Pending", answer.error()))
                     : CompletableFuture.completedFuture(answer)
                         .thenCompose(tokens -> offer(call, tokens.accepted()))
                         .whenComplete((_, failure) -> record(call, Optional.ofNullable(failure))));
   }
 
-  private static Map<String, String> grant(IamParameters given) {
+  private SignOnClient clientOf(IamParameters given) {
     if (given.has("RefreshToken")) {
-      return Map.of(
-          "grant_type",
-          "refresh_token",
-          "refresh_token",
-          given.required("RefreshToken", TOKEN_CHARS_MAX));
+      return SignOnClient.holding(given.required("RefreshToken", TOKEN_CHARS_MAX), settings);
+    }
+    return given.has("DeviceCode")
+        ? SignOnClient.forDevice(settings)
+        : SignOnClient.forBrowser(settings);
+  }
+
+  private static String refreshToken(IamParameters given) {
+    return SignOnClient.unmarked(given.required("RefreshToken", TOKEN_CHARS_MAX));
+  }
+
+  private Map<String, String> grant(IamParameters given) {
+    if (given.has("RefreshToken")) {
+      return Map.of("grant_type", "refresh_token", "refresh_token", refreshToken(given));
     }
     if (given.has("DeviceCode")) {
-      return Map.of(
-          "grant_type", "urn:ietf:params:oauth:grant-type:device_code",
-          "device_code", given.required("DeviceCode", TOKEN_CHARS_MAX),
-          "code_verifier", given.required("CodeVerifier", 128));
+      var form = new HashMap<String, String>();
+      form.put("grant_type", "urn:ietf:params:oauth:grant-type:device_code");
+      form.put("device_code", given.required("DeviceCode", TOKEN_CHARS_MAX));
+      if (clientOf(given).usesPkce()) {
+        form.put("code_verifier", given.required("CodeVerifier", 128));
+      }
+      return form;
     }
     given.required("Nonce", 128);
     return Map.of(
@@ -193,7 +213,9 @@ public final class SignOnEndpoint {
             offer ->
                 offer
                     .with("WebIdentityToken", text)
-                    .with("RefreshToken", tokens.text("refresh_token")));
+                    .with(
+                        "RefreshToken",
+                        tokens.text("refresh_token").map(clientOf(call.parameters())::marked)));
   }
 
   private void record(StsCall call, Optional<Throwable> failure) {
@@ -216,13 +238,13 @@ public final class SignOnEndpoint {
   }
 
   private CompletionStage<Fields> revoke(ProviderMetadata provider, IamParameters given) {
-    var token = given.required("RefreshToken", TOKEN_CHARS_MAX);
+    var token = refreshToken(given);
     if (provider.revocationEndpoint().isEmpty()) {
       return CompletableFuture.completedFuture(new Fields().with("Revoked", false));
     }
     var form = Map.of("token", token, "token_type_hint", "refresh_token");
     return client
-        .post(provider, provider.revocationEndpoint().get(), form)
+        .post(provider, clientOf(given).registration(), provider.revocationEndpoint().get(), form)
         .thenApply(ProviderAnswer::accepted)
         .thenApply(_ -> new Fields().with("Revoked", true));
   }

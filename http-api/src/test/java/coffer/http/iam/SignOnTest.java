@@ -40,6 +40,7 @@ final class SignOnTest {
               new SignOnSettings(
                   "Example",
                   new ClientRegistration(provider.url(), "app", Optional.empty()),
+                  Optional.empty(),
                   List.of("openid"),
                   true,
                   ACCOUNT,

@@ -23,6 +23,8 @@ final class SignOnSection {
           "issuer",
           "client-id",
           "client-secret-file",
+          "device-client-id",
+          "device-client-secret-file",
           "name",
           "scopes",
           "offline-access",
@@ -47,11 +49,12 @@ final class SignOnSection {
   static SignOnSettings settings(Setting group, String account) {
     var section = Section.in(group, NAMES);
     var issuer = issuer(section.require("issuer"));
-    var client =
-        new ClientRegistration(
-            issuer.toString(),
-            text(section.require("client-id")),
-            section.find("client-secret-file").map(SignOnSection::secret));
+    var client = client(section, "", issuer);
+    var deviceClient =
+        section
+            .find("device-client-id")
+            .or(() -> section.find("device-client-secret-file"))
+            .map(_ -> client(section, "device-", issuer));
     var mapping =
         new PolicyMapping(
             section.find("groups-claim").map(SignOnSection::text).orElse("groups"),
@@ -70,12 +73,20 @@ final class SignOnSection {
     return new SignOnSettings(
         section.find("name").map(SignOnSection::text).orElse(issuer.getHost()),
         client,
+        deviceClient,
         Stream.concat(Stream.of("openid"), scopes).distinct().toList(),
         section.find("offline-access").map(Setting::flag).orElse(true),
         account,
         mapping,
         roles,
         section.find("session-duration").map(SignOnSection::duration).orElse(Duration.ofHours(8)));
+  }
+
+  private static ClientRegistration client(Section section, String prefix, URI issuer) {
+    return new ClientRegistration(
+        issuer.toString(),
+        text(section.require(prefix + "client-id")),
+        section.find(prefix + "client-secret-file").map(SignOnSection::secret));
   }
 
   private static URI issuer(Setting setting) {

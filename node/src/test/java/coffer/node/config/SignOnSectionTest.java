@@ -65,6 +65,7 @@ final class SignOnSectionTest {
           groups = [admins]                                      | the policies of each group
           groups { a.b = p }                                     | in quotes if it has a dot
           policies = "a,b"                                       | the name of a policy
+          device-client-secret-file = /a                         | device-client-id
           session-duration = 13h                                 | from 15m to 12h
           client-secret-file = /missing/secret                   | does not exist
           client-secret = hush                                   | unknown setting sign-on.client-secret

@@ -53,9 +53,10 @@ public record IdentityToken(JsonNode header, JsonNode claims, String signed, byt
     return jwt(signed + "." + Base64URL.encode(signature));
   }
 
-  /** The claim {@code iss}. */
+  /** The claim {@code iss}, with the scheme that Google may leave out. */
   public String issuer() {
-    return claims.path("iss").asText("");
+    var named = claims.path("iss").asText("");
+    return named.equals("accounts.google.com") ? "https://" + named : named;
   }
 
   /** The claim {@code sub}. */

@@ -13,6 +13,11 @@ public record ProviderAnswer(JsonNode json) {
     return Optional.of(json.path(member).asText("")).filter(text -> !text.isEmpty());
   }
 
+  /** The code of a refusal. Google's device endpoint has another member for an exhausted quota. */
+  public Optional<String> error() {
+    return text("error").or(() -> text("error_code"));
+  }
+
   /**
    * @throws IamException IDPCommunicationError if it is missing
    */
@@ -31,7 +36,7 @@ public record ProviderAnswer(JsonNode json) {
    * @throws IamException IDPRejectedClaim
    */
   public ProviderAnswer accepted() {
-    var error = text("error");
+    var error = error();
     if (error.isEmpty()) {
       return this;
     }
@@ -39,7 +44,7 @@ public record ProviderAnswer(JsonNode json) {
     var advice =
         error.get().endsWith("_client")
             ? " Check sign-on.client-id, sign-on.client-secret-file and the flows that the"
-                + " provider allows this client."
+                + " provider allows this client. The device flow may need sign-on.device-client-id."
             : "";
     throw new IamException(
         Code.IDPRejectedClaim,
@@ -49,6 +54,6 @@ public record ProviderAnswer(JsonNode json) {
 
   @Override
   public String toString() {
-    return "ProviderAnswer" + text("error").stream().toList();
+    return "ProviderAnswer" + error().stream().toList();
   }
 }

@@ -35,7 +35,7 @@ public final class ProviderClient {
   private static final int CALLS_MAX = 64;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final ClientRegistration client;
+  private final String issuer;
   private final Clock clock;
   private final ProviderHttp http = new ProviderHttp(TIME_MAX, this::unusable);
 
@@ -45,8 +45,8 @@ public final class ProviderClient {
   private @Nullable CompletableFuture<ProviderMetadata> metadata;
   private Instant asked = Instant.EPOCH;
 
-  public ProviderClient(ClientRegistration client, Clock clock) {
-    this.client = client;
+  public ProviderClient(String issuer, Clock clock) {
+    this.issuer = issuer;
     this.clock = clock;
   }
 
@@ -58,19 +58,22 @@ public final class ProviderClient {
         || known.isDone()
             && now.isAfter(asked.plus(known.isCompletedExceptionally() ? PAUSE : KEPT))) {
       known =
-          CompletableFuture.completedFuture(client.issuer() + "/.well-known/openid-configuration")
+          CompletableFuture.completedFuture(issuer + "/.well-known/openid-configuration")
               .thenComposeAsync(http::get)
-              .thenApply(json -> ProviderMetadata.parse(json, client.issuer()));
+              .thenApply(json -> ProviderMetadata.parse(json, issuer));
       metadata = known;
       asked = now;
     }
     return known.copy();
   }
 
-  /** Posts a form to one of the provider's endpoints, as the registered client. */
+  /** Posts a form to one of the provider's endpoints, as a registered client. */
   public CompletionStage<ProviderAnswer> post(
-      ProviderMetadata provider, String endpoint, Map<String, String> parameters) {
-    var request = request(provider, endpoint, parameters);
+      ProviderMetadata provider,
+      ClientRegistration client,
+      String endpoint,
+      Map<String, String> parameters) {
+    var request = request(provider, client, endpoint, parameters);
     if (!calls.tryAcquire()) {
       throw new IamException(
           Code.ServiceUnavailable, "Too many sign-ins are waiting for the identity provider.");
@@ -79,7 +82,10 @@ public final class ProviderClient {
   }
 
   private HttpRequest request(
-      ProviderMetadata provider, String endpoint, Map<String, String> parameters) {
+      ProviderMetadata provider,
+      ClientRegistration client,
+      String endpoint,
+      Map<String, String> parameters) {
     var request = http.request(endpoint);
     var form = new HashMap<>(parameters);
     if (client.secret().isPresent() && provider.basicAuthentication()) {
@@ -114,7 +120,7 @@ public final class ProviderClient {
     }
     var answer = new ProviderAnswer(json);
     int status = response.statusCode();
-    if (status >= 500 || status == 429 || status != 200 && answer.text("error").isEmpty()) {
+    if (status >= 500 || status == 429 || status != 200 && answer.error().isEmpty()) {
       throw unusable("it answered with status " + status);
     }
     return answer;
@@ -123,6 +129,6 @@ public final class ProviderClient {
   private IamException unusable(String reason) {
     return new IamException(
         Code.IDPCommunicationError,
-        "The node cannot use the identity provider %s: %s.".formatted(client.issuer(), reason));
+        "The node cannot use the identity provider %s: %s.".formatted(issuer, reason));
   }
 }

@@ -11,6 +11,7 @@ import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.record.IdentityProvider;
 import coffer.kms.stage.StageFailure;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.security.KeyPair;
 import java.text.ParseException;
 import java.time.Instant;
@@ -206,5 +207,17 @@ final class TokenVerifierTest {
     now = now.plusSeconds(10);
     assertEquals("waits", withKeyId("unknown"));
     assertEquals("s", withKeyId("r"));
+  }
+
+  @Test
+  void onlyGoogleMayLeaveOutTheSchemeOfItsIssuer() {
+    var json = JsonNodeFactory.instance;
+    Map.of("accounts.google.com", "https://accounts.google.com", "example.com", "example.com")
+        .forEach(
+            (claim, issuer) -> {
+              var claims = json.objectNode().put("iss", claim);
+              assertEquals(
+                  issuer, new IdentityToken(json.objectNode(), claims, "", new byte[0]).issuer());
+            });
   }
 }

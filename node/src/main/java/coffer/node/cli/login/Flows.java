@@ -58,7 +58,7 @@ record Flows(SignOnServer server, PrintStream out) {
   private Offer byDevice(Attempt attempt) {
     var begun = server.call("StartDevice", Map.of("CodeChallenge", attempt.challenge()));
     out.printf(
-        "Open this address on any device, and confirm the code %s:%n%n  %s%n%n",
+        "Open this address on any device, and enter or confirm the code %s:%n%n  %s%n%n",
         text(begun, "UserCode"), text(begun, "VerificationUri"));
     var end = Instant.now().plusSeconds(Long.parseLong(text(begun, "ExpiresIn")));
     long seconds = Math.max(1, Long.parseLong(text(begun, "Interval")));
