@@ -110,6 +110,8 @@ public final class Gateway {
    * @param domains the domain names of this server, in lower case
    * @param kmsRequiresSigV4 whether objects under SSE-KMS and DSSE-KMS are read and written only by
    *     requests with Signature Version 4, as on AWS
+   * @param kmsPartsRequireDecrypt whether the parts of such objects take {@code kms:Decrypt}, as on
+   *     AWS
    * @param tagsGrantWithoutAbac whether the tags of a bucket grant access before ABAC is enabled
    *     for it
    */
@@ -120,6 +122,7 @@ public final class Gateway {
       ObjectOwnership newBucketOwnership,
       List<String> domains,
       boolean kmsRequiresSigV4,
+      boolean kmsPartsRequireDecrypt,
       boolean tagsGrantWithoutAbac) {}
 
   public Gateway(Dependencies parts) {
@@ -203,7 +206,7 @@ public final class Gateway {
         parts.sites(),
         parts.replications(),
         access,
-        new EncryptionDecider(parts.keys()),
+        new EncryptionDecider(parts.keys(), parts.settings().kmsPartsRequireDecrypt()),
         authentication,
         verifier,
         shared.tickets(),

@@ -11,6 +11,7 @@ import coffer.http.s3.operation.object.FakeObjects;
 import coffer.http.s3.operation.object.FakeUploads;
 import coffer.http.wire.Entity;
 import coffer.http.wire.S3Response;
+import coffer.kms.key.KmsException;
 import coffer.metrics.Metrics;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.text.XmlElement;
@@ -48,13 +49,14 @@ final class GatewayObjectsTest {
   private static final Map<String, String> NONE = Map.of();
 
   private final InMemoryBuckets buckets = new InMemoryBuckets();
+  private final FakeKeys keys = new FakeKeys();
   private final GatewayParts parts =
       new GatewayParts(
           List.of(),
           buckets,
           new FakeObjects(Materializer.matFromSystem(SYSTEM)),
           new FakeUploads(Materializer.matFromSystem(SYSTEM)),
-          new FakeKeys(),
+          keys,
           event -> {},
           new Metrics());
   private Gateway gateway = gateway(true);
@@ -198,7 +200,17 @@ final class GatewayObjectsTest {
         code(version4("PUT", "/open/a", Map.of(name + "n".repeat(100), "v"), "x")));
   }
 
-  private Gateway gateway(boolean kmsRequiresSigV4) {
+  @Test
+  void olderStoresDoNotAskForTheRightToDecryptParts() {
+    var part = "/open/k?partNumber=1&uploadId=" + uploadId(Map.of(SSE, "aws:kms"));
+    keys.refuse(new KmsException(KmsException.Code.AccessDeniedException, "no"));
+
+    assertEquals("AccessDenied", code(version4("PUT", part, NONE, "x")));
+    gateway = gateway(false);
+    assertEquals("200", code(version4("PUT", part, NONE, "x")));
+  }
+
+  private Gateway gateway(boolean asOnAws) {
     return parts.gateway(
         new Gateway.Settings(
             Set::of,
@@ -206,7 +218,8 @@ final class GatewayObjectsTest {
             true,
             ObjectOwnership.BUCKET_OWNER_ENFORCED,
             List.of(),
-            kmsRequiresSigV4,
+            asOnAws,
+            asOnAws,
             false));
   }
 

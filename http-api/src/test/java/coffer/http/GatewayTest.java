@@ -94,6 +94,7 @@ final class GatewayTest {
                 ObjectOwnership.BUCKET_OWNER_ENFORCED,
                 List.of("example.org"),
                 false,
+                false,
                 true));
   }
 

@@ -329,7 +329,7 @@ public record Principal(
     return claim(GlobalKeys.SOURCE_ARN).contains(sourceArn);
   }
 
-  /** Coffer's own identity in {@code account}. */
+  /** Coffer's own identity in {@code account}. It can use the keys that trust that account. */
   public static Principal service(String account) {
     return new Principal(
         Type.SERVICE,

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.kms.KmsClient;
@@ -29,10 +31,13 @@ import software.amazon.awssdk.services.kms.model.GrantOperation;
 import software.amazon.awssdk.services.kms.model.KmsException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ChecksumMode;
+import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadRequest;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ObjectAttributes;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /** Users whose policies speak of keys, and of objects in general purpose buckets. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -51,7 +56,11 @@ final class UserKeysIT {
   void start() throws Exception {
     var text =
         "accounts = [{ id = \"000000000000\", users = [\n"
-            + entry("writer", allow("s3express:CreateSession", "*"), allow("kms:*", "*"))
+            + entry(
+                "writer",
+                allow("s3express:CreateSession", "*"),
+                allow("s3:*", "*"),
+                allow("kms:*", "*"))
             + entry("keyless", allow("s3express:CreateSession", "*"), allow("s3:*", "*"))
             + entry(
                 "forced",
@@ -106,6 +115,11 @@ final class UserKeysIT {
   /** A key that the account may use, but not user {@code writer}. */
   private String keyWithout(String action) {
     var key = newKey();
+    denyWriter(key, action);
+    return key;
+  }
+
+  private void denyWriter(String key, String action) {
     kms.putKeyPolicy(
         b ->
             b.keyId(key)
@@ -120,7 +134,6 @@ final class UserKeysIT {
                       "Action": "kms:%s", "Resource": "*"}]}
                     """
                         .formatted(action)));
-    return key;
   }
 
   @Test
@@ -195,6 +208,7 @@ final class UserKeysIT {
       deniedByKms("RetireGrant", () -> api.retireGrant(b -> b.grantToken(grant.grantToken())));
       kms.retireGrant(b -> b.grantToken(grant.grantToken()));
       assertEquals(List.of(), kms.listGrants(b -> b.keyId(key)).grants());
+      denied(() -> read(keyless, GENERAL, "granted"));
       denied(() -> keyless.putObject(granted, RequestBody.fromString("x")));
     }
   }
@@ -366,6 +380,120 @@ final class UserKeysIT {
         read.accept(root);
         assertEquals(403, assertThrows(S3Exception.class, () -> read.accept(keyless)).statusCode());
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void denialStopsAUserWhoHasJustRead(boolean bucketKey) {
+    var key = newKey();
+    try (var writer = user("writer").s3()) {
+      writer.putObject(
+          b ->
+              b.bucket(GENERAL)
+                  .key("read")
+                  .serverSideEncryption("aws:kms")
+                  .ssekmsKeyId(key)
+                  .bucketKeyEnabled(bucketKey),
+          RequestBody.fromString("x"));
+      assertEquals("x", read(writer, GENERAL, "read"));
+      denyWriter(key, "Decrypt");
+      denied(() -> read(writer, GENERAL, "read"));
+    }
+  }
+
+  @Test
+  void onlyASessionKeepsItsRightsToAKey() {
+    var key = newKey();
+    var bucket = DirectoryBuckets.create(root, "kept-rights");
+    DirectoryBuckets.encryptWithKms(root, bucket, key);
+    put(root, bucket, "unread");
+    try (var session = user("writer").s3();
+        var later = user("writer").s3();
+        var direct = user("writer").s3WithoutSessions()) {
+      put(session, bucket, "a");
+      put(direct, bucket, "b");
+      denyWriter(key, "GenerateDataKey");
+      denied(() -> put(direct, bucket, "b"));
+
+      denyWriter(key, "*");
+      put(session, bucket, "a");
+      assertEquals("unread", read(session, bucket, "unread"));
+      denied(() -> read(direct, bucket, "unread"));
+      denied(() -> read(later, bucket, "unread"));
+
+      kms.disableKey(b -> b.keyId(key));
+      var refused = assertThrows(S3Exception.class, () -> read(session, bucket, "a"));
+      assertEquals("KMS.DisabledException", refused.awsErrorDetails().errorCode());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void sessionHasNoRightsToAKeyThatCameLater(boolean bucketIsReplaced) {
+    var name = "later-key-" + bucketIsReplaced;
+    var bucket = DirectoryBuckets.create(root, name);
+    if (bucketIsReplaced) {
+      DirectoryBuckets.encryptWithKms(root, bucket, newKey());
+    }
+    try (var session = user("writer").s3()) {
+      session.listObjectsV2(b -> b.bucket(bucket));
+      if (bucketIsReplaced) {
+        root.deleteBucket(b -> b.bucket(bucket));
+        assertEquals(bucket, DirectoryBuckets.create(root, name));
+      }
+      DirectoryBuckets.encryptWithKms(root, bucket, keyWithout("*"));
+      put(root, bucket, "k");
+      assertTrue(denied(() -> read(session, bucket, "k")).toString().contains("kms:Decrypt"));
+    }
+  }
+
+  @Test
+  void partsAndTheirChecksumsRequireDecrypt() {
+    var key = newKey();
+    try (var writer = user("writer").s3()) {
+      var id =
+          writer
+              .createMultipartUpload(
+                  b ->
+                      b.bucket(GENERAL)
+                          .key("parts")
+                          .serverSideEncryption("aws:kms")
+                          .ssekmsKeyId(key))
+              .uploadId();
+      var part =
+          UploadPartRequest.builder()
+              .bucket(GENERAL)
+              .key("parts")
+              .uploadId(id)
+              .partNumber(1)
+              .build();
+      var sent = writer.uploadPart(part, RequestBody.fromString("x"));
+      var completion =
+          CompleteMultipartUploadRequest.builder()
+              .bucket(GENERAL)
+              .key("parts")
+              .uploadId(id)
+              .multipartUpload(
+                  all -> all.parts(CompletedPart.builder().partNumber(1).eTag(sent.eTag()).build()))
+              .build();
+      denyWriter(key, "Decrypt");
+
+      denied(() -> writer.uploadPart(part, RequestBody.fromString("y")));
+      denied(
+          () ->
+              writer.uploadPartCopy(
+                  b ->
+                      b.sourceBucket(GENERAL)
+                          .sourceKey("open/a")
+                          .destinationBucket(GENERAL)
+                          .destinationKey("parts")
+                          .uploadId(id)
+                          .partNumber(1)));
+      denied(
+          () -> writer.completeMultipartUpload(completion.copy(b -> b.checksumCRC32("AAAAAA=="))));
+      writer.completeMultipartUpload(completion);
+      assertEquals("x", read(root, GENERAL, "parts"));
     }
   }
 }

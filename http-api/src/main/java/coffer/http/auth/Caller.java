@@ -1,6 +1,8 @@
 package coffer.http.auth;
 
 import coffer.policy.Principal;
+import coffer.policy.SessionKeyRights;
+import coffer.store.bucket.Bucket;
 import coffer.store.identity.Identities.AccessKey;
 import java.util.Optional;
 
@@ -9,6 +11,11 @@ public sealed interface Caller {
 
   /** The identity used for authorization and KMS calls. */
   Principal principal();
+
+  /** The identity that uses KMS keys for the objects of a bucket. */
+  default Principal keyUser(Bucket bucket) {
+    return principal();
+  }
 
   /** The name by which sessions refer to the caller as their creator. */
   default String reference() {
@@ -61,7 +68,18 @@ public sealed interface Caller {
    *
    * @param principal the creator of the session, with its current policies
    */
-  record Session(Principal principal, String accessKeyId, SessionTicket ticket) implements Caller {}
+  record Session(Principal principal, String accessKeyId, SessionTicket ticket) implements Caller {
+    @Override
+    public Principal keyUser(Bucket bucket) {
+      return ticket
+          .authorizedKey(bucket)
+          .map(
+              key ->
+                  SessionKeyRights.give(
+                      principal, key, ticket.mode().keyActions(), ticket.issued()))
+          .orElse(principal);
+    }
+  }
 
   /**
    * The caller of an unsigned request, who may do what a bucket policy or an ACL allows everybody.

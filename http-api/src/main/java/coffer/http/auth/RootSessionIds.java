@@ -10,7 +10,7 @@ import coffer.store.identity.Identities.AccessKey;
  *
  * <pre>
  *  0  4  ASIA
- *  4  9  random
+ *  4  9  random, apart from the mark of {@link SessionTicket#WITH_KEY}
  * 13  1  the digit 0, which no other ID has
  * 14  6  a code over all before and the root user's credentials, under a key of the cluster
  * </pre>
@@ -26,17 +26,14 @@ final class RootSessionIds {
     this.seal = seal;
   }
 
-  String newId(AccessKey key) {
-    return id(seal.newAccessKeyId(), key);
-  }
-
   /** False if the session is tied to credentials that its creator no longer has. */
   boolean isInForce(String id, Principal creator, Identities identities) {
     return id.indexOf(MARK) != MARK_AT
         || identities.hasRootKey(creator.account(), key -> id(id, key).equals(id));
   }
 
-  private String id(String random, AccessKey key) {
+  /** Ties a new ID to the credentials. */
+  String id(String random, AccessKey key) {
     var start = random.substring(0, MARK_AT) + MARK;
     // With its line break the text is no access key ID, whose secret the code would be a part of.
     return start + seal.code(start + key.accessKeyId() + "\n" + key.secret(), CODE_CHARS);

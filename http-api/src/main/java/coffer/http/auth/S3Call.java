@@ -89,6 +89,11 @@ public record S3Call(
     return new Requester(caller.principal(), CustomerKeyHeaders.OBJECT.read(request));
   }
 
+  /** The same with the rights that a session has to the key of its bucket. */
+  public Requester requester(Bucket bucket) {
+    return new Requester(caller.keyUser(bucket), CustomerKeyHeaders.OBJECT.read(request));
+  }
+
   /** The request, as events name it. */
   public Origin origin(String operation) {
     return new Origin(

@@ -1,8 +1,10 @@
 package coffer.http.auth;
 
+import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The encrypted content of a session token: all data that a node needs to accept it without a
@@ -25,6 +27,29 @@ public record SessionTicket(
     Instant expires,
     boolean doubledSlash) {
 
+  /**
+   * Begins the access key ID of a session whose creator was authorized for the bucket's KMS key. No
+   * other ID has the digit 1. A field would not do: earlier releases refuse a ticket with more.
+   */
+  static final String WITH_KEY = "ASIA1";
+
+  /** The time of CreateSession. */
+  Instant issued() {
+    return expires.minus(SessionTickets.LIFETIME);
+  }
+
+  /**
+   * The KMS key that the session was authorized for, if that was in this bucket. The name of an
+   * access point or of a deleted bucket may have come to mean another key.
+   */
+  Optional<String> authorizedKey(Bucket of) {
+    return accessKeyId.startsWith(WITH_KEY)
+            && bucket.equals(of.name())
+            && !of.created().isAfter(issued())
+        ? of.encryption().pinnedKeyArn()
+        : Optional.empty();
+  }
+
   /** The permissions of a session. */
   public enum Mode {
     READ_ONLY,
@@ -34,6 +59,13 @@ public record SessionTicket(
      * valid for CreateBucket and the bucket's configuration. Each request is authorized by the
      * creator's policies, as if signed with long-term credentials.
      */
-    DECIDED_AT_USE
+    DECIDED_AT_USE;
+
+    /** What the creator must be allowed to do with the bucket's KMS key. */
+    public Set<String> keyActions() {
+      return this == READ_ONLY
+          ? Set.of("kms:Decrypt")
+          : Set.of("kms:GenerateDataKey", "kms:Decrypt");
+    }
   }
 }

@@ -100,15 +100,18 @@ public final class SessionTickets {
       String bucket,
       SessionTicket.Mode mode,
       Caller creator,
-      Optional<ObjectEncryption> encryption,
+      SessionEncryption encryption,
       boolean doubledSlash) {
+    var mark = encryption.keyAuthorized() ? SessionTicket.WITH_KEY : "";
+    var fresh = mark + seal.newAccessKeyId().substring(mark.length());
     var accessKeyId =
         creator instanceof Caller.Iam iam
                 && iam.principal().type() == Principal.Type.ROOT
                 && iam.key().isPresent()
-            ? rootSessions.newId(iam.key().get())
-            : seal.newAccessKeyId();
-    return issue(accessKeyId, bucket, mode, creator.reference(), encryption, doubledSlash);
+            ? rootSessions.id(fresh, iam.key().get())
+            : fresh;
+    return issue(
+        accessKeyId, bucket, mode, creator.reference(), encryption.setting(), doubledSlash);
   }
 
   private Credentials issue(

@@ -52,7 +52,8 @@ final class SessionCreatorTest {
 
   private SessionTicket session(Caller creator) {
     var mode = SessionTicket.Mode.READ_WRITE;
-    return tickets.open(tickets.issue("b", mode, creator, Optional.empty(), false).token());
+    return tickets.open(
+        tickets.issue("b", mode, creator, SessionEncryption.UNDECIDED, false).token());
   }
 
   private SessionTicket sessionOfBob() {

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The actor that caches unwrapped keys; one per node, used by that node only. Every use of a cached
- * key, by the actor or by {@link KmsActorClient}, first checks the state of its KMS key, so that
- * disabling a key stops reads and writes as soon as this node has applied the change to its key
- * ring.
+ * key, by the actor or by {@link KmsActorClient}, first checks the state of its KMS key and the
+ * caller's permission, so that disabling a key or changing a policy stops reads and writes as soon
+ * as this node has applied the change to its key ring.
  */
 public final class KmsActor {
   /** How long an unwrapped key is cached. */
@@ -178,7 +178,7 @@ public final class KmsActor {
       seal.replyTo().tell(StatusReply.error(toKmsException(created.failure())));
       return;
     }
-    // The creator of a key may write with it at once; reading requires the kms:Decrypt permission.
+    // The creator of a key may write with it at once; its first read is an audited Decrypt.
     boolean mayDecrypt = seal.purpose() == SealedKey.Purpose.STORE;
     opened.put(
         Slot.of(result.sealed(), seal.caller()), result.plaintext(), mayDecrypt, clock.instant());
@@ -187,16 +187,27 @@ public final class KmsActor {
 
   private void use(Use use) {
     try {
-      keys.requireUsable(use.under());
+      authorize(use);
       var slot = Slot.of(use.under(), use.caller());
       var key = opened.get(slot, use instanceof Open, clock.instant());
       if (key.isPresent()) {
         answer(use, key.get());
-      } else {
+      } else if (use instanceof Open || keys.mayRead(use.under(), use.caller())) {
         fetch(slot, use);
+      } else {
+        var forWriting = keys.openForWriting(use.under(), use.caller());
+        opened.put(slot, forWriting, false, clock.instant());
+        answer(use, forWriting);
       }
     } catch (RuntimeException e) {
       refuse(use, toKmsException(e));
+    }
+  }
+
+  private void authorize(Use use) {
+    switch (use) {
+      case Open _ -> keys.requireReadable(use.under(), use.caller());
+      case Issue _, Wrap _ -> keys.requireWritable(use.under(), use.caller());
     }
   }
 
@@ -235,7 +246,7 @@ public final class KmsActor {
     opened.put(fetched.slot(), key, true, clock.instant());
     for (var use : uses) {
       try {
-        keys.requireUsable(use.under());
+        authorize(use);
         answer(use, key);
       } catch (RuntimeException e) {
         refuse(use, toKmsException(e));

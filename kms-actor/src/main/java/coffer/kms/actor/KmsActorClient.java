@@ -90,13 +90,12 @@ public final class KmsActorClient implements DataKeys {
   private Optional<DataKey> openedHere(
       SealedKey under, byte[] wrapped, KeyBinding binding, Principal caller) {
     var key = opened.getForDecryption(Slot.of(under, caller), clock.instant());
-    if (key.isEmpty()) {
+    if (key.isEmpty() || !keys.mayRead(under, caller)) {
       return Optional.empty();
     }
     try {
-      keys.requireUsable(under);
       return Optional.of(KmsActor.opened(key.get(), wrapped, binding));
-    } catch (KmsException | TamperedException refused) {
+    } catch (TamperedException refused) {
       return Optional.empty();
     }
   }

@@ -16,9 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * An LRU cache of unwrapped keys, one entry per key and caller, with a limited lifetime. Keys are
- * zeroed on removal. Only the {@link KmsActor} modifies it; {@link #getForDecryption} may be called
- * by any thread.
+ * An LRU cache of unwrapped keys, one entry per key and caller, with a limited lifetime. An entry
+ * is no permission; it says that the audit log has this caller's use of the key. Keys are zeroed on
+ * removal. Only the {@link KmsActor} modifies it; {@link #getForDecryption} may be called by any
+ * thread.
  */
 public final class OpenedKeys {
 
@@ -43,8 +44,8 @@ public final class OpenedKeys {
   }
 
   /**
-   * @param mayDecrypt whether KMS has checked the caller's permission to decrypt; not so for a
-   *     caller that only created the key
+   * @param mayDecrypt whether KMS has decrypted it for the caller; not so for a caller that only
+   *     created the key
    */
   private record Opened(byte[] key, boolean mayDecrypt, Instant expires) {
     void clear() {

@@ -23,7 +23,7 @@ public interface DataKeys {
   /**
    * Creates a 256-bit data key, wrapped under {@code under}. Calls KMS {@code Decrypt} only if this
    * node has no plaintext of {@code under} cached for {@code caller}. Fails if the KMS key is
-   * currently unusable, even if it is cached.
+   * currently unusable or closed to the caller, even if it is cached.
    */
   CompletionStage<IssuedDataKey> issue(SealedKey under, KeyBinding binding, Principal caller);
 

@@ -14,8 +14,8 @@ import coffer.policy.ParsedDocuments;
 import coffer.policy.PolicyDocument;
 import coffer.policy.PolicyEvaluator;
 import coffer.policy.PolicyType;
-import coffer.policy.Principal;
 import coffer.policy.ResourcePolicies;
+import coffer.policy.SessionKeyRights;
 import coffer.policy.Verdict;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +104,7 @@ public final class KeyAccess {
       Optional<Map<String, String>> context,
       Predicate<Grant> byGrant) {
     var caller = call.principal();
-    if (caller.type() == Principal.Type.SERVICE && caller.hasAccount()) {
+    if (SessionKeyRights.cover(caller, key.arn(), action)) {
       return;
     }
     var newGrants = grants.newGrants(call.grantTokens());

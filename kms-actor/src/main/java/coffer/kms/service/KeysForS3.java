@@ -7,7 +7,6 @@ import coffer.kms.key.KeyStateRules;
 import coffer.kms.key.KmsCallContext;
 import coffer.kms.key.KmsEnvironment;
 import coffer.kms.key.KmsException;
-import coffer.kms.key.KmsParameters;
 import coffer.kms.ring.KeyRecord;
 import coffer.policy.Principal;
 import java.util.Map;
@@ -17,15 +16,14 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * The implementation of {@link S3Keys}. Its checks are internal to Coffer and not audited as KMS
- * calls.
- */
+/** The implementation of {@link S3Keys}. Of its checks, only denials are audited. */
 final class KeysForS3 implements S3Keys {
   private final KmsEnvironment kms;
+  private final AuditedAccess access;
 
-  KeysForS3(KmsEnvironment kms) {
+  KeysForS3(KmsEnvironment kms, AuditedAccess access) {
     this.kms = kms;
+    this.access = access;
   }
 
   @Override
@@ -66,10 +64,9 @@ final class KeysForS3 implements S3Keys {
   private String checked(
       String keyId, KmsCallContext call, Set<String> actions, Map<String, String> context) {
     var key = kms.keys().find(Constraints.keyId(keyId, "keyId"), call).value();
-    var parameters = KmsParameters.ofContext(context);
     // Sorted, so that repeated requests fail with the same error message.
     for (var action : new TreeSet<>(actions)) {
-      kms.access().require(action, key, call, parameters);
+      access.require(action, key, context, call);
     }
     KeyStateRules.requireEnabled(key);
     KeyStateRules.requireSymmetricEncryption(key, "GenerateDataKey");

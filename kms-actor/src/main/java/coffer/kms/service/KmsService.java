@@ -82,6 +82,7 @@ import org.jspecify.annotations.Nullable;
 public final class KmsService {
   private final KmsEnvironment environment;
   private final KmsCallListener listener;
+  private final AuditedAccess audited;
   private final Map<String, KmsOperation<?, ?>> operations;
 
   /**
@@ -98,6 +99,7 @@ public final class KmsService {
       KmsCallListener listener) {
     this.environment = KmsEnvironment.of(ring, sealer, random, clock, region);
     this.listener = listener;
+    this.audited = new AuditedAccess(environment.access(), listener);
     this.operations =
         operations(environment).stream()
             .collect(Collectors.toUnmodifiableMap(KmsOperation::name, Function.identity()));
@@ -195,12 +197,12 @@ public final class KmsService {
 
   /** The key checks that S3 needs. */
   public S3Keys forS3() {
-    return new KeysForS3(environment);
+    return new KeysForS3(environment, audited);
   }
 
   /** The factory of sealed keys, for the {@code KmsActor}. */
   public SealedKeys sealedKeys() {
-    return new SealedKeys(environment, this);
+    return new SealedKeys(environment, this, audited);
   }
 
   /**

@@ -14,22 +14,28 @@ import coffer.kms.ring.KeyRecord;
 import coffer.policy.Principal;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
  * The creation and decryption of {@linkplain SealedKey sealed keys}, each by one KMS call on behalf
- * of the caller. Whether a sealed key may currently be used is checked without a KMS call.
+ * of the caller. Whether a sealed key may currently be used, and by whom, is checked without a KMS
+ * call.
  */
 public final class SealedKeys {
   private static final int KEY_BYTES = 32;
+  private static final String GENERATE = "kms:GenerateDataKey";
+  private static final String DECRYPT = "kms:Decrypt";
 
   private final KmsEnvironment kms;
   private final KmsService service;
+  private final AuditedAccess access;
   private final StoreKey storeKey;
 
-  SealedKeys(KmsEnvironment kms, KmsService service) {
+  SealedKeys(KmsEnvironment kms, KmsService service, AuditedAccess access) {
     this.kms = kms;
     this.service = service;
+    this.access = access;
     this.storeKey = new StoreKey(kms);
   }
 
@@ -74,7 +80,7 @@ public final class SealedKeys {
    */
   public CompletionStage<byte[]> open(SealedKey sealed, Principal caller) {
     return switch (sealed.purpose()) {
-      case STORE -> storeKey.ensure().thenApply(key -> openedUnderStoreKey(key, sealed));
+      case STORE -> storeKey.ensure().thenApply(key -> openedUnder(key, sealed));
       case BUCKET_KEY, OBJECT_KEY, DUAL_LAYER_KEY -> {
         var request =
             new Decrypt.Request(
@@ -96,6 +102,72 @@ public final class SealedKeys {
    *     received the key material yet
    */
   public void requireUsable(SealedKey sealed) {
+    usableKey(sealed);
+  }
+
+  /** Whether {@link #requireReadable} would pass, without an audit record if not. */
+  public boolean mayRead(SealedKey sealed, Principal caller) {
+    return allows(DECRYPT, sealed, caller);
+  }
+
+  /**
+   * Whether the caller could {@link #create} such a key now, and so may use it for a new object.
+   */
+  public boolean mayCreate(SealedKey sealed, Principal caller) {
+    return allows(GENERATE, sealed, caller);
+  }
+
+  private boolean allows(String action, SealedKey sealed, Principal caller) {
+    try {
+      var key = usableKey(sealed);
+      return sealed.purpose() == SealedKey.Purpose.STORE
+          || access.allows(action, key, sealed.context(), byS3(caller, sealed.context()));
+    } catch (KmsException unusable) {
+      return false;
+    }
+  }
+
+  /**
+   * Checks that the key is {@linkplain #requireUsable usable}, and that the present policies and
+   * grants allow the caller {@code kms:Decrypt}. A denial is audited.
+   */
+  public void requireReadable(SealedKey sealed, Principal caller) {
+    require(DECRYPT, sealed, caller);
+  }
+
+  /**
+   * The same for adding data under the key, which is open to those who could get it from KMS: by
+   * {@code kms:GenerateDataKey} or, as for the parts of an upload, by {@code kms:Decrypt}.
+   */
+  public void requireWritable(SealedKey sealed, Principal caller) {
+    if (!mayCreate(sealed, caller) && !mayRead(sealed, caller)) {
+      require(GENERATE, sealed, caller);
+    }
+  }
+
+  private KeyRecord require(String action, SealedKey sealed, Principal caller) {
+    var key = usableKey(sealed);
+    if (sealed.purpose() != SealedKey.Purpose.STORE) {
+      access.require(action, key, sealed.context(), byS3(caller, sealed.context()));
+    }
+    return key;
+  }
+
+  /**
+   * Decrypts a sealed key for a writer who may not read, for example one that another node has
+   * created. Authorized and audited as {@code GenerateDataKey}.
+   *
+   * @return 32 bytes, with which the receiver must only encrypt, and which it clears
+   */
+  public byte[] openForWriting(SealedKey sealed, Principal caller) {
+    var key = require(GENERATE, sealed, caller);
+    var plaintext = openedUnder(key, sealed);
+    access.report(
+        GENERATE, key, sealed.context(), byS3(caller, sealed.context()), Optional.empty());
+    return plaintext;
+  }
+
+  private KeyRecord usableKey(SealedKey sealed) {
     var blob = CiphertextBlob.parse(sealed.blob());
     var key =
         switch (sealed.purpose()) {
@@ -103,7 +175,7 @@ public final class SealedKeys {
           case BUCKET_KEY, OBJECT_KEY, DUAL_LAYER_KEY ->
               // The ARN contains the account, so the caller is irrelevant here.
               kms.keys()
-                  .findById(sealed.keyArn(), byS3(Principal.service(""), sealed.context()))
+                  .findById(sealed.keyArn(), KmsCallContext.byS3(Principal.ANONYMOUS, ""))
                   .value();
           case CUSTOMER_KEY -> throw notManaged();
         };
@@ -114,6 +186,7 @@ public final class SealedKeys {
     if (key.material(blob.materialId()).isEmpty()) {
       throw notYetReplicated();
     }
+    return key;
   }
 
   private static IllegalArgumentException notManaged() {
@@ -133,7 +206,7 @@ public final class SealedKeys {
     return new NewSealedKey(new SealedKey(SealedKey.Purpose.STORE, "", context, blob), plaintext);
   }
 
-  private byte[] openedUnderStoreKey(KeyRecord key, SealedKey sealed) {
+  private byte[] openedUnder(KeyRecord key, SealedKey sealed) {
     var blob = CiphertextBlob.parse(sealed.blob());
     if (!blob.keyArn().equals(key.arn())) {
       throw CiphertextBlob.invalid();

@@ -12,17 +12,25 @@ import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.SealedKey.Purpose;
 import coffer.kms.key.KmsException;
 import coffer.kms.key.KmsException.Code;
+import coffer.kms.key.Tag;
+import coffer.kms.operation.CreateAlias;
 import coffer.kms.operation.KmsFixture;
+import coffer.kms.operation.TagResource;
 import coffer.policy.Principal;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class KmsActorTest {
   private static final Map<String, String> CONTEXT =
@@ -197,5 +205,95 @@ final class KmsActorTest {
     kms.clock.advance(KmsActor.LIFETIME);
     var opened = get(keys.open(under, issued.wrapped(), BINDING, alice));
     assertArrayEquals(issued.key().bytes(), opened.bytes());
+  }
+
+  /** Puts a key into the cache for a caller, and returns a read with it. */
+  private Function<Principal, CompletionStage<?>> cachedRead(SealedKey under, Principal caller) {
+    var wrapped = get(keys.issue(under, BINDING, caller)).wrapped();
+    get(keys.open(under, wrapped, BINDING, caller));
+    return reader -> keys.open(under, wrapped, BINDING, reader);
+  }
+
+  private void denyUseIf(String condition) {
+    var statement =
+        "{'Effect':'Deny','Principal':'*','Action':['kms:Decrypt','kms:GenerateDataKey'],"
+            + "'Resource':'*','Condition':{%s}}".formatted(condition);
+    kms.allowOrDeny(key, statement.replace('\'', '"'));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BUCKET_KEY", "OBJECT_KEY", "DUAL_LAYER_KEY"})
+  void newDenialAppliesToCachedKeysAndIsAudited(Purpose purpose) {
+    var under = get(keys.seal(purpose, key, CONTEXT, alice));
+    var read = cachedRead(under, alice);
+    denyUseIf("'StringEquals':{'aws:username':'alice'}");
+    kms.heard.clear();
+
+    refused(Code.AccessDeniedException, read.apply(alice));
+    refused(Code.AccessDeniedException, keys.issue(under, BINDING, alice));
+    assertEquals(
+        List.of("Decrypt AccessDeniedException", "GenerateDataKey AccessDeniedException"),
+        kms.heard.stream().map(call -> call.operation() + " " + call.error().orElse("")).toList());
+  }
+
+  @Test
+  void changeOfIdentityPolicyOrBoundaryAppliesToCachedKeys() {
+    var read = cachedRead(bucketKey(), alice);
+    var onlyS3 = KmsFixture.user("alice", "s3:*");
+    var bounded =
+        new Principal(
+            alice.type(),
+            alice.account(),
+            alice.arn(),
+            alice.principalId(),
+            alice.name(),
+            alice.policies(),
+            List.of(onlyS3.policies()),
+            Map.of(),
+            Optional.empty());
+
+    refused(Code.AccessDeniedException, read.apply(onlyS3));
+    refused(Code.AccessDeniedException, read.apply(bounded));
+  }
+
+  @Test
+  void conditionsAreEvaluatedAtEachUse() {
+    Map<String, Runnable> changes =
+        Map.of(
+            "'StringEquals':{'aws:ResourceTag/state':'closed'}",
+                () -> kms.call(new TagResource.Request(key, List.of(new Tag("state", "closed")))),
+            "'ForAnyValue:StringEquals':{'kms:ResourceAliases':'alias/closed'}",
+                () -> kms.call(new CreateAlias.Request("alias/closed", key)),
+            "'DateGreaterThan':{'aws:CurrentTime':'2026-01-01T00:00:01Z'}",
+                () -> kms.clock.advance(Duration.ofSeconds(2)));
+    changes.forEach(
+        (condition, change) -> {
+          denyUseIf(condition);
+          var read = cachedRead(bucketKey(), alice);
+          change.run();
+          refused(Code.AccessDeniedException, read.apply(alice));
+        });
+  }
+
+  @Test
+  void writerNeedsNoRightToDecryptAKeyThatIsNotCached() {
+    var writer = KmsFixture.user("writer", "kms:GenerateDataKey");
+    var under = get(keys.seal(Purpose.BUCKET_KEY, key, CONTEXT, writer));
+    kms.clock.advance(KmsActor.LIFETIME);
+
+    var issued = get(keys.issue(under, BINDING, writer));
+    assertEquals(2, kms.count("GenerateDataKey"));
+    refused(Code.AccessDeniedException, keys.open(under, issued.wrapped(), BINDING, writer));
+    assertArrayEquals(
+        issued.key().bytes(), get(keys.open(under, issued.wrapped(), BINDING, alice)).bytes());
+  }
+
+  @Test
+  void replicationFindsItsKeyAgain() {
+    var bucket = "arn:aws:s3:::b";
+    var now = kms.clock.instant();
+    var read = cachedRead(bucketKey(), Principal.replication(KmsFixture.ACCOUNT, bucket, now));
+    get(read.apply(Principal.replication(KmsFixture.ACCOUNT, bucket, now.plusSeconds(1))));
+    assertEquals(1, kms.count("Decrypt"));
   }
 }

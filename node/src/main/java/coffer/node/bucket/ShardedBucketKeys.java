@@ -3,6 +3,7 @@ package coffer.node.bucket;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.SealedKey.Purpose;
+import coffer.kms.service.SealedKeys;
 import coffer.node.bucket.BucketActor.Held;
 import coffer.node.bucket.BucketActor.Known;
 import coffer.node.bucket.BucketActor.Refused;
@@ -34,15 +35,17 @@ public final class ShardedBucketKeys implements BucketKeys {
 
   private final BucketActors actors;
   private final DataKeys keys;
+  private final SealedKeys rights;
   private final Clock clock;
   private final UnresponsiveActors silent = new UnresponsiveActors(System::nanoTime);
   private final Map<KeyUse, CompletableFuture<Live>> held = new ConcurrentHashMap<>();
 
   private record Live(SealedKey key, Instant until) {}
 
-  public ShardedBucketKeys(BucketActors actors, DataKeys keys, Clock clock) {
+  public ShardedBucketKeys(BucketActors actors, DataKeys keys, SealedKeys rights, Clock clock) {
     this.actors = actors;
     this.keys = keys;
+    this.rights = rights;
     this.clock = clock;
   }
 
@@ -54,7 +57,14 @@ public final class ShardedBucketKeys implements BucketKeys {
       held.clear();
     }
     return held.compute(use, (same, known) -> isUsable(known) ? known : fetch(bucket, use, caller))
-        .thenApply(Live::key);
+        .thenCompose(live -> authorized(live.key(), caller));
+  }
+
+  /** A caller who has lost the permission since the key was made gets the refusal from KMS. */
+  private CompletionStage<SealedKey> authorized(SealedKey key, Principal caller) {
+    return rights.mayCreate(key, caller)
+        ? CompletableFuture.completedFuture(key)
+        : keys.seal(Purpose.BUCKET_KEY, key.keyArn(), key.context(), caller);
   }
 
   private boolean isUsable(@org.jspecify.annotations.Nullable CompletableFuture<Live> known) {

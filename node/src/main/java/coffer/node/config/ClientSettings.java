@@ -14,12 +14,14 @@ import java.util.stream.Stream;
  * @param certificate empty for none, or one of the cluster's own authority
  * @param kmsRequiresSigV4 see {@code Gateway.Settings}; empty for the default of the store
  * @param signOn empty without single sign-on
+ * @param kmsPartsRequireDecrypt see {@code Gateway.Settings}; empty for the default of the store
  */
 public record ClientSettings(
     Optional<OperatorCertificate> certificate,
     TrustedProxies proxies,
     Optional<Boolean> kmsRequiresSigV4,
-    Optional<SignOnSettings> signOn) {
+    Optional<SignOnSettings> signOn,
+    Optional<Boolean> kmsPartsRequireDecrypt) {
   static final ClientSettings DEFAULT =
       new ClientSettings(Optional.empty(), TrustedProxies.NONE, Optional.empty(), Optional.empty());
 
@@ -27,8 +29,18 @@ public record ClientSettings(
   static final String KEY = "tls-key-file";
   static final String PROXIES = "trusted-proxies";
   static final String SIGV4 = "kms-requires-sigv4";
+  static final String PARTS = "kms-parts-require-decrypt";
 
   private static final String BLOCK = "an IP address or a block of them, such as \"10.0.0.0/8\"";
+
+  /** The settings that release 0.3.0 had. */
+  public ClientSettings(
+      Optional<OperatorCertificate> certificate,
+      TrustedProxies proxies,
+      Optional<Boolean> kmsRequiresSigV4,
+      Optional<SignOnSettings> signOn) {
+    this(certificate, proxies, kmsRequiresSigV4, signOn, Optional.empty());
+  }
 
   /**
    * @throws StartException for an invalid value
@@ -38,7 +50,8 @@ public record ClientSettings(
         certificate(options, file),
         proxies(options, file),
         file.optionalFlag(SIGV4),
-        file.find(SignOnSection.GROUP).map(group -> SignOnSection.settings(group, account)));
+        file.find(SignOnSection.GROUP).map(group -> SignOnSection.settings(group, account)),
+        file.optionalFlag(PARTS));
   }
 
   private static Optional<OperatorCertificate> certificate(NodeOptions options, SettingsFile file) {

@@ -11,12 +11,15 @@ import java.util.zip.CRC32C;
 
 /**
  * The id of a cluster: 32 hex digits that never change. It also tells every node, including those
- * that join later or are restored, which defaults the cluster was created with. Each change of the
- * defaults has made eight more digits, from the end, the CRC32C of those before them; in older
- * clusters they are random.
+ * that join later or are restored, which defaults the cluster was created with. The first two
+ * changes of the defaults have each made eight more digits, from the end, the CRC32C of those
+ * before them. The third has put a fixed mark before these. In older clusters the digits are
+ * random.
  */
 final class ClusterId {
-  private static final int RANDOM_BYTES = 8;
+  private static final int RANDOM_BYTES = 5;
+  private static final String MARK = "c0ff04";
+  private static final int CHECKSUMS_AT = 16;
   private static final int CHECKSUM_DIGITS = 8;
   private static final Pattern FORM = Pattern.compile("[0-9a-f]{32}");
   private static final String EXPECTED = "the 32 hex digits that coffer status shows as cluster";
@@ -26,8 +29,8 @@ final class ClusterId {
   static String generate() {
     var bytes = new byte[RANDOM_BYTES];
     new SecureRandom().nextBytes(bytes);
-    var random = HexFormat.of().formatHex(bytes);
-    var strict = random + checksum(random);
+    var marked = HexFormat.of().formatHex(bytes) + MARK;
+    var strict = marked + checksum(marked);
     return strict + checksum(strict);
   }
 
@@ -62,14 +65,19 @@ final class ClusterId {
 
   /** Whether new buckets of the cluster block public access by default. */
   static boolean blocksPublicAccess(String id) {
-    return hasChecksumAt(id, 2 * RANDOM_BYTES + CHECKSUM_DIGITS);
+    return hasChecksumAt(id, CHECKSUMS_AT + CHECKSUM_DIGITS);
   }
 
   /**
    * Whether the cluster was created after commit 3bcc319, and so has the stricter defaults of AWS.
    */
   static boolean hasStrictDefaults(String id) {
-    return blocksPublicAccess(id) && hasChecksumAt(id, 2 * RANDOM_BYTES);
+    return blocksPublicAccess(id) && hasChecksumAt(id, CHECKSUMS_AT);
+  }
+
+  /** Whether the cluster was created after 0.3.0, so that parts need kms:Decrypt by default. */
+  static boolean partsRequireDecrypt(String id) {
+    return hasStrictDefaults(id) && id.startsWith(MARK, 2 * RANDOM_BYTES);
   }
 
   private static boolean hasChecksumAt(String id, int at) {

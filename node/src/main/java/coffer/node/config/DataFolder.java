@@ -266,6 +266,11 @@ public final class DataFolder implements AutoCloseable {
     return ClusterId.blocksPublicAccess(identity.cluster());
   }
 
+  /** See {@link ClusterId#partsRequireDecrypt}. */
+  public boolean partsRequireDecrypt() {
+    return ClusterId.partsRequireDecrypt(identity.cluster());
+  }
+
   /** See {@link ClusterId#hasStrictDefaults}. */
   public boolean hasStrictDefaults() {
     return ClusterId.hasStrictDefaults(identity.cluster());

@@ -42,6 +42,7 @@ final class SettingsFile {
           ClientSettings.KEY,
           ClientSettings.PROXIES,
           ClientSettings.SIGV4,
+          ClientSettings.PARTS,
           SignOnSection.GROUP,
           "domains",
           "account",

@@ -162,7 +162,7 @@ final class ClientServices {
     var streams =
         new StoredStreams(
             dataKeys,
-            new ShardedBucketKeys(base.buckets(), dataKeys, clock),
+            new ShardedBucketKeys(base.buckets(), dataKeys, kms.sealedKeys(), clock),
             blobs,
             Materializer.matFromSystem(system),
             base.time().dates(),
@@ -198,6 +198,10 @@ final class ClientServices {
                     settings.newBucketOwnership(),
                     settings.domains(),
                     settings.clients().kmsRequiresSigV4().orElse(folder.hasStrictDefaults()),
+                    settings
+                        .clients()
+                        .kmsPartsRequireDecrypt()
+                        .orElse(folder.partsRequireDecrypt()),
                     !folder.hasStrictDefaults()),
                 notifications,
                 queues.queues(),

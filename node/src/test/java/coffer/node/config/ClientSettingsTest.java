@@ -65,4 +65,11 @@ final class ClientSettingsTest {
     var message = String.valueOf(assertThrows(StartException.class, () -> read(text)).getMessage());
     assertTrue(message.contains(cause), message);
   }
+
+  @Test
+  void operatorCanOverruleWhetherPartsRequireDecrypt() throws IOException {
+    assertEquals(
+        Optional.of(false),
+        read("kms-parts-require-decrypt = false").clients().kmsPartsRequireDecrypt());
+  }
 }

@@ -26,4 +26,13 @@ final class ClusterIdTest {
     assertFalse(ClusterId.hasStrictDefaults("0123456789abcdef0123456789abcdef"));
     assertFalse(ClusterId.hasStrictDefaults("short"));
   }
+
+  @Test
+  void partsRequireDecryptOnlyInNewStores() {
+    var ofRelease030 = "0123456789abcdef42d3119ee92b2094";
+
+    assertTrue(ClusterId.partsRequireDecrypt(ClusterId.generate()));
+    assertTrue(ClusterId.hasStrictDefaults(ofRelease030));
+    assertFalse(ClusterId.partsRequireDecrypt(ofRelease030));
+  }
 }

@@ -10,6 +10,7 @@ import coffer.http.wire.Headers;
 import coffer.policy.Principal;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
+import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.Body;
 import coffer.store.object.Expiry;
 import coffer.store.object.ObjectInfo;
@@ -91,6 +92,11 @@ public final class DeliveredObjects {
                         EtagRules.of(target, how),
                         WriteCondition.NONE,
                         body,
-                        Requester.of(Principal.service(target.account())))));
+                        Requester.of(keyUser(service, how)))));
+  }
+
+  /** The policy of {@code aws/s3} cannot name a service, but allows everyone in the account. */
+  private Principal keyUser(Principal service, ObjectEncryption how) {
+    return encryption.usesManagedKey(how) ? Principal.service(service.account()) : service;
   }
 }

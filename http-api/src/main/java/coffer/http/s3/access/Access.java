@@ -211,7 +211,7 @@ public final class Access {
     }
     var context = EncryptionContexts.of(bucket, key, of);
     return keys.usable(
-            of.kmsKeyArn().get(), call.caller().principal(), Set.of("kms:Decrypt"), context)
+            of.kmsKeyArn().get(), call.caller().keyUser(bucket), Set.of("kms:Decrypt"), context)
         .thenAccept(arn -> {});
   }
 

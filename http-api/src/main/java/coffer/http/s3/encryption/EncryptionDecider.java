@@ -1,6 +1,7 @@
 package coffer.http.s3.encryption;
 
 import coffer.http.auth.Caller;
+import coffer.http.auth.SessionEncryption;
 import coffer.http.auth.SessionTicket;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Errors;
@@ -21,6 +22,7 @@ import coffer.store.bucket.BucketEncryption;
 import coffer.store.bucket.BucketKind;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.encryption.SseAlgorithm;
+import coffer.store.object.Uploads.Upload;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -43,9 +45,19 @@ public final class EncryptionDecider {
           KmsException.Code.NotFoundException);
 
   private final S3Keys keys;
+  private final boolean partsRequireDecrypt;
 
+  /** A decider with the rules of AWS. */
   public EncryptionDecider(S3Keys keys) {
+    this(keys, true);
+  }
+
+  /**
+   * @param partsRequireDecrypt whether {@link #authorizeParts} is in force
+   */
+  public EncryptionDecider(S3Keys keys, boolean partsRequireDecrypt) {
     this.keys = keys;
+    this.partsRequireDecrypt = partsRequireDecrypt;
   }
 
   /**
@@ -113,6 +125,25 @@ public final class EncryptionDecider {
         .thenApply(arn -> ObjectEncryption.kms(arn, asked.bucketKey()));
   }
 
+  /**
+   * Requires {@code kms:Decrypt} on the key of an upload, as AWS does for each part, and for a
+   * completion with checksums. Fails with KmsException.
+   */
+  public CompletionStage<Void> authorizeParts(Bucket bucket, Upload upload, Caller caller) {
+    var keyArn = upload.encryption().kmsKeyArn();
+    if (keyArn.isEmpty() || !partsRequireDecrypt) {
+      return CompletableFuture.completedFuture(null);
+    }
+    var context = EncryptionContexts.of(bucket, upload.key(), upload.encryption());
+    return keys.usable(keyArn.get(), caller.keyUser(bucket), Set.of(DECRYPT), context)
+        .thenAccept(arn -> {});
+  }
+
+  /** Whether the KMS key is {@code aws/s3}. */
+  public boolean usesManagedKey(ObjectEncryption encryption) {
+    return encryption.kmsKeyArn().filter(keys::isManaged).isPresent();
+  }
+
   /** Checks the headers of UploadPart and UploadPartCopy, which support only those of SSE-C. */
   public void forPart(Bucket bucket, Headers headers) {
     check(bucket, headers, EncryptionCase.Request.PART);
@@ -143,11 +174,11 @@ public final class EncryptionDecider {
   }
 
   /**
-   * Determines the encryption settings in the headers of CreateSession; empty if there are none.
-   * Checks that the caller may use the KMS key that the session will need, because the requests of
-   * the session carry no IAM identity.
+   * Determines the encryption settings in the headers of CreateSession. Checks that the caller may
+   * use the KMS key that the session will need, because the requests of the session carry no IAM
+   * identity.
    */
-  public CompletionStage<Optional<ObjectEncryption>> forSession(
+  public CompletionStage<SessionEncryption> forSession(
       Bucket bucket, Caller caller, Headers headers, SessionTicket.Mode mode) {
     var asked =
         EncryptionClassifier.of(
@@ -168,18 +199,19 @@ public final class EncryptionDecider {
         };
     var keyArn = explicit.orElseGet(() -> directoryDefault(bucket, true)).kmsKeyArn();
     if (keyArn.isEmpty()) {
-      return CompletableFuture.completedFuture(explicit);
+      return CompletableFuture.completedFuture(new SessionEncryption(explicit, false));
     }
-    var actions =
-        mode == SessionTicket.Mode.READ_ONLY ? Set.of(DECRYPT) : Set.of(GENERATE, DECRYPT);
     return keys.usable(
-            keyArn.get(), caller.principal(), actions, EncryptionContexts.ofDirectory(bucket))
+            keyArn.get(),
+            caller.principal(),
+            mode.keyActions(),
+            EncryptionContexts.ofDirectory(bucket))
         .handle(
             (usable, failure) -> {
               if (failure != null && !(explicit.isEmpty() && isUnusableKey(failure))) {
                 throw new CompletionException(S3Errors.cause(failure));
               }
-              return explicit;
+              return new SessionEncryption(explicit, failure == null);
             });
   }
 

@@ -281,7 +281,7 @@ public final class S3Operations {
         "CompleteMultipartUpload",
         "POST ?uploadId",
         "PutObject",
-        new CompleteMultipartUpload(access, uploads));
+        new CompleteMultipartUpload(access, encryption, uploads));
     all.add(
         "AbortMultipartUpload",
         "DELETE ?uploadId",

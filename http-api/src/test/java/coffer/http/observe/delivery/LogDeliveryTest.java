@@ -22,7 +22,9 @@ import coffer.store.acl.Grantee;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.acl.Permission;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketEncryption;
 import coffer.store.bucket.Buckets;
+import coffer.store.encryption.SseAlgorithm;
 import coffer.store.object.Objects;
 import coffer.store.object.Requester;
 import java.lang.reflect.Proxy;
@@ -39,9 +41,12 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LogDeliveryTest {
   private static final ActorSystem SYSTEM = ActorSystem.create("log-delivery-test");
@@ -158,6 +163,19 @@ final class LogDeliveryTest {
         .toCompletableFuture()
         .join()
         .utf8String();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"alias/mine, logging.s3.amazonaws.com", ", arn:aws:iam::000000000000:service/coffer"})
+  void keyIsUsedForAPrincipalThatItsPolicyCanAllow(@Nullable String key, String writer) {
+    buckets.put(
+        target()
+            .withEncryption(
+                new BucketEncryption(
+                    SseAlgorithm.AWS_KMS, Optional.ofNullable(key), true, Optional.empty())));
+    delivery.end(exchange("/general/one", 200, Optional.of(source(""))));
+    delivery.close();
+    assertEquals(writer, objects.lastWriter());
   }
 
   @Test

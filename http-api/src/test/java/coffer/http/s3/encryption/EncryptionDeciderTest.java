@@ -136,7 +136,8 @@ final class EncryptionDeciderTest {
     return decider
         .forSession(directory, Samples.root(), Headers.of(headers), SessionTicket.Mode.READ_WRITE)
         .toCompletableFuture()
-        .join();
+        .join()
+        .setting();
   }
 
   @Test

@@ -103,7 +103,7 @@ final class EncryptionRulesTest {
                 .forSession(bucket, caller, headers, SessionTicket.Mode.READ_WRITE)
                 .toCompletableFuture()
                 .join();
-        yield EncryptionDecider.ofSession(bucket, setting).algorithm().wireName();
+        yield EncryptionDecider.ofSession(bucket, setting.setting()).algorithm().wireName();
       }
       case BUCKET_DEFAULT ->
           decider

@@ -84,4 +84,19 @@ final class ServiceKeyUseTest {
     assertTrue(use(kms.key(), Principal.root("111111111111")).contains(WITHHELD));
     assertTrue(use(kms.key(), Principal.ANONYMOUS).contains(WITHHELD));
   }
+
+  @Test
+  void coffersOwnIdentityIsSubjectToKeyPolicies() {
+    var own = Principal.service(KmsFixture.ACCOUNT);
+    var key = kms.key();
+    assertEquals(ALLOWED, use("alias/aws/s3", own));
+    assertEquals(ALLOWED, use(key, own));
+    kms.allowOrDeny(
+        key,
+        """
+        {"Effect":"Deny","Principal":"*","Action":"kms:GenerateDataKey","Resource":"*"}
+        """);
+    assertTrue(use(key, own).contains("explicit deny"));
+    assertEquals("AccessDeniedException", kms.heard.getLast().error().orElseThrow());
+  }
 }

@@ -3,6 +3,7 @@ package coffer.http.s3.operation.bucket;
 import coffer.http.auth.Caller;
 import coffer.http.auth.DoubledSlash;
 import coffer.http.auth.S3Call;
+import coffer.http.auth.SessionEncryption;
 import coffer.http.auth.SessionTicket;
 import coffer.http.auth.SessionTickets;
 import coffer.http.error.S3Error;
@@ -97,7 +98,7 @@ public final class CreateSession implements S3Operation {
         .thenApply(
             encryption -> {
               var credentials = issue(call, mode, encryption);
-              return answer(credentials, EncryptionDecider.ofSession(bucket, encryption));
+              return answer(credentials, EncryptionDecider.ofSession(bucket, encryption.setting()));
             });
   }
 
@@ -119,7 +120,7 @@ public final class CreateSession implements S3Operation {
     if (strict || through || !plain(call, explicit) || !access.mayControl(call, bucket)) {
       throw access.on(call, bucket).sessionDenial(explicit.orElse(SessionTicket.Mode.READ_WRITE));
     }
-    var credentials = issue(call, SessionTicket.Mode.DECIDED_AT_USE, Optional.empty());
+    var credentials = issue(call, SessionTicket.Mode.DECIDED_AT_USE, SessionEncryption.UNDECIDED);
     return answer(credentials, EncryptionDecider.ofSession(bucket, Optional.empty()));
   }
 
@@ -134,12 +135,12 @@ public final class CreateSession implements S3Operation {
       throw new S3Exception(
           S3Error.NoSuchBucket, S3Error.NoSuchBucket.message(), Map.of("BucketName", name));
     }
-    var credentials = issue(call, SessionTicket.Mode.DECIDED_AT_USE, Optional.empty());
+    var credentials = issue(call, SessionTicket.Mode.DECIDED_AT_USE, SessionEncryption.UNDECIDED);
     return answer(credentials, ObjectEncryption.SSE_S3);
   }
 
   private SessionTickets.Credentials issue(
-      S3Call call, SessionTicket.Mode mode, Optional<ObjectEncryption> encryption) {
+      S3Call call, SessionTicket.Mode mode, SessionEncryption encryption) {
     return tickets.issue(
         call.request().addressed().orElseThrow(),
         mode,

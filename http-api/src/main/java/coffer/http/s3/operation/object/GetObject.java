@@ -47,7 +47,7 @@ public final class GetObject implements S3Operation {
     var headers = read.headers(call, found.bucket(), found.object().info(), slice);
     return found
         .object()
-        .read(slice.from(), slice.length(), call.requester())
+        .read(slice.from(), slice.length(), call.requester(found.bucket()))
         .thenApply(
             plaintext ->
                 new S3Response(slice.status(), headers, content(slice.length(), plaintext)));

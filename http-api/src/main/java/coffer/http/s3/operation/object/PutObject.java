@@ -98,7 +98,7 @@ public final class PutObject implements S3Operation {
     var dated = RequestProvenance.add(access, call, bucket, plan.key(), clock, owned);
     var kept = RequestLock.add(access, call, bucket, plan.key(), clock, dated);
     RequestLock.requireChecksum(bucket, kept, headers, "Put Object");
-    var requester = call.requester();
+    var requester = call.requester(bucket);
     return encryption
         .forWrite(bucket, plan.key(), call.caller(), headers, requester.customerKey())
         .thenCompose(how -> store(call, bucket, plan, kept, how, requester))

@@ -50,10 +50,12 @@ public final class CompleteMultipartUpload implements S3Operation {
   private static final int MAX_BODY_BYTES = 2 << 20;
 
   private final Access access;
+  private final EncryptionDecider encryption;
   private final Uploads uploads;
 
-  public CompleteMultipartUpload(Access access, Uploads uploads) {
+  public CompleteMultipartUpload(Access access, EncryptionDecider encryption, Uploads uploads) {
     this.access = access;
+    this.encryption = encryption;
     this.uploads = uploads;
   }
 
@@ -94,22 +96,36 @@ public final class CompleteMultipartUpload implements S3Operation {
                           var denial =
                               RequestProvenance.deletionDenial(
                                   access, call, bucket, key, upload.headers());
-                          return call.changing(uploads, bucket)
-                              .complete(
-                                  new Complete(
-                                      bucket,
-                                      upload,
-                                      parts,
-                                      ChecksumHeaders.ofWhole(headers, upload.checksumType()),
-                                      size,
-                                      condition.withDeletionDenial(denial),
-                                      bucket.kind() == BucketKind.DIRECTORY));
+                          return commit(
+                              call,
+                              new Complete(
+                                  bucket,
+                                  upload,
+                                  parts,
+                                  ChecksumHeaders.ofWhole(headers, upload.checksumType()),
+                                  size,
+                                  condition.withDeletionDenial(denial),
+                                  bucket.kind() == BucketKind.DIRECTORY));
                         }))
         .thenApply(
             info ->
                 response(request, bucket, info)
                     .withAll(VersionIds.ofWrite(info))
                     .withAll(expiration(bucket, info)));
+  }
+
+  /** Whether a checksum matches tells about the content, so it takes the right to decrypt. */
+  private CompletionStage<ObjectInfo> commit(S3Call call, Complete asked) {
+    var changing = call.changing(uploads, asked.bucket());
+    boolean withChecksums =
+        asked.upload().checksumAlgorithm().isPresent()
+            || asked.checksum().isPresent()
+            || asked.parts().stream().anyMatch(part -> part.checksum().isPresent());
+    return withChecksums
+        ? encryption
+            .authorizeParts(asked.bucket(), asked.upload(), call.caller())
+            .thenCompose(_ -> changing.complete(asked))
+        : changing.complete(asked);
   }
 
   /** Returns the expiration header, which this operation omits for directory buckets. */

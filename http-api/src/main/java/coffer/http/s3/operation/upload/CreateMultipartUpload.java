@@ -64,7 +64,7 @@ public final class CreateMultipartUpload implements S3Operation {
     var kept = RequestLock.add(access, call, bucket, key, clock, dated);
     var algorithm = ChecksumHeaders.algorithm(headers);
     var type = ChecksumHeaders.uploadType(algorithm, ChecksumHeaders.type(headers));
-    var principal = call.caller().principal();
+    var principal = call.caller().keyUser(bucket);
     return encryption
         .forWrite(bucket, key, call.caller(), headers, call.requester().customerKey())
         .thenCompose(

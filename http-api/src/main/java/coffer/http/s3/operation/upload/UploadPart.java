@@ -62,7 +62,7 @@ public final class UploadPart implements S3Operation {
               var upload = found.orElseThrow(() -> UploadRequest.noSuchUpload(id));
               RequestProvenance.authorize(access, call, bucket, key, upload.headers());
               call.requireSignatureFor(upload.encryption().algorithm());
-              var requester = call.requester();
+              var requester = call.requester(bucket);
               CustomerKeyRules.requireForPart(upload.encryption(), requester.customerKey());
               RequestLock.requireChecksum(bucket, upload.headers(), request.headers(), "Put Part");
               var declared = DeclaredChecksums.of(request.headers()).algorithm();
@@ -72,8 +72,9 @@ public final class UploadPart implements S3Operation {
                       RequestBodies.open(
                           call, upload.etagRule() == EtagRule.MD5, upload.checksumAlgorithm()));
               var body = PartBody.of(upload, sent, declared);
-              return uploads
-                  .putPart(bucket, upload, number, body, requester)
+              return encryption
+                  .authorizeParts(bucket, upload, call.caller())
+                  .thenCompose(_ -> uploads.putPart(bucket, upload, number, body, requester))
                   .thenCompose(
                       part ->
                           sent.digests()

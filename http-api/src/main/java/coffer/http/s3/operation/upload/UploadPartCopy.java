@@ -103,8 +103,9 @@ public final class UploadPartCopy implements S3Operation {
   private CompletionStage<S3Response> store(
       S3Call call, Bucket bucket, Upload upload, int number, Handle source) {
     var slice = slice(call.request().headers(), source.info());
-    return source
-        .read(slice.from(), slice.length(), SourceRead.requester(call))
+    return encryption
+        .authorizeParts(bucket, upload, call.caller())
+        .thenCompose(_ -> source.read(slice.from(), slice.length(), SourceRead.requester(call)))
         .thenApply(admission.meter(call.caller().principal())::paced)
         .thenCompose(
             plaintext ->

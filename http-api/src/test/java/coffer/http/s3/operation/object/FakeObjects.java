@@ -29,6 +29,7 @@ import org.apache.pekko.util.ByteString;
  */
 public final class FakeObjects implements Objects {
   private final Materializer materializer;
+  private volatile String lastWriter = "";
   private final Map<String, Stored> stored = new TreeMap<>();
 
   public FakeObjects(Materializer materializer) {
@@ -50,8 +51,14 @@ public final class FakeObjects implements Objects {
 
   @Override
   public CompletionStage<ObjectInfo> put(Put put) {
+    lastWriter = put.requester().principal().arn();
     return drain(put.body())
         .thenCombine(put.body().digests(), (bytes, digests) -> store(put, bytes, digests));
+  }
+
+  /** The ARN for which the last object was encrypted. */
+  public String lastWriter() {
+    return lastWriter;
   }
 
   private CompletionStage<ByteString> drain(Body body) {
