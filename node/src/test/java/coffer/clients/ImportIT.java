@@ -88,11 +88,16 @@ final class ImportIT {
 
   /** Runs it in this process; returns what it prints, and its failure after {@code coffer:}. */
   private static String run(String bucket, Job.Mode mode, String... flags) {
+    return run(source.endpoint().toString(), List.of(bucket), mode, flags);
+  }
+
+  private static String run(String from, List<String> buckets, Job.Mode mode, String... flags) {
     var given = List.of(flags);
     var options =
         new ImportOptions(
-            Optional.of(source.endpoint().toString()),
-            List.of(bucket),
+            Optional.of(from),
+            Optional.empty(),
+            buckets,
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -100,6 +105,8 @@ final class ImportIT {
             given.contains("delete"),
             given.contains("merge"),
             given.contains("recheck"),
+            given.contains("overwrite"),
+            given.contains("skip-hidden-keys"),
             false,
             0,
             0,
@@ -118,6 +125,10 @@ final class ImportIT {
   private static void assertSays(String expected, String printed) {
     assertTrue(printed.contains(expected), printed);
     assertEquals(expected.contains("coffer: "), printed.contains("coffer: "), printed);
+  }
+
+  private static void assertFinds(String expected, String printed) {
+    assertTrue(printed.contains(expected) && printed.contains("; findings: "), printed);
   }
 
   private static String put(S3Client s3, String bucket, String key, String content) {
@@ -223,7 +234,10 @@ final class ImportIT {
             put.bucket(bucket)
                 .key("large")
                 .legalHold(hold -> hold.status(ObjectLockLegalHoldStatus.OFF)));
-    assertSays("total: 1 with new tags or locks, 3 unchanged", run(bucket, Job.Mode.COPY));
+    assertFinds("the target keeps a legal hold", run(bucket, Job.Mode.COPY, "delete"));
+    assertFinds("only the target has a legal hold", run(bucket, Job.Mode.VERIFY));
+    assertSays(
+        "total: 1 with new tags or locks, 3 unchanged", run(bucket, Job.Mode.COPY, "overwrite"));
     assertSays("total: 4 equal", run(bucket, Job.Mode.VERIFY));
   }
 

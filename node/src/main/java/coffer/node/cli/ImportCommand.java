@@ -6,6 +6,7 @@ import coffer.node.cli.importer.object.Job;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.config.remote.SignedClient;
+import coffer.store.object.ImportSource;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
       "  COFFER_SOURCE_ACCESS_KEY_ID, COFFER_SOURCE_SECRET_ACCESS_KEY, COFFER_SOURCE_SESSION_TOKEN",
       "                       credentials for the source",
       "  COFFER_SOURCE_REGION, COFFER_SOURCE_CA_BUNDLE",
-      "                       its region (default: us-east-1), and its certificate authorities"
+      "                       the region to try first (default: us-east-1), and its CA certificates"
     },
     sortOptions = false,
     usageHelpWidth = 100)
@@ -45,6 +46,14 @@ final class ImportCommand implements Runnable {
       paramLabel = "URL",
       description = "the S3 endpoint of MinIO or another store")
   private @Nullable String from;
+
+  @Option(
+      names = "--source-name",
+      paramLabel = "NAME",
+      description =
+          "recorded with each version; give the old one if the source has moved (default: its"
+              + " HOST:PORT)")
+  private @Nullable String sourceName;
 
   @Option(
       names = "--bucket",
@@ -74,7 +83,7 @@ final class ImportCommand implements Runnable {
 
   @Option(
       names = "--delete",
-      description = "deletes imported versions that the source no longer has")
+      description = "deletes versions that came from this source, and that it no longer has")
   private boolean delete;
 
   @Option(
@@ -84,10 +93,20 @@ final class ImportCommand implements Runnable {
 
   @Option(
       names = "--recheck",
-      description =
-          "reads the tags of versions imported earlier, unless the listing has them, as MinIO's"
-              + " does")
+      description = "asks the source for the tags and the lock of every version")
   private boolean recheck;
+
+  @Option(
+      names = "--overwrite",
+      description =
+          "settles conflicts in favor of the source: replaces tags, lifts legal holds, and takes"
+              + " versions of an unrecorded source for its own")
+  private boolean overwrite;
+
+  @Option(
+      names = "--skip-hidden-keys",
+      description = "does not search for keys that MinIO leaves out of its listings")
+  private boolean skipHiddenKeys;
 
   @Option(
       names = "--version-table",
@@ -148,6 +167,15 @@ final class ImportCommand implements Runnable {
     refuse(
         verify && (dryRun || delete || merge || iamExport != null || bucketExport != null),
         "--verify only compares objects: leave out --dry-run, --delete, --merge and the exports");
+    refuse(
+        from == null && (sourceName != null || skipHiddenKeys),
+        "--source-name and --skip-hidden-keys need --from");
+    refuse(
+        sourceName != null && !ImportSource.NAME.matcher(sourceName).matches(),
+        "--source-name needs 1 to 256 letters, digits and ._:-");
+    refuse(
+        overwrite && (verify || from == null && bucketExport == null),
+        "--overwrite needs --from or --bucket-export, and no --verify");
     refuse(dryRun && versionTable != null, "--dry-run writes no --version-table");
     refuse(
         concurrency < 1 || concurrency > CONCURRENCY_MAX,
@@ -155,6 +183,7 @@ final class ImportCommand implements Runnable {
     refuse(objectRate != null && objectRate < 1, "--object-rate needs a number above 0");
     return new ImportOptions(
         Optional.ofNullable(from),
+        Optional.ofNullable(sourceName),
         List.copyOf(buckets),
         Optional.ofNullable(iamExport),
         Optional.ofNullable(bucketExport),
@@ -163,6 +192,8 @@ final class ImportCommand implements Runnable {
         delete,
         merge,
         recheck,
+        overwrite,
+        skipHiddenKeys,
         verbose,
         rate == null ? 0 : Quantities.bytes("--rate", rate),
         objectRate == null ? 0 : objectRate,

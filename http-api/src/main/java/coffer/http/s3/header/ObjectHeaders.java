@@ -6,6 +6,7 @@ import coffer.http.wire.Headers;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.lock.ObjectLock;
+import coffer.store.object.ImportSource;
 import coffer.store.object.Provenance;
 import coffer.store.object.TagSet;
 import coffer.store.replication.ReplicationState;
@@ -80,6 +81,7 @@ public final class ObjectHeaders {
     kept.remove(WEBSITE_REDIRECT);
     kept.remove(Acl.HEADER);
     kept.remove(Provenance.SOURCE_VERSION);
+    kept.remove(ImportSource.HEADER);
     kept.remove(ReplicationState.HEADER);
     kept.remove(Revision.HEADER);
     kept.keySet().removeIf(name -> name.startsWith(ObjectLock.PREFIX));

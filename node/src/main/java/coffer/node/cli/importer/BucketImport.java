@@ -3,13 +3,17 @@ package coffer.node.cli.importer;
 import coffer.node.cli.importer.bucket.BucketSettings;
 import coffer.node.cli.importer.bucket.Settings;
 import coffer.node.cli.importer.bucket.TargetBucket;
+import coffer.node.cli.importer.hidden.HiddenKeySearch;
 import coffer.node.cli.importer.object.BucketPass;
 import coffer.node.cli.importer.object.Job;
+import coffer.node.cli.importer.object.Ownership;
 import coffer.node.cli.importer.object.SourceBucket;
 import coffer.node.cli.importer.report.Tally;
+import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.Side;
 import coffer.node.cli.importer.side.SideFailure;
 import coffer.node.config.StartException;
+import coffer.node.config.remote.listing.Listing;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import java.io.PrintStream;
@@ -19,16 +23,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * The import of buckets: all are examined before the first is written. Each then gets what its
  * objects need, the objects, and the rest of its settings.
  *
  * @param source empty if only an export's settings are imported
+ * @param origin the source's name
  * @param account the target's
  * @param merges whether a bucket may have objects from elsewhere
  */
-record BucketImport(Job job, Optional<Side> source, String account, boolean merges) {
+record BucketImport(
+    Job job,
+    Optional<Side> source,
+    Optional<String> origin,
+    String account,
+    boolean merges,
+    HiddenKeySearch search) {
   private record Planned(
       Settings settings, TargetBucket inTarget, Optional<SourceBucket> objects) {}
 
@@ -37,25 +49,22 @@ record BucketImport(Job job, Optional<Side> source, String account, boolean merg
    */
   Tally run(List<String> chosen, Map<String, Settings> exported, PrintStream progress) {
     var planned = new ArrayList<Planned>();
+    var failures = new BucketFailures(job.workers(), job.report()::leftBehind);
     for (var name : names(chosen, exported)) {
-      inBucket(name, () -> examine(name, exported).ifPresent(planned::add));
+      failures.guard(name, () -> examine(name, exported).ifPresent(planned::add));
     }
     var all = new Tally();
-    var sources = planned.stream().flatMap(one -> one.objects().stream()).toList();
+    var sources =
+        planned.stream()
+            .flatMap(one -> one.objects().stream())
+            .<Supplier<Listing>>map(bucket -> bucket::listing)
+            .toList();
     try (var _ = new Census(sources, job.progress(), progress)) {
       for (var bucket : planned) {
-        inBucket(bucket.settings().bucket(), () -> all.addAll(carryOut(bucket)));
+        failures.guard(bucket.settings().bucket(), () -> all.addAll(carryOut(bucket)));
       }
     }
     return all;
-  }
-
-  private static void inBucket(String name, Runnable work) {
-    try {
-      work.run();
-    } catch (SideFailure failed) {
-      throw new StartException("bucket " + name + ": " + failed.getMessage());
-    }
   }
 
   private Set<String> names(List<String> chosen, Map<String, Settings> exported) {
@@ -70,7 +79,9 @@ record BucketImport(Job job, Optional<Side> source, String account, boolean merg
     if (!chosen.isEmpty()) {
       return new TreeSet<>(chosen);
     }
-    var names = list(source.get());
+    var names = Listings.buckets(source.get());
+    TargetBucket.orphans(job.target(), origin.orElseThrow(), names, job.report())
+        .forEach(this::reportOrphan);
     exported.keySet().stream()
         .filter(name -> !names.contains(name))
         .forEach(
@@ -82,25 +93,13 @@ record BucketImport(Job job, Optional<Side> source, String account, boolean merg
     return names;
   }
 
-  private static Set<String> list(Side source) {
-    var names = new TreeSet<String>();
-    var query = Map.<String, String>of();
-    while (true) {
-      var page = source.get("/", query).xml("ListAllMyBucketsResult");
-      int before = names.size();
-      page.children("Buckets").stream()
-          .flatMap(buckets -> buckets.children("Bucket").stream())
-          .forEach(bucket -> bucket.childText("Name").ifPresent(names::add));
-      var token = page.childText("ContinuationToken").filter(text -> !text.isEmpty());
-      if (token.isEmpty() || names.size() == before) {
-        return names;
-      }
-      query = Map.of("continuation-token", token.get());
+  private void reportOrphan(String name) {
+    var reason = "the source no longer lists it, and an import deletes no bucket";
+    if (job.deletes()) {
+      job.report().leftBehind("bucket " + name, reason);
+    } else {
+      job.report().note("bucket " + name, reason);
     }
-  }
-
-  private Optional<String> origin() {
-    return source.map(side -> TargetBucket.origin(side.client().endpoint()));
   }
 
   private Optional<Planned> examine(String name, Map<String, Settings> exported) {
@@ -110,8 +109,9 @@ record BucketImport(Job job, Optional<Side> source, String account, boolean merg
       return Optional.empty();
     }
     var saved = Optional.ofNullable(exported.get(name));
+    var located = source.map(side -> side.forBucket(name));
     var settings =
-        source
+        located
             .map(side -> Settings.read(side, name, job.report()))
             .map(live -> saved.map(live::with).orElse(live))
             .or(() -> saved)
@@ -128,29 +128,30 @@ record BucketImport(Job job, Optional<Side> source, String account, boolean merg
               subject, "the name exists, perhaps in another account: " + failed.getMessage());
       return Optional.empty();
     }
-    var conflict =
-        merges || job.mode() == Job.Mode.VERIFY
-            ? Optional.<String>empty()
-            : inTarget.conflict(origin());
+    var conflict = merges ? Optional.<String>empty() : inTarget.conflict(origin());
     if (conflict.isPresent()) {
       job.report().leftBehind(subject, conflict.get());
       return Optional.empty();
     }
+    // Release 0.3.0 recorded the source only for the bucket, and only that of the last run.
+    boolean adopts =
+        job.overwrites() || !merges && inTarget.sources().equals(origin.stream().toList());
     var objects =
-        source.map(
-            side -> new SourceBucket(side, name, settings.isVersioned(), settings.isLocked()));
+        located.map(
+            side ->
+                new SourceBucket(
+                    side,
+                    name,
+                    settings.isVersioned(),
+                    settings.isLocked(),
+                    settings.ofMinio(),
+                    new Ownership(origin.orElseThrow(), adopts)));
     return Optional.of(new Planned(settings, inTarget, objects));
   }
 
   private Tally carryOut(Planned bucket) {
     var subject = "bucket " + bucket.settings().bucket();
-    if (job.mode() == Job.Mode.VERIFY) {
-      if (!bucket.inTarget().exists()) {
-        job.report().differs(subject, "the target lacks it");
-        return new Tally();
-      }
-      return pass(bucket, true);
-    }
+
     var settings = new BucketSettings(bucket.settings(), account, job.keys()::of, job.report());
     var titles = settings.titles();
     job.report().planned(subject + (titles.isEmpty() ? "" : " with " + String.join(", ", titles)));
@@ -159,7 +160,7 @@ record BucketImport(Job job, Optional<Side> source, String account, boolean merg
     }
     var prepared = settings.writeEarly(bucket.inTarget(), origin());
     var tally = pass(bucket, true);
-    settings.writeLate(job.target(), prepared);
+    settings.writeLate(job.target(), prepared, job.overwrites());
     return tally;
   }
 
@@ -167,7 +168,9 @@ record BucketImport(Job job, Optional<Side> source, String account, boolean merg
     if (bucket.objects().isEmpty()) {
       return new Tally();
     }
-    var tally = BucketPass.run(job, bucket.objects().get(), exists);
+    var objects = bucket.objects().get();
+    var hidden = search.in(objects.side(), objects.name(), objects.versioned());
+    var tally = BucketPass.run(job, objects, hidden, exists);
     job.report()
         .line(
             "bucket "

@@ -1,13 +1,15 @@
 package coffer.node.cli.importer;
 
-import coffer.node.cli.importer.object.SourceBucket;
 import coffer.node.cli.importer.report.Progress;
+import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.SideFailure;
 import coffer.node.config.StartException;
+import coffer.node.config.remote.listing.Listing;
 import coffer.node.config.remote.listing.Version;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The lines of progress, and the count of the source that gives them a total. */
 final class Census implements AutoCloseable {
@@ -17,27 +19,27 @@ final class Census implements AutoCloseable {
   private final Thread counter;
 
   /** Counts only if the run is not over soon: that lists the source a second time. */
-  Census(List<SourceBucket> buckets, Progress progress, PrintStream out) {
+  Census(List<Supplier<Listing>> buckets, Progress progress, PrintStream out) {
     counter =
         Thread.ofPlatform().daemon().name("import-census").start(() -> count(buckets, progress));
     printer =
         Thread.ofPlatform().daemon().name("import-progress").start(() -> print(progress, out));
   }
 
-  private static void count(List<SourceBucket> buckets, Progress progress) {
+  private static void count(List<Supplier<Listing>> buckets, Progress progress) {
     long versions = 0;
     long bytes = 0;
     try {
       Thread.sleep(PERIOD.multipliedBy(2));
       for (var bucket : buckets) {
-        var listing = bucket.listing();
+        var listing = bucket.get();
         for (var key = listing.next(); key.isPresent(); key = listing.next()) {
           versions += key.get().versions().size();
           bytes += key.get().versions().stream().mapToLong(Version::size).sum();
         }
       }
       progress.total(versions, bytes);
-    } catch (InterruptedException | SideFailure | StartException ended) {
+    } catch (InterruptedException | SideFailure | StartException | Listings.Unreadable ended) {
       // The run is over, or meets the same failure and reports it.
     }
   }

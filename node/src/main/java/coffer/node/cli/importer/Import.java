@@ -4,17 +4,21 @@ import coffer.kms.stage.Reason;
 import coffer.node.cli.importer.bucket.BucketExport;
 import coffer.node.cli.importer.bucket.Settings;
 import coffer.node.cli.importer.bucket.TargetBucket;
+import coffer.node.cli.importer.hidden.HiddenKeySearch;
 import coffer.node.cli.importer.iam.IamImport;
 import coffer.node.cli.importer.object.Job;
 import coffer.node.cli.importer.object.KmsKeys;
-import coffer.node.cli.importer.object.Workers;
 import coffer.node.cli.importer.report.PrintedReport;
 import coffer.node.cli.importer.report.Progress;
 import coffer.node.cli.importer.report.Tally;
 import coffer.node.cli.importer.report.Tally.Outcome;
 import coffer.node.cli.importer.report.VersionTable;
+import coffer.node.cli.importer.side.Limits;
+import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.Side;
 import coffer.node.cli.importer.side.SideFailure;
+import coffer.node.cli.importer.side.Workers;
+import coffer.node.cli.importer.verify.Comparison;
 import coffer.node.config.StartException;
 import coffer.node.config.remote.S3Access;
 import coffer.node.config.remote.SignedClient;
@@ -66,26 +70,42 @@ public final class Import {
         var table = VersionTable.open(options.versionTable())) {
       var target = new Side("target", to, options.patience());
       var source =
-          Optional.ofNullable(from).map(client -> new Side("source", client, options.patience()));
-      source.ifPresent(side -> greet(side, to));
+          Optional.ofNullable(from)
+              .map(client -> greet(new Side("source", client, options.patience()), to));
+      var origin =
+          Optional.ofNullable(from)
+              .map(client -> options.sourceName().orElse(TargetBucket.origin(client.endpoint())));
       var account = account(target);
-      var job =
-          new Job(
-              options.mode(),
-              options.deletes(),
-              options.rechecks(),
-              options.verbose(),
-              target,
-              new KmsKeys(target, report),
+      var limits =
+          new Limits(
               limit(options.bytesPerSecond()),
               limit(options.versionsPerSecond()),
+              new Progress(start));
+      boolean verifies = options.mode() == Job.Mode.VERIFY;
+      var search =
+          new HiddenKeySearch(
+              options.skipsHiddenKeys(),
               workers,
+              limits,
               report,
-              new Progress(start),
-              table);
-      var tally =
-          new BucketImport(job, source, account, options.merges())
-              .run(options.buckets(), exported, progress);
+              verifies ? report::unverified : report::leftBehind);
+      Tally tally;
+      if (verifies) {
+        var comparison = new Comparison(workers, limits, search, report, table);
+        tally =
+            new Verification(source.orElseThrow(), target, origin.orElseThrow(), comparison)
+                .run(options.buckets(), progress);
+      } else {
+        tally =
+            new BucketImport(
+                    job(target, limits, workers, table),
+                    source,
+                    origin,
+                    account,
+                    options.merges(),
+                    search)
+                .run(options.buckets(), exported, progress);
+      }
       table.commit();
       // Last, so that no application finds a bucket before its policy is in force.
       identities.ifPresent(export -> identities(export, to));
@@ -93,6 +113,22 @@ public final class Import {
     } catch (SideFailure failed) {
       throw new StartException(Reason.of(failed));
     }
+  }
+
+  private Job job(Side target, Limits limits, Workers workers, VersionTable table) {
+    return new Job(
+        options.mode(),
+        options.deletes(),
+        options.rechecks(),
+        options.overwrites(),
+        options.verbose(),
+        target,
+        new KmsKeys(target, report),
+        limits,
+        workers,
+        report,
+        limits.progress(),
+        table);
   }
 
   private void identities(IamImport export, SignedClient target) {
@@ -105,19 +141,28 @@ public final class Import {
     return SignedClient.of(S3Access.ofSource(url, environment));
   }
 
-  /** A wrong address or credential is reported at once, without retries. */
-  private void greet(Side source, SignedClient target) {
+  /** Returns the source in its region. A wrong address or credential fails at once. */
+  private Side greet(Side source, SignedClient target) {
     if (TargetBucket.origin(source.client().endpoint())
         .equals(TargetBucket.origin(target.endpoint()))) {
       throw new StartException("--from names the target itself: AWS_ENDPOINT_URL must name Coffer");
     }
     if (options.buckets().isEmpty()) {
-      source.once(() -> source.client().send("GET", "/", Map.of())).xml("ListAllMyBucketsResult");
-    } else {
-      var query = Map.of("list-type", "2", "max-keys", "1");
-      var bucket = "/" + options.buckets().getFirst();
-      source.once(() -> source.client().send("GET", bucket, query)).xml("ListBucketResult");
+      return source.inRegionOf("/", Map.of());
     }
+    var bucket = "/" + options.buckets().getFirst();
+    try {
+      source
+          .inRegionOf(bucket, Listings.ONE_KEY)
+          .get(bucket, Listings.ONE_KEY)
+          .xml("ListBucketResult");
+    } catch (SideFailure failed) {
+      // A bucket that is missing is reported with the others.
+      if (!failed.remote().code().equals("NoSuchBucket")) {
+        throw failed;
+      }
+    }
+    return source;
   }
 
   private static String account(Side target) {
@@ -152,9 +197,14 @@ public final class Import {
       report.line("To delete the versions that are gone from the source, add --delete.");
     }
     long left = report.leftBehindCount();
-    if (options.mode() == Job.Mode.VERIFY && left + report.differenceCount() > 0) {
+    long findings = report.differenceCount() + report.unverifiedCount();
+    if (findings > 0) {
       throw new StartException(
-          "source and target differ; findings: " + (left + report.differenceCount()));
+          (report.differenceCount() > 0
+                  ? "source and target differ"
+                  : "not everything could be verified")
+              + "; findings: "
+              + findings);
     }
     if (left > 0) {
       throw new StartException(

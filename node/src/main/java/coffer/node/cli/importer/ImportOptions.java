@@ -9,12 +9,14 @@ import java.util.Optional;
 /**
  * What {@code coffer import} was asked to do.
  *
+ * @param sourceName empty for its host and port
  * @param buckets empty for all
  * @param bytesPerSecond 0 for no limit, as for {@code versionsPerSecond}
  * @param patience for how long a side may fail before the run ends
  */
 public record ImportOptions(
     Optional<String> from,
+    Optional<String> sourceName,
     List<String> buckets,
     Optional<Path> iamExport,
     Optional<Path> bucketExport,
@@ -23,6 +25,8 @@ public record ImportOptions(
     boolean deletes,
     boolean merges,
     boolean rechecks,
+    boolean overwrites,
+    boolean skipsHiddenKeys,
     boolean verbose,
     long bytesPerSecond,
     long versionsPerSecond,

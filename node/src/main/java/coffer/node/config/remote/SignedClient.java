@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.TrustManager;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
@@ -45,6 +46,10 @@ public final class SignedClient implements AutoCloseable {
   private static final int UNANNOUNCED_BYTES_MAX = 64 << 10;
 
   private static final byte[] NOTHING = {};
+
+  private static final Pattern AWS_ENDPOINT =
+      Pattern.compile(
+          "^(https?://s3(?:-fips)?(?:\\.dualstack)?)(?:[.-][a-z0-9-]+)?(?=\\.amazonaws\\.com(?:\\.cn)?(?:[:/]|$))");
 
   private final Supplier<Keys> credentials;
   private final String region;
@@ -72,12 +77,17 @@ public final class SignedClient implements AutoCloseable {
    */
   public SignedClient(
       URI endpoint, String region, Supplier<Keys> credentials, Optional<TrustManager[]> trust) {
+    this(endpoint, region, credentials, Connections.of(endpoint, trust));
+  }
+
+  private SignedClient(
+      URI endpoint, String region, Supplier<Keys> credentials, CloseableHttpClient http) {
     this.credentials = credentials;
     this.region = region;
     this.endpoint = endpoint;
     this.host = HttpHost.create(endpoint);
     this.hostHeader = host.toHostString();
-    this.http = Connections.of(endpoint, trust);
+    this.http = http;
   }
 
   /** For the server that this process is given, as the AWS CLI would be. */
@@ -105,6 +115,21 @@ public final class SignedClient implements AutoCloseable {
     }
     return new SignedClient(
         endpoint, access.region(), access::keys, access.authorities().map(CaBundle::trustManagers));
+  }
+
+  /**
+   * The client for the region that a refusal names, if that is another. It shares this one's
+   * connections. Only AWS's host changes with the region: no server can send requests elsewhere.
+   */
+  public Optional<SignedClient> inRegionOf(RemoteFailure refusal) {
+    return refusal
+        .region()
+        .filter(named -> !named.equals(region) || !inRegion(endpoint, named).equals(endpoint))
+        .map(named -> new SignedClient(inRegion(endpoint, named), named, credentials, http));
+  }
+
+  static URI inRegion(URI endpoint, String region) {
+    return URI.create(AWS_ENDPOINT.matcher(endpoint.toString()).replaceFirst("$1." + region));
   }
 
   public URI endpoint() {
@@ -275,7 +300,7 @@ public final class SignedClient implements AutoCloseable {
                   : new CountedBody(entity.getContent(), entity.getContentLength()),
               request::cancel);
       if (download.status() >= 300) {
-        throw RemoteFailure.refused(download.status(), whole(download).body());
+        throw RemoteFailure.refused(whole(download));
       }
       return download;
     } catch (IOException failed) {
@@ -285,7 +310,10 @@ public final class SignedClient implements AutoCloseable {
 
   private Answer whole(Download download) {
     try (download) {
-      var body = download.body().readNBytes(ANSWER_BYTES_MAX);
+      var body = download.body().readNBytes(ANSWER_BYTES_MAX + 1);
+      if (body.length > ANSWER_BYTES_MAX) {
+        throw RemoteFailure.tooLong(download.status(), ANSWER_BYTES_MAX);
+      }
       return new Answer(download.status(), download.headers(), body);
     } catch (IOException failed) {
       throw RemoteFailure.unanswered(endpoint, failed);

@@ -5,6 +5,7 @@ import coffer.http.wire.Query;
 import coffer.store.bucket.Bucket;
 import coffer.store.identity.CanonicalId;
 import coffer.store.lock.ObjectLock;
+import coffer.store.object.ImportSource;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects.ListedVersion;
 import coffer.store.object.Objects.VersionListing;
@@ -64,6 +65,7 @@ final class VersionsXml {
       if (imports) {
         var headers = version.object().get().headers();
         xml.text("SourceVersionId", Optional.ofNullable(headers.get(Provenance.SOURCE_VERSION)));
+        xml.text("Source", ImportSource.of(headers).map(ImportSource::name));
         if (!hidden.test(version.object().get(), version.versionId())) {
           state(xml, headers);
         }
@@ -80,6 +82,7 @@ final class VersionsXml {
   /** What can change without a new version, in the elements of MinIO's listings with metadata. */
   private static void state(XmlWriter xml, Map<String, String> headers) {
     xml.text("UserTags", Optional.ofNullable(headers.get(TagSet.HEADER)));
+    xml.text("HasOriginalTags", ImportSource.of(headers).map(from -> "" + from.hasOriginalTags()));
     xml.open("UserMetadata");
     for (var name : List.of(ObjectLock.MODE, ObjectLock.RETAIN_UNTIL, ObjectLock.LEGAL_HOLD)) {
       xml.text(name, Optional.ofNullable(headers.get(name)));

@@ -8,6 +8,7 @@ import coffer.http.s3.header.NumberParameters;
 import coffer.http.s3.header.VersionIds;
 import coffer.http.wire.Query;
 import coffer.store.bucket.Bucket;
+import coffer.store.object.ImportSource;
 import coffer.store.object.Provenance;
 import coffer.store.replication.ReplicationStatus;
 import coffer.store.replication.Revision;
@@ -30,6 +31,7 @@ public final class RequestProvenance {
 
   private static final String SUBRESOURCE = "import";
   private static final String POSITION = "position";
+  private static final String SOURCE = "source";
   private static final String LAST_MODIFIED = "last-modified";
 
   /** What signatures allow between two clocks. A later version would stay above all new writes. */
@@ -64,6 +66,11 @@ public final class RequestProvenance {
     var version = marked(access, call, bucket, key, REPLICATE_OBJECT, ofObject(call, clock));
     var headers = new LinkedHashMap<>(version.in(kept));
     revision(call).ifPresent(revision -> headers.put(Revision.HEADER, revision.toString()));
+    var query = call.request().query();
+    if (query.has(SOURCE)) {
+      var name = text(query, SOURCE, ImportSource.NAME, "1 to 256 letters, digits and ._:-");
+      headers.put(ImportSource.HEADER, ImportSource.header(name, kept));
+    }
     return headers;
   }
 

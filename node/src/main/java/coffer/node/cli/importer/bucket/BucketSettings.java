@@ -215,7 +215,7 @@ public final class BucketSettings {
   }
 
   /** Writes the rest. A setting that the target refuses is reported. */
-  public void writeLate(Side target, TargetBucket bucket) {
+  public void writeLate(Side target, TargetBucket bucket, boolean overwrites) {
     var path = "/" + source.bucket();
     var all = new LinkedHashMap<>(bucket.tags());
     all.putAll(tags);
@@ -226,13 +226,57 @@ public final class BucketSettings {
       write(
           Setting.PUBLIC_ACCESS, () -> target.send("DELETE", path, Setting.PUBLIC_ACCESS.query()));
     }
-    late.forEach((setting, xml) -> write(setting, () -> target.put(path, setting.query(), xml)));
+    late.forEach(
+        (setting, xml) ->
+            danger(setting, bucket)
+                .filter(_ -> !overwrites)
+                .ifPresentOrElse(
+                    reason -> leftBehind(setting, reason + " (--overwrite copies the source's)"),
+                    () -> write(setting, () -> target.put(path, setting.query(), xml))));
     notifications.ifPresent(carried -> writeNotifications(carried, target, bucket));
     // One that the source has lost since the last run cannot be told from one of the operator.
     for (var setting : List.of(Setting.POLICY, Setting.LIFECYCLE, Setting.CORS, Setting.WEBSITE)) {
       if (!late.containsKey(setting) && bucket.present(setting).document(setting).isPresent()) {
         report.note(subject(setting), "the target keeps its own, and the source has none to copy");
       }
+    }
+  }
+
+  /** Why the source's setting could cost the target objects. */
+  private Optional<String> danger(Setting setting, TargetBucket bucket) {
+    if (setting == Setting.LIFECYCLE && bucket.isShared()) {
+      return Optional.of("they would also expire the objects of clients or other sources");
+    }
+    if (setting == Setting.LOCK
+        && !DefaultRetention.of(source).covers(DefaultRetention.of(bucket.present(setting)))) {
+      return Optional.of("the target keeps its longer or stricter default retention");
+    }
+    return Optional.empty();
+  }
+
+  private record DefaultRetention(boolean isCompliance, long days) {
+    static DefaultRetention of(Settings settings) {
+      return settings
+          .xml(Setting.LOCK)
+          .flatMap(lock -> lock.child("Rule"))
+          .flatMap(rule -> rule.child("DefaultRetention"))
+          .map(
+              rule ->
+                  new DefaultRetention(
+                      rule.childText("Mode").orElse("").equals("COMPLIANCE"),
+                      number(rule, "Days") + 365 * number(rule, "Years")))
+          .orElse(new DefaultRetention(false, 0));
+    }
+
+    private static long number(XmlElement rule, String name) {
+      return rule.childText(name)
+          .filter(text -> text.matches("[0-9]{1,9}"))
+          .map(Long::parseLong)
+          .orElse(0L);
+    }
+
+    boolean covers(DefaultRetention other) {
+      return days >= other.days && (isCompliance || !other.isCompliance);
     }
   }
 

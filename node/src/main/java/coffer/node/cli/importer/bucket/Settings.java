@@ -1,6 +1,7 @@
 package coffer.node.cli.importer.bucket;
 
 import coffer.node.cli.importer.report.Report;
+import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.Side;
 import coffer.node.cli.importer.side.SideFailure;
 import coffer.node.config.StartException;
@@ -20,9 +21,9 @@ import java.util.Optional;
 public record Settings(String bucket, Map<Setting, byte[]> documents, boolean ofMinio) {
   /** Asks the source. A setting that it refuses to show is reported. */
   public static Settings read(Side source, String bucket, Report report) {
-    var probe = source.get("/" + bucket, Map.of("list-type", "2", "max-keys", "1"));
+    var probe = source.get("/" + bucket, Listings.ONE_KEY);
     var server = probe.header("server").orElse("").toLowerCase(Locale.ROOT);
-    boolean minio = server.contains("minio") || probe.header("x-ratelimit-limit").isPresent();
+    boolean minio = source.isMinio(bucket);
     var documents = new EnumMap<Setting, byte[]>(Setting.class);
     for (var setting : Setting.values()) {
       try {

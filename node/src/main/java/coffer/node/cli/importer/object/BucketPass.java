@@ -1,5 +1,6 @@
 package coffer.node.cli.importer.object;
 
+import coffer.node.cli.importer.hidden.HiddenKeys;
 import coffer.node.cli.importer.report.Tally;
 import coffer.node.cli.importer.side.Listings;
 import coffer.node.config.remote.listing.Listing;
@@ -14,20 +15,20 @@ public final class BucketPass {
   private final KeyWork work;
   private boolean probed;
 
-  private BucketPass(Job job, SourceBucket source, boolean exists) {
+  private BucketPass(Job job, SourceBucket source, HiddenKeys hidden, boolean exists) {
     this.job = job;
     this.source = source;
     this.exists = exists;
-    work = new KeyWork(job, source, new Tally());
+    work = new KeyWork(job, source, hidden, new Tally());
   }
 
   /**
    * @param exists whether the target has the bucket; in a dry run it may not
    */
-  public static Tally run(Job job, SourceBucket source, boolean exists) {
-    var pass = new BucketPass(job, source, exists);
+  public static Tally run(Job job, SourceBucket source, HiddenKeys hidden, boolean exists) {
+    var pass = new BucketPass(job, source, hidden, exists);
     pass.merge(
-        source.listing(),
+        source.listing().including(hidden.found()),
         exists ? Listings.ofTarget(job.target(), source.name()) : Listing.empty());
     job.workers().await();
     return pass.work.tally();
@@ -73,7 +74,7 @@ public final class BucketPass {
       object.ifPresent(source::requireReadableState);
       probed = object.isPresent();
     }
-    var plan = KeyPlan.of(ofSource.versions(), ofTarget.versions());
+    var plan = KeyPlan.of(ofSource.versions(), ofTarget.versions(), source.ownership());
     if (work.isSettled(plan)) {
       work.run(plan);
     } else {

@@ -1,99 +1,75 @@
 package coffer.node.cli.importer.object;
 
-import coffer.node.cli.importer.side.SideFailure;
 import coffer.node.config.remote.copy.StateChange;
 import coffer.node.config.remote.listing.State;
 import coffer.node.config.remote.listing.Version;
-import coffer.store.lock.Retention;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.Optional;
+import coffer.store.object.ImportSource;
+import java.time.Instant;
 
-/** A version that both sides have: its comparison, and the update of its tags and lock. */
+/** A version that both sides have, and the update of its tags and lock. */
 record Counterpart(Job job, SourceBucket bucket, Version source, Version target) {
-  private String path() {
-    return bucket.path(target.key());
-  }
-
-  private State present() {
-    return target.state().orElse(State.NONE);
-  }
-
   /** Whether tags or lock differ, or may. */
   boolean needsRequests() {
-    return !source.isMarker()
-        && source
-            .state()
-            .map(state -> !state.equals(present()))
-            .orElse(job.rechecks() || bucket.locked());
-  }
-
-  /** Gives the target the source's tags and lock; returns whether they differed. */
-  boolean update() {
-    var wanted = source.state().orElseGet(() -> bucket.state(source, bucket.headers(source)));
-    var present = present();
-    if (job.mode() == Job.Mode.COPY) {
-      if (!wanted.tags().equals(present.tags())) {
-        send(StateChange.tags(wanted.tags()));
-      }
-      if (wanted.lock().isHeld() != present.lock().isHeld()) {
-        send(StateChange.legalHold(wanted.lock().isHeld()));
-      }
-      if (!wanted.lock().retention().equals(present.lock().retention())) {
-        retain(wanted.lock().retention());
-      }
+    if (source.isMarker()) {
+      return false;
     }
-    return !wanted.equals(present);
+    if (job.rechecks()) {
+      return true;
+    }
+    return source.state().isPresent()
+        ? !source.state().equals(target.state())
+        : bucket.locked() || bucket.isMinio() || source.metadata().isPresent();
   }
 
-  /** An import bypasses no retention: one that the source has shortened is reported. */
-  private void retain(Optional<Retention> wanted) {
-    try {
-      send(StateChange.retention(wanted));
-    } catch (SideFailure failed) {
-      if (failed.status() != 403 || failed.isGeneral()) {
-        throw failed;
-      }
-      throw new VersionCopy.Unfit("its retention has changed, and " + failed.getMessage());
+  /**
+   * Returns whether the target's tags or lock have changed.
+   *
+   * @throws VersionCopy.Unfit if they still differ from the source's
+   */
+  boolean update() {
+    var present =
+        target
+            .state()
+            .orElseThrow(
+                () ->
+                    new VersionCopy.Unfit(
+                        "the target's credentials may not read its tags and lock"));
+    var ofSource =
+        source
+            .state()
+            .filter(_ -> !job.rechecks())
+            .orElseGet(() -> bucket.state(source, bucket.headers(source), job.rechecks()));
+    boolean originalTags = target.source().filter(ImportSource::hasOriginalTags).isPresent();
+    var merge = StateMerge.of(ofSource, present, originalTags, job.overwrites(), Instant.now());
+    if (job.mode() == Job.Mode.COPY) {
+      change(present, merge.result());
+    }
+    if (!merge.conflicts().isEmpty()) {
+      throw new VersionCopy.Unfit(String.join("; ", merge.conflicts()));
+    }
+    return !merge.result().equals(present);
+  }
+
+  /** A hold is placed first and lifted last, so that a refusal leaves the version protected. */
+  private void change(State present, State wanted) {
+    if (wanted.lock().isHeld() && !present.lock().isHeld()) {
+      send(StateChange.legalHold(true));
+    }
+    if (!wanted.lock().retention().equals(present.lock().retention())) {
+      send(StateChange.retention(wanted.lock().retention()));
+    }
+    if (!wanted.tags().equals(present.tags())) {
+      send(StateChange.tags(wanted.tags()));
+    }
+    if (!wanted.lock().isHeld() && present.lock().isHeld()) {
+      send(StateChange.legalHold(false));
+      job.report().note(source.nameIn(bucket.name()), "its legal hold was lifted");
     }
   }
 
   private void send(StateChange change) {
     var side = job.target();
-    side.repeated(() -> side.once(() -> change.send(side.client(), path(), target.id())));
-  }
-
-  /** Reads the version from both sides; returns the first difference. */
-  Optional<String> difference() {
-    return source.isMarker() ? Optional.empty() : job.target().repeated(this::compare);
-  }
-
-  private Optional<String> compare() {
-    var side = job.target();
-    var query = Map.of("versionId", target.id());
-    try (var there = bucket.open(source);
-        var here = side.once(() -> side.client().download(path(), query, Map.of()))) {
-      int length = (int) Math.min(source.size(), Relay.BUFFER_BYTES);
-      var expected = new byte[length];
-      var found = new byte[length];
-      for (long at = 0; at < source.size(); at += length) {
-        int count = (int) Math.min(length, source.size() - at);
-        Relay.read(bucket.side(), there.body(), expected, count);
-        Relay.read(side, here.body(), found, count);
-        job.read(count);
-        int mismatch = Arrays.mismatch(expected, 0, count, found, 0, count);
-        if (mismatch >= 0) {
-          return Optional.of("the content differs at byte " + (at + mismatch));
-        }
-      }
-      if (!Metadata.kept(there.headers()).equals(Metadata.kept(here.headers()))) {
-        return Optional.of("the metadata differs");
-      }
-      var state = bucket.state(source, there.headers());
-      return state.equals(present())
-          ? Optional.empty()
-          : Optional.of(
-              state.tags().equals(present().tags()) ? "the lock differs" : "the tags differ");
-    }
+    side.repeated(
+        () -> side.once(() -> change.send(side.client(), bucket.path(target.key()), target.id())));
   }
 }

@@ -2,6 +2,7 @@ package coffer.node.cli.importer.object;
 
 import coffer.node.config.remote.listing.Version;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 
@@ -11,7 +12,7 @@ import java.util.List;
  * @param steps for each version of the source, oldest first
  * @param surplus the versions of the target that the source's listing lacks
  */
-record KeyPlan(List<Step> steps, List<Version> surplus) {
+record KeyPlan(List<Step> steps, List<Surplus> surplus) {
   /** What to do about a version of the source. */
   sealed interface Step {
     Version source();
@@ -28,37 +29,50 @@ record KeyPlan(List<Step> steps, List<Version> surplus) {
 
   record Present(Version source, Version target) implements Step {}
 
-  /** A client has stored another version {@code null} in the target. */
-  record Taken(Version source) implements Step {}
+  /** The target has another version {@code null}, which this run may not replace. */
+  record Taken(Version source, Version target) implements Step {}
+
+  record Surplus(Version target, Ownership.Writer writer) {}
 
   /** Both lists have the oldest version first. */
-  static KeyPlan of(List<Version> source, List<Version> target) {
+  static KeyPlan of(List<Version> source, List<Version> target, Ownership ownership) {
     var unmatched = new LinkedHashMap<String, Version>();
     for (var version : target) {
-      var name = version.isNull() ? Version.NULL : name(Positions.tailOf(version.id()), version);
-      unmatched.put(name, version);
+      unmatched.put(Positions.identityInTarget(version), version);
     }
     var steps = new ArrayList<Step>(source.size());
     long order = 0;
     for (var version : source) {
-      var tail = Positions.tail(version);
-      var found = unmatched.remove(version.isNull() ? Version.NULL : name(tail, version));
+      var tail = Positions.tail(version, ownership.source());
+      var found = unmatched.remove(Positions.identityInSource(version));
       order =
           found != null && !found.isNull()
               ? Positions.orderOf(found.id())
               : Positions.order(version, order);
       if (found != null && found.looksLike(version)) {
         steps.add(new Present(version, found));
-      } else if (found != null && !found.isMarker() && !Positions.isImported(found)) {
-        steps.add(new Taken(version));
+      } else if (found != null
+          && !found.isMarker()
+          && ownership.of(found) != Ownership.Writer.THIS_SOURCE) {
+        steps.add(new Taken(version, found));
       } else {
         steps.add(new Missing(version, Positions.id(order, tail)));
       }
     }
-    return new KeyPlan(steps, List.copyOf(unmatched.values()));
+    return new KeyPlan(steps, surplus(unmatched.values(), ownership));
   }
 
-  private static String name(String tail, Version version) {
-    return tail + version.time().toEpochMilli();
+  /** If others have written to the key, its delete marker {@code null} may be theirs too. */
+  private static List<Surplus> surplus(Collection<Version> unmatched, Ownership ownership) {
+    boolean shared = unmatched.stream().map(ownership::of).anyMatch(Ownership.Writer.OTHER::equals);
+    return unmatched.stream()
+        .map(
+            version ->
+                new Surplus(
+                    version,
+                    shared && version.isMarker() && version.isNull()
+                        ? Ownership.Writer.OTHER
+                        : ownership.of(version)))
+        .toList();
   }
 }

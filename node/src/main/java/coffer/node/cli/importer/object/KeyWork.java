@@ -1,12 +1,14 @@
 package coffer.node.cli.importer.object;
 
 import coffer.kms.stage.Reason;
+import coffer.node.cli.importer.hidden.HiddenKeys;
 import coffer.node.cli.importer.object.KeyPlan.Missing;
 import coffer.node.cli.importer.object.KeyPlan.Present;
 import coffer.node.cli.importer.object.KeyPlan.Step;
 import coffer.node.cli.importer.object.KeyPlan.Taken;
 import coffer.node.cli.importer.report.Tally;
 import coffer.node.cli.importer.report.Tally.Outcome;
+import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.SideFailure;
 import coffer.node.config.StartException;
 import coffer.node.config.remote.copy.CopyHeaders;
@@ -22,18 +24,17 @@ import java.util.function.Supplier;
  * The execution of the plans of a bucket's keys. What fails for one version is reported, and the
  * work goes on; what would fail for all is thrown.
  */
-record KeyWork(Job job, SourceBucket source, Tally tally) {
-  static String subject(SourceBucket bucket, Version version) {
-    return bucket.name()
-        + "/"
-        + version.key()
-        + (version.isNull() ? "" : " version " + version.id());
+record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
+  /** So many versions that are denied, and none that arrives, show a lack of rights to all. */
+  private static final int DENIALS_MAX = 100;
+
+  private String subject(Version version) {
+    return version.nameIn(source.name());
   }
 
   /** Whether the listings alone settle the key, as they do for most keys of a repeated run. */
   boolean isSettled(KeyPlan plan) {
-    return job.mode() != Job.Mode.VERIFY
-        && plan.surplus().isEmpty()
+    return plan.surplus().isEmpty()
         && plan.steps().stream()
             .allMatch(step -> step instanceof Present both && !counterpart(both).needsRequests());
   }
@@ -54,16 +55,13 @@ record KeyWork(Job job, SourceBucket source, Tally tally) {
       tally.add(guarded(version, () -> carryOut(step, partDone)), version.size());
       job.progress().done(1, version.size() - counted.get());
     }
-    plan.surplus().forEach(version -> tally.add(guarded(version, () -> surplus(version)), 0));
+    plan.surplus().forEach(one -> tally.add(guarded(one.target(), () -> surplus(one, plan)), 0));
   }
 
   private Outcome carryOut(Step step, LongConsumer partDone) {
     var version = step.source();
     return switch (step) {
-      case Taken taken ->
-          throw new VersionCopy.Unfit("the target has an object of its own under this key");
-      case Missing missing when job.mode() == Job.Mode.VERIFY ->
-          differs(version, "the target lacks it");
+      case Taken taken -> throw new VersionCopy.Unfit(conflict(taken.target()));
       case Missing missing -> copy(missing, partDone);
       case Present both -> {
         job.table().add(source.name(), version.key(), version.id(), both.target().id());
@@ -72,9 +70,19 @@ record KeyWork(Job job, SourceBucket source, Tally tally) {
     };
   }
 
+  private String conflict(Version other) {
+    if (source.ownership().of(other) == Ownership.Writer.UNKNOWN) {
+      return "the target has an object from an unrecorded source under this key (--overwrite"
+                 + " replaces it)";
+    }
+    return "the target has an object "
+        + other.source().map(from -> "from " + from.name()).orElse("of its own")
+        + " under this key";
+  }
+
   private Outcome copy(Missing step, LongConsumer partDone) {
     var version = step.source();
-    job.begin();
+    job.limits().begin();
     var copy = new VersionCopy(job, source, step);
     if (job.mode() == Job.Mode.COPY) {
       copy.copy(partDone);
@@ -83,51 +91,66 @@ record KeyWork(Job job, SourceBucket source, Tally tally) {
       copy.check();
     }
     if (job.verbose()) {
-      job.report()
-          .planned(subject(source, version) + (version.isMarker() ? ", a delete marker" : ""));
+      job.report().planned(subject(version) + (version.isMarker() ? ", a delete marker" : ""));
     }
     return Outcome.COPIED;
   }
 
   private Outcome compare(Counterpart both) {
-    if (job.mode() == Job.Mode.VERIFY) {
-      job.begin();
-      return both.difference().map(reason -> differs(both.source(), reason)).orElse(Outcome.EQUAL);
-    }
+
     if (!both.needsRequests()) {
       return Outcome.UNCHANGED;
     }
-    job.begin();
+    job.limits().begin();
     return both.update() ? Outcome.UPDATED : Outcome.UNCHANGED;
   }
 
-  /** Only what an import wrote is deleted, and only if the source, asked for it, lacks it too. */
-  private Outcome surplus(Version version) {
-    if (!Positions.isImported(version)) {
+  /** Only what came from this source is deleted, and only if it confirms that it lacks it. */
+  private Outcome surplus(KeyPlan.Surplus surplus, KeyPlan plan) {
+    var version = surplus.target();
+    if (surplus.writer() == Ownership.Writer.OTHER) {
+      if (plan.steps().isEmpty()) {
+        job.report().onlyInTarget(subject(version));
+      } else {
+        job.report()
+            .note(
+                subject(version),
+                "a client or another source wrote it, and this source has the key too");
+      }
       return Outcome.FOREIGN;
     }
-    if (job.mode() == Job.Mode.VERIFY) {
-      return differs(version, "the source no longer has it");
-    }
     if (!job.deletes()) {
+      job.report().note(subject(version), "the source does not list it, and the target keeps it");
       return Outcome.GONE;
     }
-    if (!source.lacks(version)) {
-      return Outcome.OVERTAKEN;
+    if (!source.lacks(version, hidden)) {
+      job.report()
+          .note(subject(version), "it is kept: the source does not list it, but may still have it");
+      return Outcome.UNCHANGED;
+    }
+    if (surplus.writer() == Ownership.Writer.UNKNOWN) {
+      throw new VersionCopy.Unfit(
+          "the source lacks it, but who wrote it was not recorded (--overwrite deletes it)");
     }
     if (job.mode() == Job.Mode.COPY) {
       delete(version);
     }
-    if (job.verbose()) {
-      job.report().line("delete: " + subject(source, version));
+    if (job.verbose() || version.isMarker() && version.isNull()) {
+      job.report().line("delete: " + subject(version));
     }
     return Outcome.DELETED;
   }
 
   private void delete(Version version) {
     // A client may have replaced a version null since it was listed.
+    if (version.isNull()
+        && version.isMarker()
+        && Listings.inTarget(job.target(), source.name(), version.key()).versions().stream()
+            .noneMatch(now -> now.isNull() && now.looksLike(version))) {
+      throw new SourceBucket.Overtaken();
+    }
     var condition =
-        version.isNull()
+        version.isNull() && !version.isMarker()
             ? Map.of("if-match", '"' + version.etag() + '"')
             : Map.<String, String>of();
     try {
@@ -173,35 +196,30 @@ record KeyWork(Job job, SourceBucket source, Tally tally) {
       // One damaged object must not stop every run.
       source.requireUp();
     }
-    boolean needsKey =
-        failure.status() == 400 && Reason.of(failure).contains("Server Side Encryption");
-    return failed(version, needsKey ? CopyHeaders.NEEDS_KEY : Reason.of(failure));
+
+    return failed(version, failure.needsCustomerKey() ? CopyHeaders.NEEDS_KEY : Reason.of(failure));
   }
 
   private Outcome ofTarget(Version version, SideFailure failure) {
     boolean full = failure.remote().code().contains("Quota");
-    if (full || !Set.of(400, 404, 409).contains(failure.status())) {
-      throw new StartException(subject(source, version) + ": " + failure.getMessage());
+    boolean allDenied =
+        failure.status() == 403
+            && tally.count(Outcome.LEFT_BEHIND) >= DENIALS_MAX
+            && tally.count(Outcome.COPIED) + tally.count(Outcome.UNCHANGED) == 0;
+    if (full || allDenied || failure.status() < 400 || failure.remote().isPassing()) {
+      throw new StartException(subject(version) + ": " + failure.getMessage());
     }
     return failed(version, Reason.of(failure));
   }
 
   private Outcome overtaken(Version version) {
-    return job.mode() == Job.Mode.VERIFY
-        ? differs(version, "it changed during the run")
-        : Outcome.OVERTAKEN;
+    job.report().note(subject(version), "it has changed or gone since it was listed");
+    return Outcome.OVERTAKEN;
   }
 
   private Outcome failed(Version version, String reason) {
-    if (job.mode() == Job.Mode.VERIFY) {
-      return differs(version, reason);
-    }
-    job.report().leftBehind(subject(source, version), reason);
-    return Outcome.LEFT_BEHIND;
-  }
 
-  private Outcome differs(Version version, String reason) {
-    job.report().differs(subject(source, version), reason);
-    return Outcome.DIFFERENT;
+    job.report().leftBehind(subject(version), reason);
+    return Outcome.LEFT_BEHIND;
   }
 }

@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The headers of an object in the source, and what Coffer makes of them. Pure functions. */
 final class Metadata {
 
-  private static final String CHECKSUM = "x-amz-checksum-";
+  private static final Pattern CHECKSUM =
+      Pattern.compile("x-amz-checksum-(crc32c?|crc64nvme|sha1|sha256)");
 
   private static final Set<String> ARCHIVES = Set.of("DEEP_ARCHIVE", "GLACIER");
 
@@ -73,10 +75,13 @@ final class Metadata {
       if (!isUnderKms(headers)) {
         found.put(CopyHeaders.MD5, md5.get());
       }
-      headers.keySet().stream()
-          .filter(name -> name.startsWith(CHECKSUM) && !name.equals(CHECKSUM + "type"))
+      // MinIO's copy of a multipart upload has a plain ETag, but still the checksum of the parts.
+      boolean ofParts = "COMPOSITE".equals(headers.get("x-amz-checksum-type"));
+      headers.entrySet().stream()
+          .filter(one -> CHECKSUM.matcher(one.getKey()).matches())
+          .filter(one -> !ofParts && !one.getValue().contains("-"))
           .findFirst()
-          .ifPresent(name -> found.put(name, headers.get(name)));
+          .ifPresent(one -> found.put(one.getKey(), one.getValue()));
     }
     return found;
   }

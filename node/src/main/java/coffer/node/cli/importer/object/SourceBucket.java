@@ -1,5 +1,6 @@
 package coffer.node.cli.importer.object;
 
+import coffer.node.cli.importer.hidden.HiddenKeys;
 import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.Side;
 import coffer.node.cli.importer.side.SideFailure;
@@ -9,10 +10,13 @@ import coffer.node.config.remote.listing.Listing;
 import coffer.node.config.remote.listing.State;
 import coffer.node.config.remote.listing.Version;
 import coffer.store.object.TagSet;
+import coffer.store.text.XmlElement;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +25,13 @@ import java.util.stream.Stream;
  * @param versioned whether it has or had versioning
  * @param locked whether it has Object Lock
  */
-public record SourceBucket(Side side, String name, boolean versioned, boolean locked) {
+public record SourceBucket(
+    Side side,
+    String name,
+    boolean versioned,
+    boolean locked,
+    boolean isMinio,
+    Ownership ownership) {
   /** An object that is no longer what the listing showed. */
   static final class Overtaken extends RuntimeException {
     Overtaken() {
@@ -57,10 +67,43 @@ public record SourceBucket(Side side, String name, boolean versioned, boolean lo
   }
 
   private Download open(Version version, Map<String, String> headers, long length) {
+    var download = asStored(version, headers, length);
+    boolean isWrongRange = length < version.size() && download.status() != 206;
+    if (isWrongRange || lengthOf(download).filter(sent -> !sent.equals("" + length)).isPresent()) {
+      download.close();
+      throw new VersionCopy.Unfit(
+          isWrongRange
+              ? "the source ignores the range of a read"
+              : "the source sends another size than it lists");
+    }
+    return download;
+  }
+
+  /**
+   * Some stores decompress a gzip object unless the client accepts gzip, and some proxies compress
+   * any object if it does. The listed length tells which answer has the stored bytes.
+   */
+  private Download asStored(Version version, Map<String, String> headers, long length) {
+    var withGzip = new HashMap<>(headers);
+    withGzip.put("accept-encoding", "gzip");
+    for (var asked : List.of(headers, withGzip)) {
+      var download = download(version, asked);
+      if (lengthOf(download).equals(Optional.of("" + length))) {
+        return download;
+      }
+      download.close();
+    }
+    return download(version, headers);
+  }
+
+  private static Optional<String> lengthOf(Download download) {
+    return Optional.ofNullable(download.headers().get("content-length"));
+  }
+
+  private Download download(Version version, Map<String, String> headers) {
     var download =
         side.once(() -> side.client().download(path(version.key()), query(version.id()), headers));
-    var sent = download.headers().getOrDefault("content-length", Long.toString(length));
-    if (!isStill(version, download.headers()) || !sent.equals(Long.toString(length))) {
+    if (!isStill(version, download.headers())) {
       download.close();
       throw new Overtaken();
     }
@@ -71,7 +114,10 @@ public record SourceBucket(Side side, String name, boolean versioned, boolean lo
   Map<String, String> headers(Version version) {
     return side.repeated(
         () -> {
-          try (var download = version.size() == 0 ? open(version) : open(version, 0, 1)) {
+          try (var download =
+              version.size() == 0
+                  ? open(version)
+                  : asStored(version, Map.of("range", "bytes=0-0"), 1)) {
             download.body().skipNBytes(Math.min(1, version.size()));
             return download.headers();
           } catch (IOException failed) {
@@ -80,23 +126,44 @@ public record SourceBucket(Side side, String name, boolean versioned, boolean lo
         });
   }
 
-  /** A version with an id cannot change. */
+  /** A version with an id cannot change. A weak ETag is that of a body that was recoded. */
   private static boolean isStill(Version version, Map<String, String> headers) {
-    return !version.isNull()
-        || Version.bareEtag(headers.getOrDefault("etag", version.etag())).equals(version.etag());
+    var etag = Version.bareEtag(headers.getOrDefault("etag", version.etag()));
+    return !version.isNull() || etag.equals(version.etag()) || etag.equals("W/" + version.etag());
   }
 
-  /** The tags and the lock of a version that was read with these headers. */
-  State state(Version version, Map<String, String> headers) {
-    if (version.state().isPresent()) {
-      return version.state().get();
+  /**
+   * The tags and the lock of a version that was read with these headers.
+   *
+   * @param asks whether to ask for the tags even if neither the listing nor the headers show any
+   */
+  State state(Version version, Map<String, String> headers, boolean asks) {
+    var count = Optional.ofNullable(headers.get("x-amz-tagging-count"));
+    var listed =
+        version
+            .state()
+            .filter(
+                state -> count.isEmpty() || count.get().equals("" + state.tags().tags().size()));
+    if (listed.isPresent() && !asks) {
+      return listed.get();
     }
-    var tags = TagSet.NONE;
-    if (!headers.getOrDefault("x-amz-tagging-count", "0").equals("0")) {
-      var xml = side.get(path(version.key()), query(version.id(), "tagging")).xml("Tagging");
-      tags = xml.child("TagSet").map(set -> TagSet.of(set, TagSet.OF_OBJECT_MAX)).orElse(tags);
+    boolean hasTags = !count.orElse("0").equals("0");
+    try {
+      return State.of(hasTags || asks ? tags(version) : TagSet.NONE, headers);
+    } catch (SideFailure failed) {
+      if (hasTags || !failed.isUnsupported() && !failed.remote().code().equals("NoSuchTagSet")) {
+        throw failed;
+      }
+      return State.of(TagSet.NONE, headers);
     }
-    return State.of(tags, headers);
+  }
+
+  private TagSet tags(Version version) {
+    var answer = side.get(path(version.key()), query(version.id(), "tagging"));
+    return XmlElement.parse(answer.body(), "Tagging")
+        .child("TagSet")
+        .map(set -> TagSet.of(set, TagSet.OF_OBJECT_MAX))
+        .orElse(TagSet.NONE);
   }
 
   /**
@@ -119,12 +186,18 @@ public record SourceBucket(Side side, String name, boolean versioned, boolean lo
   }
 
   /** Whether the source says that it does not have what was imported as this version. */
-  boolean lacks(Version imported) {
+  boolean lacks(Version imported, HiddenKeys hidden) {
     if (imported.sourceId().isEmpty()) {
       // A delete marker, whose old id is not stored.
-      return !versioned
-          || Listings.inSource(side, name, imported.key()).versions().stream()
-              .noneMatch(version -> imported.id().endsWith(Positions.tail(version)));
+      if (!versioned) {
+        return true;
+      }
+      var listed = versionsOf(imported.key());
+      return listed.isEmpty()
+          ? hidden.isComplete() || !isBelowKey(imported.key())
+          : listed.stream()
+              .map(Positions::identityInSource)
+              .noneMatch(Positions.identityInTarget(imported)::equals);
     }
     try {
       var query = query(imported.sourceId().get());
@@ -140,9 +213,17 @@ public record SourceBucket(Side side, String name, boolean versioned, boolean lo
     }
   }
 
+  private List<Version> versionsOf(String key) {
+    return Listings.plain(side, name, true, key).first(key).versions();
+  }
+
+  private boolean isBelowKey(String key) {
+    return IntStream.range(1, key.length() - 1)
+        .anyMatch(at -> key.charAt(at) == '/' && !versionsOf(key.substring(0, at)).isEmpty());
+  }
+
   /** Fails unless the source answers, and has the bucket. */
   void requireUp() {
-    var query = Map.of("list-type", "2", "max-keys", "1");
-    side.once(() -> side.client().send("GET", "/" + name, query));
+    side.once(() -> side.client().send("GET", "/" + name, Listings.ONE_KEY));
   }
 }

@@ -61,6 +61,7 @@ final class VersionCopy {
         return;
       }
       query.put("etag", version.etag());
+      query.put("source", source.ownership().source());
       version.metadata().ifPresent(this::headers);
       if (version.size() > WHOLE_BYTES_MAX) {
         copyParts(partDone);
@@ -102,7 +103,7 @@ final class VersionCopy {
     if (mismatches == 2) {
       job.report()
           .note(
-              KeyWork.subject(source, version),
+              version.nameIn(source.name()),
               "copied as the source sends it, which does not match its ETag or checksum");
     }
     return true;
@@ -158,7 +159,7 @@ final class VersionCopy {
   }
 
   private Map<String, String> headers(Map<String, String> ofSource) {
-    var state = source.state(version, ofSource);
+    var state = source.state(version, ofSource, job.rechecks());
     Metadata.obstacle(version.key(), ofSource, state)
         .ifPresent(
             reason -> {

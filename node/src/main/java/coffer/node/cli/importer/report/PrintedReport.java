@@ -5,10 +5,14 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The findings of a run as lines of text, and their count. */
 public final class PrintedReport implements Report {
+  private static final int OTHERS_NAMED_MAX = 1000;
+
   private final PrintStream out;
   private final String verb;
   private final AtomicLong left = new AtomicLong();
   private final AtomicLong differences = new AtomicLong();
+  private final AtomicLong unverified = new AtomicLong();
+  private final AtomicLong others = new AtomicLong();
 
   public PrintedReport(PrintStream out, boolean dryRun) {
     this.out = out;
@@ -35,6 +39,27 @@ public final class PrintedReport implements Report {
   public void differs(String subject, String reason) {
     differences.incrementAndGet();
     line("differs: " + subject + ": " + reason);
+  }
+
+  /** Something of which {@code --verify} cannot tell whether it has arrived. */
+  public void unverified(String subject, String reason) {
+    unverified.incrementAndGet();
+    line("not verified: " + subject + ": " + reason);
+  }
+
+  /** A version of a client or of another source. A shared bucket may have millions. */
+  public void onlyInTarget(String subject) {
+    long count = others.incrementAndGet();
+    if (count <= OTHERS_NAMED_MAX) {
+      note(
+          subject,
+          "only the target has it, from a client or another source"
+              + (count == OTHERS_NAMED_MAX ? "; further ones are only counted" : ""));
+    }
+  }
+
+  public long unverifiedCount() {
+    return unverified.get();
   }
 
   public long leftBehindCount() {

@@ -17,6 +17,7 @@ public final class Tally {
     UNCHANGED("unchanged", "unchanged"),
     EQUAL("equal", "equal"),
     DIFFERENT("different", "different"),
+    UNVERIFIED("not verified", "not verified"),
     DELETED("deleted", "to delete"),
     /** Imported earlier, and since deleted in the source. */
     GONE("gone from the source and kept", "gone from the source"),

@@ -1,13 +1,49 @@
 package coffer.node.cli.importer.side;
 
+import coffer.node.config.remote.RemoteFailure;
 import coffer.node.config.remote.listing.Listing;
 import coffer.node.config.remote.listing.Listing.History;
+import coffer.store.StoreException;
+import coffer.store.text.XmlElement;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The listings that an import asks its two sides for. */
 public final class Listings {
+  /** The cheapest listing, which shows that a bucket is there. */
+  public static final Map<String, String> ONE_KEY = Map.of("list-type", "2", "max-keys", "1");
+
+  private static final List<String> SHORTER_PAGES = List.of("1000", "100", "1");
+
+  /** A listing that cannot be continued. Other buckets may be readable. */
+  public static final class Unreadable extends RuntimeException {
+    private Unreadable(Side side) {
+      super(side + " sends a listing that is malformed or too long", null, false, false);
+    }
+  }
+
   private Listings() {}
+
+  public static Set<String> buckets(Side side) {
+    var names = new TreeSet<String>();
+    var query = Map.<String, String>of();
+    while (true) {
+      var page = side.get("/", query).xml("ListAllMyBucketsResult");
+      int before = names.size();
+      page.children("Buckets").stream()
+          .flatMap(buckets -> buckets.children("Bucket").stream())
+          .forEach(bucket -> bucket.childText("Name").ifPresent(names::add));
+      var token = page.childText("ContinuationToken").filter(text -> !text.isEmpty());
+      if (token.isEmpty() || names.size() == before) {
+        return names;
+      }
+      query = Map.of("continuation-token", token.get());
+    }
+  }
 
   /** With {@code metadata}, MinIO adds tags and locks; other stores ignore it. */
   public static Listing ofSource(Side source, String bucket, boolean versioned) {
@@ -16,10 +52,11 @@ public final class Listings {
         : of(source, bucket, "ListBucketResult", Map.of("list-type", "2", "metadata", "true"));
   }
 
-  /** The versions of one key in a source with versioning. */
-  public static History inSource(Side source, String bucket, String key) {
-    return of(source, bucket, "ListVersionsResult", Map.of("versions", "", "prefix", key))
-        .first(key);
+  /** ListObjectVersions or ListObjectsV2, without any store's extensions. */
+  public static Listing plain(Side side, String bucket, boolean versions, String prefix) {
+    return versions
+        ? of(side, bucket, "ListVersionsResult", Map.of("versions", "", "prefix", prefix))
+        : of(side, bucket, "ListBucketResult", Map.of("list-type", "2", "prefix", prefix));
   }
 
   public static Listing ofTarget(Side target, String bucket) {
@@ -38,7 +75,29 @@ public final class Listings {
           var query = new HashMap<>(kind);
           query.put("encoding-type", "url");
           query.putAll(next);
-          return side.get("/" + bucket, query).xml(root);
+          var page = page(side, bucket, root, query);
+          // MinIO makes an element of each name of metadata, whether XML allows it or not.
+          query.remove("metadata");
+          for (var keys : SHORTER_PAGES) {
+            query.put("max-keys", keys);
+            page = page.or(() -> page(side, bucket, root, query));
+          }
+          return page.orElseThrow(() -> new Unreadable(side));
         });
+  }
+
+  /** Empty if it is malformed or too long. */
+  private static Optional<XmlElement> page(
+      Side side, String bucket, String root, Map<String, String> query) {
+    try {
+      return Optional.of(XmlElement.parse(side.get("/" + bucket, query).body(), root));
+    } catch (StoreException malformed) {
+      return Optional.empty();
+    } catch (SideFailure failed) {
+      if (failed.remote().code().equals(RemoteFailure.TOO_LONG)) {
+        return Optional.empty();
+      }
+      throw failed;
+    }
   }
 }

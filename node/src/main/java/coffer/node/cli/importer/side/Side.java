@@ -7,6 +7,7 @@ import coffer.node.config.remote.SignedClient;
 import coffer.node.config.remote.copy.CopyHeaders;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -34,6 +35,30 @@ public final class Side {
 
   public SignedClient client() {
     return client;
+  }
+
+  /** This side in the region in which it answers the GET. Makes one attempt. */
+  public Side inRegionOf(String path, Map<String, String> query) {
+    try {
+      client.send("GET", path, query);
+      return this;
+    } catch (RemoteFailure failed) {
+      var there = client.inRegionOf(failed).orElseThrow(() -> new SideFailure(this, failed));
+      once(() -> there.send("GET", path, query));
+      return new Side(role, there, patience);
+    }
+  }
+
+  /** This side in the region of a bucket. Fails unless it has the bucket. */
+  public Side forBucket(String bucket) {
+    return repeated(() -> inRegionOf("/" + bucket, Listings.ONE_KEY));
+  }
+
+  /** Whether the bucket is served by MinIO. A proxy may replace the name of the server. */
+  public boolean isMinio(String bucket) {
+    var probe = get("/" + bucket, Listings.ONE_KEY);
+    return probe.header("server").orElse("").toLowerCase(Locale.ROOT).contains("minio")
+        || probe.header("x-ratelimit-limit").isPresent();
   }
 
   public Answer get(String path, Map<String, String> query) {

@@ -1,5 +1,6 @@
 package coffer.node.cli.importer.side;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.remote.RemoteFailure;
 import java.util.Set;
 
@@ -38,6 +39,16 @@ public final class SideFailure extends RuntimeException {
   /** Whether it would also meet every other request in the bucket. */
   public boolean isGeneral() {
     return OF_EVERYTHING.contains(remote.code());
+  }
+
+  /** Whether the store does not have the operation. */
+  public boolean isUnsupported() {
+    return status() == 501 || status() == 405 || remote.code().equals("NotImplemented");
+  }
+
+  /** Whether the object is under SSE-C. */
+  public boolean needsCustomerKey() {
+    return status() == 400 && Reason.of(remote).contains("Server Side Encryption");
   }
 
   /** Whether the bucket is there, and what was asked for is not. */

@@ -4,10 +4,13 @@ import coffer.node.config.StartException;
 import coffer.store.text.XmlElement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The keys of a bucket with their versions, read a page at a time. For one thread. */
@@ -17,6 +20,7 @@ public final class Listing {
 
   private final Function<Map<String, String>, XmlElement> pages;
   private final Deque<Version> read = new ArrayDeque<>();
+  private final NavigableMap<String, History> unlisted = new TreeMap<>(Version.KEY_ORDER);
   private Map<String, String> next = Map.of();
   private boolean ended;
 
@@ -41,7 +45,7 @@ public final class Listing {
 
   /** The versions of the next key, if it is this one. */
   public History first(String key) {
-    return next().filter(first -> first.key().equals(key)).orElse(History.none(key));
+    return peek().filter(key::equals).flatMap(_ -> next()).orElse(History.none(key));
   }
 
   /** That of a bucket which does not exist yet. */
@@ -51,8 +55,23 @@ public final class Listing {
     return listing;
   }
 
+  /** Adds keys that the store may leave out. Where it does list one, its listing counts. */
+  public Listing including(Collection<History> keys) {
+    keys.forEach(history -> unlisted.put(history.key(), history));
+    return this;
+  }
+
   /** The key that {@link #next} will return. */
   public Optional<String> peek() {
+    var listed = nextListed();
+    return unlisted.isEmpty()
+        ? listed
+        : listed
+            .filter(key -> unlisted.lowerKey(key) == null)
+            .or(() -> Optional.of(unlisted.firstKey()));
+  }
+
+  private Optional<String> nextListed() {
     while (read.isEmpty() && !ended) {
       var page = ListingPage.of(pages.apply(next));
       if (!next.isEmpty() && page.next().equals(next)) {
@@ -72,13 +91,16 @@ public final class Listing {
   private History history(String key) {
     var versions = new ArrayList<Version>(1);
     boolean whole = true;
-    while (peek().filter(key::equals).isPresent()) {
+    while (nextListed().filter(key::equals).isPresent()) {
       var version = read.remove();
       whole &= versions.size() < VERSIONS_MAX;
       if (whole) {
         versions.add(version);
       }
     }
-    return new History(key, versions.reversed(), whole);
+    var added = unlisted.remove(key);
+    return added != null && versions.isEmpty()
+        ? added
+        : new History(key, versions.reversed(), whole);
   }
 }

@@ -2,6 +2,7 @@ package coffer.node.config.remote.listing;
 
 import coffer.node.config.StartException;
 import coffer.store.StoreException;
+import coffer.store.object.ImportSource;
 import coffer.store.object.TagSet;
 import coffer.store.text.PercentCoding;
 import coffer.store.text.XmlElement;
@@ -37,7 +38,7 @@ record ListingPage(List<Version> versions, Map<String, String> next) {
     boolean sorted = true;
     for (var entry : page.children()) {
       if (ENTRIES.contains(entry.name())) {
-        var version = version(entry, encoded);
+        var version = version(entry, encoded, showsTags(page, entry));
         sorted &= versions.isEmpty() || follows(version, versions.getLast());
         versions.add(version);
       }
@@ -70,7 +71,18 @@ record ListingPage(List<Version> versions, Map<String, String> next) {
         .orElse(Map.of("key-marker", key));
   }
 
-  private static Version version(XmlElement entry, boolean encoded) {
+  /**
+   * An entry without tags may have some: MinIO listed metadata long before it listed tags. Its
+   * element {@code Internal} is younger than both.
+   */
+  private static boolean showsTags(XmlElement page, XmlElement entry) {
+    return page.name().equals("ListImportedVersionsResult")
+        || entry.child("UserTags").isPresent()
+        || entry.child("Internal").isPresent();
+  }
+
+  private static Version version(XmlElement entry, boolean encoded, boolean showsTags) {
+    boolean originalTags = entry.childText("HasOriginalTags").filter("true"::equals).isPresent();
     boolean marker = entry.name().equals("DeleteMarker");
     var metadata = entry.child("UserMetadata").map(ListingPage::metadata);
     try {
@@ -85,9 +97,10 @@ record ListingPage(List<Version> versions, Map<String, String> next) {
               .truncatedTo(ChronoUnit.MILLIS),
           marker ? "" : Version.bareEtag(entry.childText("ETag").orElse("")),
           marker ? 0 : Long.parseLong(required(entry, "Size")),
-          metadata.flatMap(headers -> state(entry, headers)),
+          metadata.filter(_ -> showsTags).flatMap(headers -> state(entry, headers)),
           metadata,
-          entry.childText("SourceVersionId"));
+          entry.childText("SourceVersionId"),
+          entry.childText("Source").map(name -> new ImportSource(name, originalTags)));
     } catch (DateTimeException | NumberFormatException unreadable) {
       throw malformed("a time or a size that is unreadable");
     }

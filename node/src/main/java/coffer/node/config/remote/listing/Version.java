@@ -1,5 +1,6 @@
 package coffer.node.config.remote.listing;
 
+import coffer.store.object.ImportSource;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param state empty if the store's listings do not show it
  * @param metadata likewise; by names in lower case
  * @param sourceId in the target, the id of an imported object in its source
+ * @param source in the target, the store that it was imported from, if that was recorded
  */
 public record Version(
     String key,
@@ -24,7 +26,8 @@ public record Version(
     long size,
     Optional<State> state,
     Optional<Map<String, String>> metadata,
-    Optional<String> sourceId) {
+    Optional<String> sourceId,
+    Optional<ImportSource> source) {
   public static final String NULL = "null";
 
   /** The order of listings: by the bytes of UTF-8, which is that of code points. */
@@ -38,6 +41,27 @@ public record Version(
         }
         return Integer.compare(one.length(), other.length());
       };
+
+  /** A version without a recorded source. */
+  public Version(
+      String key,
+      String id,
+      boolean isMarker,
+      boolean isLatest,
+      Instant time,
+      String etag,
+      long size,
+      Optional<State> state,
+      Optional<Map<String, String>> metadata,
+      Optional<String> sourceId) {
+    this(
+        key, id, isMarker, isLatest, time, etag, size, state, metadata, sourceId, Optional.empty());
+  }
+
+  /** How a message names it. */
+  public String nameIn(String bucket) {
+    return bucket + "/" + key + (isNull() ? "" : " version " + id);
+  }
 
   public boolean isNull() {
     return id.equals(NULL);

@@ -1,6 +1,5 @@
-package coffer.node.cli.importer.object;
+package coffer.node.cli.importer.side;
 
-import coffer.node.cli.importer.side.Side;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -22,7 +21,7 @@ public final class Workers implements AutoCloseable {
   }
 
   /** Waits for room; throws the failure of earlier work. */
-  void submit(int versions, Runnable work) {
+  public void submit(int versions, Runnable work) {
     int weight = Math.clamp(versions, 1, QUEUED_MAX);
     take(weight);
     threads.execute(
@@ -42,7 +41,7 @@ public final class Workers implements AutoCloseable {
   }
 
   /** Waits until all work is done; throws its first failure. */
-  void await() {
+  public void await() {
     take(QUEUED_MAX);
     room.release(QUEUED_MAX);
   }

@@ -1,0 +1,82 @@
+package coffer.node.cli.importer.hidden;
+
+import coffer.node.cli.importer.side.Side;
+import coffer.node.cli.importer.side.SideFailure;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** The files on MinIO's drives that describe keys, read through its admin API. */
+final class DriveFiles {
+  private static final String PATH = "/minio/admin/v3/inspect-data";
+  private static final String SYSTEM = ".minio.sys";
+  private static final String FORMAT = "format.json";
+
+  /** Stands for the slash at the end of a key. */
+  private static final String SLASH = "__XLDIR__";
+
+  private final Side minio;
+  private final List<String> drives = new ArrayList<>();
+
+  private DriveFiles(Side minio) {
+    this.minio = minio;
+  }
+
+  /** Empty if the source does not show the file that each of its drives has. */
+  static Optional<DriveFiles> of(Side minio) {
+    var files = new DriveFiles(minio);
+    try {
+      files.read(
+          SYSTEM,
+          FORMAT,
+          (name, _) -> without(name, SYSTEM + "/" + FORMAT).ifPresent(files.drives::add));
+    } catch (SideFailure refused) {
+      return Optional.empty();
+    }
+    return files.drives.isEmpty() ? Optional.empty() : Optional.of(files);
+  }
+
+  /** Passes on each key below those that match, with its {@code xl.meta}, once for each drive. */
+  void below(String bucket, String glob, BiConsumer<String, byte[]> keys) {
+    // MinIO's ** matches any depth, also none, so one level comes before it.
+    minio.repeated(
+        () -> {
+          read(
+              bucket,
+              glob + "/*?**" + XlMeta.FILE,
+              (name, file) ->
+                  without(name, XlMeta.FILE)
+                      .ifPresent(folder -> keys.accept(key(bucket, folder), file)));
+          return true;
+        });
+  }
+
+  private String key(String bucket, String folder) {
+    var root =
+        drives.stream()
+            .map(drive -> drive + bucket + "/")
+            .filter(folder::startsWith)
+            .findFirst()
+            .orElseThrow(() -> minio.broken(new IOException("its drives have changed")));
+    var key = folder.substring(root.length());
+    return without(key, SLASH).map(name -> name + "/").orElse(key);
+  }
+
+  private void read(String volume, String pattern, BiConsumer<String, byte[]> files) {
+    var query = Map.of("volume", volume, "file", pattern);
+    try (var answer = minio.once(() -> minio.client().download(PATH, query, Map.of()))) {
+      InspectArchive.forEachFile(answer.body(), files);
+    } catch (IOException failed) {
+      throw minio.broken(failed);
+    }
+  }
+
+  private static Optional<String> without(String text, String end) {
+    return text.endsWith(end)
+        ? Optional.of(text.substring(0, text.length() - end.length()))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,75 @@
+package coffer.node.cli.importer.hidden;
+
+import coffer.node.cli.importer.report.Report;
+import coffer.node.cli.importer.side.Limits;
+import coffer.node.cli.importer.side.Listings;
+import coffer.node.cli.importer.side.Side;
+import coffer.node.cli.importer.side.Workers;
+import coffer.node.config.remote.RemoteFailure;
+import coffer.node.config.remote.listing.Listing;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/**
+ * Looks for {@link HiddenKeys} on MinIO's drives, or else for a sign of them in its count of
+ * objects.
+ *
+ * @param isSkipped whether the user does without it
+ * @param gaps is given the subject and the reason of whatever may have been missed
+ */
+public record HiddenKeySearch(
+    boolean isSkipped,
+    Workers workers,
+    Limits limits,
+    Report report,
+    BiConsumer<String, String> gaps) {
+  private static final String RULE = "MinIO does not list a/b while a exists";
+
+  public HiddenKeys in(Side source, String bucket, boolean versioned) {
+    if (!source.isMinio(bucket)) {
+      return HiddenKeys.NONE;
+    }
+    var subject = "bucket " + bucket;
+    if (isSkipped) {
+      report.note(subject, RULE + ", and the search for such keys was skipped");
+      return HiddenKeys.UNKNOWN;
+    }
+    var listing = Listings.plain(source, bucket, versioned, "");
+    var files = DriveFiles.of(source);
+    if (files.isPresent()) {
+      return new DriveSearch(this, source, bucket, versioned).run(files.get(), listing);
+    }
+    report.note(
+        subject,
+        RULE + ", and such keys can be found only with its admin API and admin:InspectData");
+    compareCount(source, bucket, listing);
+    return HiddenKeys.UNKNOWN;
+  }
+
+  /** The count proves nothing: it lags, and includes hidden keys only if MinIO has one drive. */
+  private void compareCount(Side source, String bucket, Listing listing) {
+    JsonNode usage;
+    try {
+      usage =
+          new ObjectMapper()
+              .readTree(
+                  source.client().send("GET", "/minio/admin/v3/datausageinfo", Map.of()).body());
+    } catch (RemoteFailure | IOException unavailable) {
+      return;
+    }
+    long counted = usage.path("bucketsUsageInfo").path(bucket).path("objectsCount").asLong();
+    long listed = 0;
+    while (listed < counted && listing.next().isPresent()) {
+      listed++;
+    }
+    if (listed < counted) {
+      gaps.accept(
+          "bucket " + bucket,
+          "MinIO lists %s keys, but counted %s at %s: the rest is hidden, or the count is stale"
+              .formatted(listed, counted, usage.path("lastUpdate").asText()));
+    }
+  }
+}
