@@ -5,6 +5,7 @@ import datetime
 import hashlib
 import http.server
 import json
+import math
 import os
 import threading
 import time
@@ -482,10 +483,12 @@ def rsa_key():
     """The modulus and private exponent of a new key of 2,048 bits."""
     import secrets
 
+    small_factors = math.factorial(5000)
+
     def prime():
         while True:
             number = secrets.randbits(1024) | (3 << 1022) | 1
-            if (number - 1) % 65537 and all(pow(a, number - 1, number) == 1 for a in (2, 3, 5)):
+            if (number - 1) % 65537 and math.gcd(number, small_factors) == 1 and all(pow(a, number - 1, number) == 1 for a in (2, 3, 5)):
                 return number
 
     p, q = prime(), prime()

@@ -17,6 +17,7 @@ from botocore.auth import SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.config import Config
 from botocore.exceptions import ClientError
+from test_quotas import manage
 
 ENDPOINT = os.environ["AWS_ENDPOINT_URL"]
 assert ENDPOINT.startswith("http://127.0.0.1:"), ENDPOINT
@@ -162,6 +163,19 @@ class Queues(unittest.TestCase):
         self.assertNotIn("Messages", guest.receive_message(QueueUrl=self.url))
         self.refused("AccessDenied", guest.delete_queue, QueueUrl=self.url)
         self.assertNotIn("QueueUrls", guest.list_queues())
+
+    def test_suspension_closes_a_queue_and_ends_its_long_polls(self):
+        policy = {"Statement": {"Effect": "Allow", "Principal": {"AWS": "000000000000"}, "Action": "sqs:*", "Resource": "*"}}
+        guest = GUEST.client("sqs")
+        url = guest.create_queue(QueueName=self.name, Attributes={"Policy": json.dumps(policy)})["QueueUrl"]
+        self.addCleanup(guest.delete_queue, QueueUrl=url)
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            poll = pool.submit(SQS.receive_message, QueueUrl=url, WaitTimeSeconds=20)
+            self.assertRaises(TimeoutError, poll.result, 0.5)
+            manage("SuspendAccount", AccountId="111111111111")
+            self.addCleanup(manage, "ResumeAccount", AccountId="111111111111")
+            self.assertEqual({poll}, concurrent.futures.wait([poll], 10).done)
+        self.refused("AccessDenied", SQS.receive_message, QueueUrl=url)
 
     def test_user_needs_an_identity_policy(self):
         iam = ROOT.client("iam")

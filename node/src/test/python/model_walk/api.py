@@ -66,6 +66,12 @@ class Api:
         return self.serializer.serialize_to_request(request, self.model.operation_model(operation))
 
     def send(self, operation, message, caller=ROOT):
+        received = self.exchange(operation, message, caller)
+        members = self.parser.parse(received, self.model.operation_model(operation).output_shape)
+        del members["ResponseMetadata"]
+        return Answer(received["status_code"], members)
+
+    def exchange(self, operation, message, caller):
         model = self.model.operation_model(operation)
         body = message["body"]
         body = percent_encode_sequence(body) if isinstance(body, dict) else body
@@ -83,12 +89,16 @@ class Api:
         express = operation == "ListDirectoryBuckets" or "--x-s3" in message["url_path"]
         signer = S3SigV4Auth if service == "s3" else SigV4Auth
         signer(caller, "s3express" if express else service, REGION).add_auth(request)
-        CONNECTION.request(request.method, target, body, dict(request.headers))
-        response = CONNECTION.getresponse()
-        received = {"status_code": response.status, "headers": HeadersDict(response.getheaders()), "body": response.read()}
-        members = self.parser.parse(received, model.output_shape)
-        del members["ResponseMetadata"]
-        return Answer(response.status, members)
+        return exchange(request.method, target, body, dict(request.headers))
+
+
+def exchange(method, target, body, headers):
+    """The response as botocore's parsers take it. Of an endless one only the head."""
+    CONNECTION.request(method, target, body, headers)
+    response = CONNECTION.getresponse()
+    if response.getheader("Content-Type") == "text/event-stream":
+        CONNECTION.close()
+    return {"status_code": response.status, "headers": HeadersDict(response.getheaders()), "body": response.read()}
 
 
 s3, s3control, kms, iam, sts = map(Api, ("s3", "s3control", "kms", "iam", "sts"))

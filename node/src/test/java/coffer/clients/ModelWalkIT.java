@@ -2,7 +2,6 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -14,13 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ModelWalkIT {
   @Test
   void noParameterIsIgnored(@TempDir Path folder) throws Exception {
-    var guest =
-        """
-        accounts = [{ id = "111111111111", keys = [{ access-key-id = AKIDGUEST, secret-access-key = "%s" }] }]
-        """
-            .formatted(StartedServer.SECRET);
-    var settings = Files.writeString(folder.resolve("coffer.conf"), guest);
-    try (var server = StartedServer.embedded("--config", settings.toString())) {
+    try (var server = StartedServer.embeddedWithGuest(folder)) {
       for (var script :
           List.of(
               "test_bucket_guards.py",

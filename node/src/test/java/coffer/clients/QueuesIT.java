@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,13 +40,7 @@ final class QueuesIT {
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
-    var accounts =
-        "accounts = [{ id = \"111111111111\", keys = [{ access-key-id = AKIDGUEST,"
-            + " secret-access-key = \""
-            + StartedServer.SECRET
-            + "\" }] }]";
-    var settings = Files.writeString(folder.resolve("coffer.conf"), accounts);
-    server = StartedServer.embedded("--config", settings.toString());
+    server = StartedServer.embeddedWithGuest(folder);
     s3 = server.s3();
     sqs =
         SqsClient.builder()
@@ -67,7 +60,7 @@ final class QueuesIT {
   @Test
   void consumersGetTheEventsOfTheirBuckets() throws Exception {
     var output = new PythonScript("test_queues.py").run(server, server.endpoint(), 3);
-    assertTrue(output.contains("Ran 10 tests"), output);
+    assertTrue(output.contains("Ran 11 tests"), output);
   }
 
   /** The SDK checks the MD5 of each body, which the rule's id takes beyond ASCII. */

@@ -111,6 +111,17 @@ final class StartedServer implements AutoCloseable {
     return new StartedServer(mode, newFolder(), Map.of(), arguments);
   }
 
+  /** With a second account, whose configuration file goes into the folder. */
+  static StartedServer embeddedWithGuest(Path folder) throws Exception {
+    var guest =
+        """
+        accounts = [{ id = "111111111111", keys = [{ access-key-id = AKIDGUEST, secret-access-key = "%s" }] }]
+        """
+            .formatted(SECRET);
+    var settings = Files.writeString(folder.resolve("coffer.conf"), guest);
+    return embedded("--config", settings.toString());
+  }
+
   static StartedServer embeddedIn(Path data, String... arguments) throws Exception {
     return new StartedServer(Mode.EMBEDDED, data, Map.of(), arguments);
   }
