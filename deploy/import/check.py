@@ -18,6 +18,7 @@ from servers import COFFER, Server, Site, require, site
 
 FILE_NAMES = ["plain.txt", "a b+c&d=e.txt", "100%.txt", "grüße/日本語 🎉.txt", "what?#.txt", "deep/er/'q\".txt", "-dash", "=1+1"]
 ODD_KEYS = ["line\nbreak", "tab\tand\x01", "folder/", "back\\slash", " space ", "x" * 250 + "/" + "y" * 250]
+HIDDEN_KEYS = ["a/b", "a/b/c/d", "a/[*?", "a/back\\slash"]
 LARGE_BYTES = 200 << 20
 READER = ["s3:Get*", "s3:List*"]
 AUDITOR = [
@@ -82,7 +83,7 @@ class Move:
     def add_users(self) -> None:
         importer = [
             {"Effect": "Allow", "Action": READER, "Resource": ["arn:aws:s3:::*"]},
-            {"Effect": "Allow", "Action": ["admin:GetBucketQuota"]},
+            {"Effect": "Allow", "Action": ["admin:GetBucketQuota", "admin:InspectData"]},
         ]
         for name, statements in (("reader", importer), ("auditor", AUDITOR)):
             (self.folder / name).write_text(json.dumps({"Version": "2012-10-17", "Statement": statements}))
@@ -251,6 +252,20 @@ class Move:
         said = self.as_alice(self.coffer, "aws", "s3", "sync", "files", "s3://files")
         expect(not said, "aws s3 sync from the original folder copies nothing", said)
 
+    def import_hidden_keys(self) -> None:
+        self.old.create_bucket(Bucket="hidden")
+        self.old.put_bucket_versioning(Bucket="hidden", VersioningConfiguration={"Status": "Enabled"})
+        for key in ("a", *HIDDEN_KEYS):
+            self.old.put_object(Bucket="hidden", Key=key, Body=b"old")
+            self.old.delete_object(Bucket="hidden", Key=key)
+            self.old.put_object(Bucket="hidden", Key=key, Body=b"new")
+        expect(self.old.list_objects_v2(Bucket="hidden")["KeyCount"] == 1, "MinIO hides the keys below an object")
+        for words in ([], ["--delete", "--skip-hidden-keys"]):
+            said = self.run(*self.command, "--bucket", "hidden", *words)
+            page = self.new.list_object_versions(Bucket="hidden")
+            keys = sorted(one["Key"] for one in page["Versions"] + page["DeleteMarkers"])
+            expect(keys == sorted(["a", *HIDDEN_KEYS] * 3), f"Coffer has all their versions after {' '.join(['import', *words])}", said)
+
     def last_pass(self) -> None:
         old = self.old
         old.delete_object(
@@ -264,10 +279,12 @@ class Move:
         old.put_object_legal_hold(Bucket="locks", Key="held", LegalHold={"Status": "OFF"})
         said = self.run(*self.command, "--verify", status=1)
         expect(said.count("differs: ") == 4, "--verify finds the four changes", said)
-        said = self.run(*self.command, "--delete")
+        said = self.run(*self.command, "--delete", status=1)
         expect(
-            "total: 1 copied (7 B), 2 with new tags or locks" in said and "1 deleted" in said, "the last pass copies only the changes", said
+            "total: 1 copied (7 B), 1 with new tags or locks" in said and "1 deleted" in said, "the last pass copies only the changes", said
         )
+        expect("not carried over: locks/held" in said, "it lifts no legal hold, and names the conflict", said)
+        self.run(*self.command, "--bucket", "locks", "--overwrite")
         said = self.run(*self.command, "--verify")
         expect("different" not in said, "--verify finds both sides equal", said)
 
@@ -284,6 +301,7 @@ def main() -> None:
         move.compare_versions()
         move.check_settings_and_locks()
         move.use_old_clients()
+        move.import_hidden_keys()
         move.last_pass()
     print("EVERYTHING HOLDS")
 

@@ -28,7 +28,7 @@ class Connection(asyncio.Protocol):
         if complete and len(body) >= (int(length[1]) if length else 0):
             self.received = b""
             status, content = self.answer(head.partition(b" HTTP/")[0])
-            self.transport.write(b"HTTP/1.1 %d \r\nContent-Length: %d\r\n\r\n%s" % (status, len(content), content))
+            self.transport.write(b"HTTP/1.1 %d \r\nETag: e\r\nContent-Length: %d\r\n\r\n%s" % (status, len(content), content))
 
 
 def serve(answer: Answer) -> int:

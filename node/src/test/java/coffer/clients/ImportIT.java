@@ -4,14 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.clients.StubStore.Reply;
 import coffer.node.cli.importer.Import;
 import coffer.node.cli.importer.ImportOptions;
+import coffer.node.cli.importer.hidden.RecordedArchive;
 import coffer.node.cli.importer.object.Job;
 import coffer.node.config.StartException;
 import coffer.node.config.remote.RemoteFailure;
 import coffer.node.config.remote.S3Access;
 import coffer.node.config.remote.SignedClient;
 import coffer.node.config.remote.listing.Version;
+import coffer.store.lock.ObjectLock;
+import coffer.store.object.ImportSource;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,6 +28,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -40,8 +47,8 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 /**
- * {@code coffer import} from one Coffer into another; each test has a bucket of its own. {@code
- * deploy/import/check.py} does the same with MinIO.
+ * {@code coffer import} from one Coffer or a {@link StubStore} into another; each test has a bucket
+ * of its own. {@code deploy/import/check.py} does the same with MinIO.
  */
 final class ImportIT {
   private static final String ODD = "a b+c/../ü\n%?#";
@@ -91,12 +98,17 @@ final class ImportIT {
     return run(source.endpoint().toString(), List.of(bucket), mode, flags);
   }
 
+  private static String run(StubStore store, Job.Mode mode, String... flags) {
+    return run(store.url(), List.of(store.bucket()), mode, flags);
+  }
+
   private static String run(String from, List<String> buckets, Job.Mode mode, String... flags) {
     var given = List.of(flags);
     var options =
         new ImportOptions(
             Optional.of(from),
-            Optional.empty(),
+            // A run over all buckets must not meet those of an earlier stub with the same port.
+            buckets.isEmpty() ? Optional.of("whole-store") : Optional.empty(),
             buckets,
             Optional.empty(),
             Optional.empty(),
@@ -138,6 +150,25 @@ final class ImportIT {
 
   private static String get(String bucket, String key) {
     return fresh.getObjectAsBytes(get -> get.bucket(bucket).key(key)).asUtf8String();
+  }
+
+  private static void tag(S3Client s3, String bucket, String key, String name) {
+    s3.putObjectTagging(
+        put ->
+            put.bucket(bucket)
+                .key(key)
+                .tagging(set -> set.tagSet(Tag.builder().key(name).value("v").build())));
+  }
+
+  private static Set<String> tags(String bucket, String key) {
+    return fresh.getObjectTagging(get -> get.bucket(bucket).key(key)).tagSet().stream()
+        .map(Tag::key)
+        .collect(Collectors.toSet());
+  }
+
+  private static void versioning(String bucket, BucketVersioningStatus status) {
+    old.putBucketVersioning(
+        put -> put.bucket(bucket).versioningConfiguration(on -> on.status(status)));
   }
 
   private static List<String> history(S3Client s3, String bucket) {
@@ -325,6 +356,267 @@ final class ImportIT {
       forge(client, bucket, listed.lastModified(), Version.bareEtag(listed.eTag()));
     }
     assertTrue(run(bucket, Job.Mode.VERIFY).contains("forged/k: the content differs at byte 2"));
+  }
+
+  @Test
+  void tagsThatWereSetInTheTargetStayUntilOverwritten() {
+    var bucket = "tagged";
+    old.createBucket(create -> create.bucket(bucket));
+    for (var key : List.of("edited", "untouched")) {
+      put(old, bucket, key, "x");
+      tag(old, bucket, key, "first");
+    }
+    assertSays("total: 2 copied", run(bucket, Job.Mode.COPY));
+    tag(fresh, bucket, "edited", "ours");
+    tag(old, bucket, "untouched", "second");
+
+    assertFinds("tagged/edited: the target keeps tags", run(bucket, Job.Mode.COPY, "recheck"));
+    assertEquals(Set.of("first", "ours"), tags(bucket, "edited"));
+    assertEquals(Set.of("second"), tags(bucket, "untouched"));
+    assertSays("1 with new tags", run(bucket, Job.Mode.COPY, "recheck", "overwrite"));
+    assertSays("total: 2 equal", run(bucket, Job.Mode.VERIFY));
+    try (var client = root()) {
+      assertEquals(
+          Optional.empty(),
+          client.send("HEAD", "/tagged/edited", Map.of()).header(ImportSource.HEADER));
+    }
+  }
+
+  @Test
+  void undeletedObjectComesBack() {
+    var bucket = "undone";
+    old.createBucket(create -> create.bucket(bucket));
+    versioning(bucket, BucketVersioningStatus.ENABLED);
+    put(old, bucket, "k", "data");
+    versioning(bucket, BucketVersioningStatus.SUSPENDED);
+    old.deleteObject(delete -> delete.bucket(bucket).key("k"));
+    assertSays("total: 2 copied", run(bucket, Job.Mode.COPY));
+    old.deleteObject(delete -> delete.bucket(bucket).key("k").versionId("null"));
+
+    assertFinds("differs: undone/k", run(bucket, Job.Mode.VERIFY));
+    assertSays("1 deleted", run(bucket, Job.Mode.COPY, "delete"));
+    assertEquals("data", get(bucket, "k"));
+    assertSays("total: 1 equal", run(bucket, Job.Mode.VERIFY));
+
+    put(fresh, bucket, "k", "of a client");
+    assertFinds("undone/k: a read without a version id gets another", run(bucket, Job.Mode.VERIFY));
+  }
+
+  @Test
+  void sourcesThatShareABucketSpareEachOther() throws IOException {
+    try (var first = new StubStore("joined", "both", "of-first");
+        var second = new StubStore("joined", "of-second")) {
+      assertSays("total: 2 copied", run(first, Job.Mode.COPY));
+      assertSays("2 only in the target", run(second, Job.Mode.COPY, "merge", "delete"));
+      assertSays("2 only in the target", run(second, Job.Mode.VERIFY));
+      second.objects.put("both", "other");
+      assertFinds(
+          "joined/both: the target has an object from 127.0.0.1",
+          run(second, Job.Mode.COPY, "delete", "overwrite"));
+      first.objects.remove("of-first");
+      assertSays(
+          "total: 1 unchanged, 1 deleted, 1 only in the target",
+          run(first, Job.Mode.COPY, "delete"));
+      assertEquals(
+          List.of("both", "of-second"), List.of(get("joined", "both"), get("joined", "of-second")));
+
+      first.on(
+          request -> request.has("lifecycle"),
+          _ ->
+              Reply.of(
+                  200,
+                  "<LifecycleConfiguration><Rule><ID>r</ID><Status>Enabled</Status><Filter/><Expiration><Days>1</Days></Expiration></Rule></LifecycleConfiguration>"));
+      assertFinds("they would also expire", run(first, Job.Mode.COPY));
+    }
+  }
+
+  @Test
+  void versionOfAnUnrecordedSourceIsNamedBeforeItIsDeleted() throws IOException {
+    try (var store = new StubStore("unrecorded");
+        var client = root()) {
+      fresh.createBucket(create -> create.bucket(store.bucket()));
+      forge(client, store.bucket(), Instant.EPOCH, "e");
+      assertFinds(
+          "unrecorded/k: the source lacks it", run(store, Job.Mode.COPY, "merge", "delete"));
+      assertFinds("unrecorded/k: the source lacks it", run(store, Job.Mode.COPY, "delete"));
+      assertSays("total: 1 deleted", run(store, Job.Mode.COPY, "delete", "overwrite"));
+    }
+  }
+
+  @Test
+  void defaultRetentionIsNotShortened() {
+    var bucket = "retained";
+    for (var s3 : List.of(old, fresh)) {
+      int days = s3.equals(old) ? 1 : 2;
+      s3.createBucket(create -> create.bucket(bucket).objectLockEnabledForBucket(true));
+      s3.putObjectLockConfiguration(
+          put ->
+              put.bucket(bucket)
+                  .objectLockConfiguration(
+                      lock ->
+                          lock.objectLockEnabled(ObjectLockEnabled.ENABLED)
+                              .rule(
+                                  rule ->
+                                      rule.defaultRetention(
+                                          kept -> kept.mode("GOVERNANCE").days(days)))));
+    }
+    assertFinds("the target keeps its longer", run(bucket, Job.Mode.COPY));
+    assertEquals(
+        2,
+        fresh
+            .getObjectLockConfiguration(get -> get.bucket(bucket))
+            .objectLockConfiguration()
+            .rule()
+            .defaultRetention()
+            .days());
+  }
+
+  @Test
+  void tagsArriveThatAListingWithMetadataLeavesOut() throws IOException {
+    try (var store = new StubStore("older", "uncounted", "counted")) {
+      store.on(
+          request -> request.has("metadata"),
+          page -> page.replacing("</Size>", "$0<UserMetadata/>"));
+      store.on(
+          request -> request.has("tagging"),
+          reply -> reply.replacing("<TagSet>", "$0<Tag><Key>keep</Key><Value>v</Value></Tag>"));
+      store.on(
+          request -> request.path().endsWith("/counted"),
+          reply -> reply.with("x-amz-tagging-count", "1"));
+      assertSays("total: 2 copied", run(store, Job.Mode.COPY));
+      assertEquals(Set.of("keep"), tags("older", "counted"));
+      assertFinds("older/uncounted: the tags differ", run(store, Job.Mode.VERIFY));
+      assertSays("1 with new tags", run(store, Job.Mode.COPY, "recheck"));
+      assertSays("total: 2 equal", run(store, Job.Mode.VERIFY));
+    }
+  }
+
+  @Test
+  void bodyThatIsLongerThanListedIsNeverCut() throws IOException {
+    try (var store = new StubStore("zipped", "log")) {
+      var inflated = "log, and much more".getBytes(StandardCharsets.UTF_8);
+      Predicate<StubStore.Request> reads = request -> request.query().isEmpty();
+      Predicate<StubStore.Request> takesGzip =
+          request -> request.header("Accept-encoding").contains("gzip");
+      store.on(reads.and(takesGzip), reply -> reply.with("content-encoding", "gzip"));
+      store.on(reads.and(takesGzip.negate()), reply -> reply.streaming(inflated));
+      assertSays("total: 1 copied (3 B)", run(store, Job.Mode.COPY));
+      assertEquals(
+          "gzip", fresh.headObject(head -> head.bucket("zipped").key("log")).contentEncoding());
+      assertSays("total: 1 equal", run(store, Job.Mode.VERIFY));
+
+      store.on(reads, reply -> reply.streaming(inflated));
+      assertFinds("zipped/log: the content differs at byte 3", run(store, Job.Mode.VERIFY));
+      store.objects.put("new", "log");
+      assertFinds("zipped/new: the source sends more bytes", run(store, Job.Mode.COPY));
+      assertEquals(1, history(fresh, "zipped").size());
+    }
+  }
+
+  @Test
+  void oddObjectsAndPagesDoNotStopARun() throws IOException {
+    try (var store = new StubStore("odd", "copy", "price")) {
+      store.on(
+          request -> request.has("metadata"), page -> page.replacing("</Size>", "$0<price\\$/>"));
+      store.on(
+          request -> "1000".equals(request.query().get("max-keys")),
+          page -> page.streaming(new byte[17 << 20]));
+      store.on(
+          request -> request.path().endsWith("/price"),
+          reply -> reply.with("x-amz-meta-price$", "1"));
+      store.on(
+          request -> request.path().endsWith("/copy"),
+          reply -> reply.with("x-amz-checksum-crc32", "AAAAAA==-2"));
+      assertSays("total: 2 copied", run(store, Job.Mode.COPY));
+      assertSays("total: 2 equal", run(store, Job.Mode.VERIFY));
+
+      store.objects.put("a-secret", "x");
+      store.on(request -> request.path().endsWith("/a-secret"), _ -> Reply.of(403, "no"));
+      assertFinds("total: 2 unchanged, 1 not carried over", run(store, Job.Mode.COPY));
+
+      store.on(request -> request.has("encoding-type"), _ -> Reply.of(200, "<"));
+      assertFinds("not carried over: bucket odd", run(store, Job.Mode.COPY));
+      assertFinds("not verified: bucket odd", run(store, Job.Mode.VERIFY));
+    }
+  }
+
+  @Test
+  void verifyNamesWhatDiffersAndWhatItCannotRead() throws IOException {
+    try (var store = new StubStore("compared", "denied", "kms", "meta", "retained", "sse-c")) {
+      assertSays("total: 5 copied", run(store, Job.Mode.COPY));
+      store.on(
+          request -> request.path().endsWith("/denied") && request.has("tagging"),
+          _ -> Reply.of(403, "no"));
+      store.on(
+          request -> request.path().endsWith("/kms"),
+          reply -> reply.with("x-amz-server-side-encryption", "aws:kms"));
+      store.on(
+          request -> request.path().endsWith("/meta"), reply -> reply.with("x-amz-meta-a", "b"));
+      store.on(
+          request -> request.path().endsWith("/retained"),
+          reply -> reply.with(ObjectLock.MODE, "COMPLIANCE"));
+      store.on(
+          request -> request.path().endsWith("/sse-c"),
+          _ ->
+              Reply.of(
+                  400,
+                  "<Error><Code>InvalidRequest</Code><Message>Server Side"
+                      + " Encryption</Message></Error>"));
+      store.objects.put("new", "x");
+
+      var printed = run(store, Job.Mode.VERIFY);
+      assertFinds("not verified: compared/denied", printed);
+      assertFinds("compared/kms: only the source has it under SSE-KMS", printed);
+      assertFinds("compared/meta: the metadata differs in x-amz-meta-a", printed);
+      assertFinds("compared/new: the target lacks it", printed);
+      assertFinds("compared/retained: the retention is COMPLIANCE", printed);
+      assertFinds("not verified: compared/sse-c: the source serves it only with", printed);
+    }
+  }
+
+  @Test
+  void bucketIsFollowedToItsRegionAndNamedOnceItIsGone() throws IOException {
+    try (var store = new StubStore("abroad", "k")) {
+      store.on(
+          request ->
+              request.path().startsWith("/abroad")
+                  && !request.header("Authorization").contains("/eu-west-3/"),
+          _ -> Reply.of(301, "moved").with("x-amz-bucket-region", "eu-west-3"));
+      assertSays("total: 1 copied", run(store.url(), List.of(), Job.Mode.COPY));
+      assertSays("total: 1 equal", run(store.url(), List.of(), Job.Mode.VERIFY));
+
+      store.on(
+          request -> request.path().equals("/"), _ -> Reply.of(200, "<ListAllMyBucketsResult/>"));
+      assertFinds(
+          "not carried over: bucket abroad", run(store.url(), List.of(), Job.Mode.COPY, "delete"));
+      assertFinds("differs: bucket abroad", run(store.url(), List.of(), Job.Mode.VERIFY));
+    }
+  }
+
+  @Test
+  void keyThatMinioHidesIsReportedOrCopiedAndNeverDeleted() throws IOException {
+    try (var store = new StubStore("shadow", "a", "a/b")) {
+      store.on(
+          request -> request.has("list-type"),
+          page -> page.replacing("<Contents><Key>a/b.*</Contents>", "").with("server", "MinIO"));
+      assertSays("note: bucket shadow: MinIO does not list", run(store, Job.Mode.COPY));
+      store.on(
+          request -> request.path().endsWith("/datausageinfo"),
+          _ -> Reply.of(200, "{\"bucketsUsageInfo\":{\"shadow\":{\"objectsCount\":2}}}"));
+      assertFinds(
+          "not verified: bucket shadow: MinIO lists 1 keys, but counted 2",
+          run(store, Job.Mode.VERIFY));
+
+      var archive = RecordedArchive.bytes();
+      store.on(
+          request -> request.path().endsWith("/inspect-data"),
+          _ -> new Reply(200, Map.of(), archive, true));
+      assertFinds("shadow/a/b: the target lacks it", run(store, Job.Mode.VERIFY));
+      assertSays("total: 1 copied", run(store, Job.Mode.COPY));
+      assertSays("shadow/a/b: it is kept", run(store, Job.Mode.COPY, "delete", "skip-hidden-keys"));
+      assertEquals("a/b", get("shadow", "a/b"));
+      assertSays("total: 2 equal", run(store, Job.Mode.VERIFY));
+    }
   }
 
   private static void forge(SignedClient client, String bucket, Instant time, String etag) {

@@ -150,6 +150,17 @@ final class DependenciesTest {
   }
 
   @Test
+  void verificationOfAnImportUsesNoCodeOfTheCopy() {
+    noClasses()
+        .that()
+        .resideInAPackage("..importer.verify..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("..importer.object..", "..importer.bucket..", "..remote.copy..")
+        .check(CLASSES);
+  }
+
+  @Test
   void javaSerializationIsNotUsed() {
     noClasses()
         .should()

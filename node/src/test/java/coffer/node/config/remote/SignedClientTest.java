@@ -8,6 +8,8 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -77,6 +79,19 @@ final class SignedClientTest {
   void headersKeepTheirText() {
     var answer = client.send("GET", "/200", Map.of(), Map.of("echo", "café €1"), new byte[0]);
     assertEquals(Optional.of("café €1"), answer.header("echo"));
+  }
+
+  @Test
+  void onlyAwsHasAHostForEachRegion() {
+    for (var host : List.of("s3", "s3.us-east-2", "s3-us-west-1")) {
+      assertEquals(
+          URI.create("https://s3.eu-west-3.amazonaws.com"),
+          SignedClient.inRegion(URI.create("https://" + host + ".amazonaws.com"), "eu-west-3"));
+    }
+    var other = URI.create("https://s3.amazonaws.com.example.org");
+    assertEquals(other, SignedClient.inRegion(other, "eu-west-3"));
+    var odd = new Answer(301, Map.of("x-amz-bucket-region", "example.org/"), new byte[0]);
+    assertEquals(Optional.empty(), RemoteFailure.refused(odd).region());
   }
 
   @Test

@@ -18,6 +18,12 @@ final class DriveFiles {
   /** Stands for the slash at the end of a key. */
   private static final String SLASH = "__XLDIR__";
 
+  /**
+   * What lies at least one level below a key. MinIO's {@code **} matches any depth, but no path
+   * with a backslash, which the second pattern finds on the first level.
+   */
+  private static final List<String> BELOW = List.of("/*?**", "/*");
+
   private final Side minio;
   private final List<String> drives = new ArrayList<>();
 
@@ -34,24 +40,24 @@ final class DriveFiles {
           FORMAT,
           (name, _) -> without(name, SYSTEM + "/" + FORMAT).ifPresent(files.drives::add));
     } catch (SideFailure refused) {
+      if (refused.remote().isPassing()) {
+        throw refused;
+      }
       return Optional.empty();
     }
     return files.drives.isEmpty() ? Optional.empty() : Optional.of(files);
   }
 
-  /** Passes on each key below those that match, with its {@code xl.meta}, once for each drive. */
+  /** Passes on each key below those that match, with its {@code xl.meta} of each drive. */
   void below(String bucket, String glob, BiConsumer<String, byte[]> keys) {
-    // MinIO's ** matches any depth, also none, so one level comes before it.
-    minio.repeated(
-        () -> {
-          read(
-              bucket,
-              glob + "/*?**" + XlMeta.FILE,
-              (name, file) ->
-                  without(name, XlMeta.FILE)
-                      .ifPresent(folder -> keys.accept(key(bucket, folder), file)));
-          return true;
-        });
+    BiConsumer<String, byte[]> files =
+        (name, file) ->
+            without(name, XlMeta.FILE).ifPresent(folder -> keys.accept(key(bucket, folder), file));
+    for (var depth : BELOW) {
+      if (!read(bucket, glob + depth + XlMeta.FILE, files)) {
+        throw minio.broken(new IOException("its answer is no archive"));
+      }
+    }
   }
 
   private String key(String bucket, String folder) {
@@ -65,13 +71,16 @@ final class DriveFiles {
     return without(key, SLASH).map(name -> name + "/").orElse(key);
   }
 
-  private void read(String volume, String pattern, BiConsumer<String, byte[]> files) {
+  private boolean read(String volume, String pattern, BiConsumer<String, byte[]> files) {
     var query = Map.of("volume", volume, "file", pattern);
-    try (var answer = minio.once(() -> minio.client().download(PATH, query, Map.of()))) {
-      InspectArchive.forEachFile(answer.body(), files);
-    } catch (IOException failed) {
-      throw minio.broken(failed);
-    }
+    return minio.repeated(
+        () -> {
+          try (var answer = minio.once(() -> minio.client().download(PATH, query, Map.of()))) {
+            return InspectArchive.forEachFile(answer.body(), files);
+          } catch (IOException failed) {
+            throw minio.broken(failed);
+          }
+        });
   }
 
   private static Optional<String> without(String text, String end) {

@@ -4,6 +4,7 @@ import coffer.node.cli.importer.report.Report;
 import coffer.node.cli.importer.side.Limits;
 import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.Side;
+import coffer.node.cli.importer.side.SideFailure;
 import coffer.node.cli.importer.side.Workers;
 import coffer.node.config.remote.RemoteFailure;
 import coffer.node.config.remote.listing.Listing;
@@ -11,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -38,7 +40,13 @@ public record HiddenKeySearch(
       return HiddenKeys.UNKNOWN;
     }
     var listing = Listings.plain(source, bucket, versioned, "");
-    var files = DriveFiles.of(source);
+    Optional<DriveFiles> files;
+    try {
+      files = DriveFiles.of(source);
+    } catch (SideFailure failed) {
+      gaps.accept(subject, "in the search for hidden keys, " + failed.getMessage());
+      return HiddenKeys.UNKNOWN;
+    }
     if (files.isPresent()) {
       return new DriveSearch(this, source, bucket, versioned).run(files.get(), listing);
     }

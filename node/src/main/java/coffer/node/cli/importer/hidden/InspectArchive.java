@@ -34,24 +34,26 @@ final class InspectArchive extends InputStream {
   private int sequence;
   private boolean ended;
 
-  private InspectArchive(InputStream answer) throws IOException {
-    var head = answer.readNBytes(1 + KEY_BYTES);
-    if (head.length <= KEY_BYTES || head[0] != 1) {
-      throw new IOException("its archive has an unknown format");
-    }
+  private InspectArchive(byte[] head, InputStream answer) throws IOException {
     this.answer = new PushbackInputStream(answer);
     key = new SecretKeySpec(head, 1, KEY_BYTES, "AES");
     streamTag = crypt(Cipher.ENCRYPT_MODE, new byte[0], new byte[0]);
   }
 
-  /** Passes on the name of each file, and at most its first 8 MiB. */
-  static void forEachFile(InputStream answer, BiConsumer<String, byte[]> files) throws IOException {
-    var archive = new InspectArchive(answer);
+  /** Passes on the name of each file, and at most its first 8 MiB. False for another format. */
+  static boolean forEachFile(InputStream answer, BiConsumer<String, byte[]> files)
+      throws IOException {
+    var head = answer.readNBytes(1 + KEY_BYTES);
+    if (head.length <= KEY_BYTES || head[0] != 1) {
+      return false;
+    }
+    var archive = new InspectArchive(head, answer);
     try (var zip = new ZipInputStream(archive)) {
       for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         files.accept(entry.getName(), zip.readNBytes(FILE_BYTES_MAX));
       }
       archive.transferTo(OutputStream.nullOutputStream());
+      return true;
     }
   }
 

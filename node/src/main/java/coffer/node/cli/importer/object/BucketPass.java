@@ -71,8 +71,7 @@ public final class BucketPass {
     }
     if (!probed) {
       var object = ofSource.versions().stream().filter(version -> !version.isMarker()).findFirst();
-      object.ifPresent(source::requireReadableState);
-      probed = object.isPresent();
+      probed = object.isPresent() && source.requireReadableState(object.get());
     }
     var plan = KeyPlan.of(ofSource.versions(), ofTarget.versions(), source.ownership());
     if (work.isSettled(plan)) {

@@ -169,19 +169,34 @@ public record SourceBucket(
   /**
    * Fails if the credentials may not read tags and locks. Stores then leave them out of their
    * answers without a word.
+   *
+   * @return false if this version tells nothing, because they may not read it at all
    */
-  void requireReadableState(Version version) {
+  boolean requireReadableState(Version version) {
     for (var subresource :
         locked ? List.of("tagging", "retention", "legal-hold") : List.of("tagging")) {
       try {
         side.get(path(version.key()), query(version.id(), subresource));
       } catch (SideFailure failed) {
         if (failed.status() == 403) {
+          if (isDenied(version)) {
+            return false;
+          }
           throw new StartException(
               "bucket %s: the source's credentials may not read the %s of objects: %s"
                   .formatted(name, subresource, failed.remote().getMessage()));
         }
       }
+    }
+    return true;
+  }
+
+  private boolean isDenied(Version version) {
+    try {
+      side.send("HEAD", path(version.key()), query(version.id()));
+      return false;
+    } catch (SideFailure failed) {
+      return failed.status() == 403;
     }
   }
 
