@@ -83,7 +83,7 @@ class Move:
     def add_users(self) -> None:
         importer = [
             {"Effect": "Allow", "Action": READER, "Resource": ["arn:aws:s3:::*"]},
-            {"Effect": "Allow", "Action": ["admin:GetBucketQuota", "admin:InspectData"]},
+            {"Effect": "Allow", "Action": ["admin:*"]},
         ]
         for name, statements in (("reader", importer), ("auditor", AUDITOR)):
             (self.folder / name).write_text(json.dumps({"Version": "2012-10-17", "Statement": statements}))

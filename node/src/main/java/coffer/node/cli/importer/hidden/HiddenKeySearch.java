@@ -52,7 +52,7 @@ public record HiddenKeySearch(
     }
     report.note(
         subject,
-        RULE + ", and such keys can be found only with its admin API and admin:InspectData");
+        RULE + ", and such keys can be found only with its admin API and the right admin:*");
     compareCount(source, bucket, listing);
     return HiddenKeys.UNKNOWN;
   }

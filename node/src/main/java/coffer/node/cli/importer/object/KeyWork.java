@@ -73,7 +73,7 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
   private String conflict(Version other) {
     if (source.ownership().of(other) == Ownership.Writer.UNKNOWN) {
       return "the target has an object from an unrecorded source under this key (--overwrite"
-                 + " replaces it)";
+          + " replaces it)";
     }
     return "the target has an object "
         + other.source().map(from -> "from " + from.name()).orElse("of its own")

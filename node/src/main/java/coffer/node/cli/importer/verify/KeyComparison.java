@@ -51,7 +51,6 @@ final class KeyComparison {
                 subject,
                 there.versions().isEmpty() ? source.history(key) : there,
                 here.versions().isEmpty() ? target.history(key) : here));
-    there.versions().forEach(version -> run.limits().progress().done(1, version.size()));
   }
 
   private void compare(String subject, History there, History here) {
@@ -60,8 +59,14 @@ final class KeyComparison {
       return;
     }
     var pairing = Pairing.of(there.versions(), here.versions());
-    pairing.pairs().forEach(pair -> guarded(name(pair.source()), () -> onBothSides(pair)));
-    pairing.missing().forEach(this::onlyInSource);
+    for (var pair : pairing.pairs()) {
+      guarded(name(pair.source()), () -> onBothSides(pair));
+      run.limits().progress().done(1, pair.source().size());
+    }
+    for (var version : pairing.missing()) {
+      onlyInSource(version);
+      run.limits().progress().done(1, version.size());
+    }
     var imported = withoutThoseOfOthers(pairing.extra());
     imported.forEach(version -> guarded(name(version), () -> onlyInTarget(version, there)));
     if (hasFindings || there.versions().isEmpty() && imported.isEmpty()) {
