@@ -113,7 +113,12 @@ public final class EncodedWords {
    * base64, as S3 does.
    */
   static String encode(String value) {
-    return Ascii.only(value, c -> c < 0x7F) ? value : asWord(value);
+    return Ascii.only(value, c -> c < 0x7F) && survives(value) ? value : asWord(value);
+  }
+
+  /** Whether a value is read as it is sent: it has no space at its ends, and no encoded word. */
+  public static boolean survives(String value) {
+    return !value.startsWith(" ") && !value.endsWith(" ") && decode(value).equals(value);
   }
 
   /** Encodes any value. */

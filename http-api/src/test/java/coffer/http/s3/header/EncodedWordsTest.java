@@ -2,6 +2,7 @@ package coffer.http.s3.header;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,5 +49,12 @@ final class EncodedWordsTest {
         "=?UTF-8?Q?test=5F=E2=80=94=5Ffile%E2%80%94=5F=C3=A9=5F2=3F.pdf?=",
         EncodedWords.encode("test_—_file%E2%80%94_é_2?.pdf"));
     assertEquals("=?UTF-8?B?77+977+9?=", EncodedWords.encode("\uFFFD\uFFFD"));
+  }
+
+  @Test
+  void valuesThatAHeaderWouldChangeAreEncoded() {
+    for (var value : List.of(" padded ", "=?UTF-8?Q?a?=")) {
+      assertEquals(value, EncodedWords.decode(EncodedWords.encode(value).strip()));
+    }
   }
 }

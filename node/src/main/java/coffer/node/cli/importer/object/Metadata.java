@@ -5,7 +5,6 @@ import static coffer.node.config.remote.copy.CopyHeaders.NEEDS_KEY;
 import static coffer.node.config.remote.copy.CopyHeaders.USER;
 
 import coffer.http.error.S3Exception;
-import coffer.http.s3.header.EncodedWords;
 import coffer.http.s3.header.ObjectHeaders;
 import coffer.http.s3.header.ObjectKeys;
 import coffer.http.s3.header.StorageClasses;
@@ -17,11 +16,9 @@ import coffer.node.config.remote.listing.Version;
 import coffer.store.StoreException;
 import coffer.store.object.TagSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The headers of an object in the source, and what Coffer makes of them. Pure functions. */
@@ -34,30 +31,9 @@ final class Metadata {
 
   private Metadata() {}
 
-  /** The headers that are stored with the object, in a form in which two stores' are equal. */
-  static Map<String, String> kept(Map<String, String> headers) {
-    var kept = new TreeMap<String, String>();
-    headers.forEach(
-        (name, value) -> {
-          if (name.startsWith(USER)) {
-            kept.put(name, EncodedWords.decode(value));
-          } else if (CopyHeaders.isMetadata(name) && !value.isEmpty()) {
-            kept.put(name, value);
-          }
-        });
-    kept.putIfAbsent("content-type", ObjectHeaders.DEFAULT_CONTENT_TYPE);
-    kept.computeIfPresent(
-        "content-encoding",
-        (name, value) -> {
-          var codings = ObjectHeaders.contentEncoding(List.of(value));
-          return codings.isEmpty() ? null : codings;
-        });
-    return kept;
-  }
-
   /** The headers of the write, without those of its encryption. */
   static Map<String, String> ofWrite(Map<String, String> headers, State state) {
-    var all = CopyHeaders.forCoffer(kept(headers));
+    var all = CopyHeaders.forCoffer(CopyHeaders.metadataIn(headers));
     all.putAll(CopyHeaders.of(state));
     // The names of MinIO's tiers mean nothing here.
     Optional.ofNullable(headers.get(StorageClasses.HEADER))
@@ -104,7 +80,7 @@ final class Metadata {
     }
     try {
       ObjectKeys.check(key);
-      ObjectHeaders.checkSize(Headers.of(kept(headers)).startingWith(USER));
+      ObjectHeaders.checkSize(Headers.of(CopyHeaders.metadataIn(headers)).startingWith(USER));
       TagSet.ofRequest(state.tags().header());
       return Optional.empty();
     } catch (S3Exception | StoreException refused) {

@@ -11,9 +11,11 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -50,6 +52,27 @@ public final class CopyHeaders {
     return name.startsWith(USER) || SYSTEM.contains(name);
   }
 
+  /** The metadata in a store's answer, decoded, and in a form in which two stores' are equal. */
+  public static Map<String, String> metadataIn(Map<String, String> headers) {
+    var kept = new TreeMap<String, String>();
+    headers.forEach(
+        (name, value) -> {
+          if (name.startsWith(USER)) {
+            kept.put(name, EncodedWords.decode(value));
+          } else if (SYSTEM.contains(name) && !value.isEmpty()) {
+            kept.put(name, value);
+          }
+        });
+    kept.putIfAbsent("content-type", ObjectHeaders.DEFAULT_CONTENT_TYPE);
+    kept.computeIfPresent(
+        "content-encoding",
+        (name, value) -> {
+          var codings = ObjectHeaders.contentEncoding(List.of(value));
+          return codings.isEmpty() ? null : codings;
+        });
+    return kept;
+  }
+
   /** The metadata among decoded headers, for a write to a Coffer, which takes UTF-8. */
   public static Map<String, String> forCoffer(Map<String, String> headers) {
     return encoded(headers, _ -> false);
@@ -74,17 +97,13 @@ public final class CopyHeaders {
     var metadata = new HashMap<String, String>();
     headers.forEach(
         (name, value) -> {
-          if (name.startsWith(USER) && (needsWord.test(value) || changesOnArrival(value))) {
+          if (name.startsWith(USER) && (needsWord.test(value) || !EncodedWords.survives(value))) {
             metadata.put(name, EncodedWords.asWord(value));
           } else if (isMetadata(name)) {
             metadata.put(name, value);
           }
         });
     return metadata;
-  }
-
-  private static boolean changesOnArrival(String value) {
-    return !EncodedWords.decode(value.strip()).equals(value);
   }
 
   /** Tags and lock. */
