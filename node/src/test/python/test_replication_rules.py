@@ -30,12 +30,12 @@ def status(bucket, key):
     return S3.head_object(Bucket=bucket, Key=key).get("ReplicationStatus")
 
 
-def arrive(subresource, bucket, headers, keys=ROOT, etag="kept"):
+def arrive(subresource, bucket, headers, keys=ROOT, etag="kept", method="PUT"):
     """The HTTP status for a request of another site."""
     query = urllib.parse.urlencode(
         {"position": VERSION, "source-version-id": VERSION, "last-modified": "2020-01-01T00:00:00Z", "etag": etag})
-    body = b"content" if subresource == "import" else b""
-    request = AWSRequest("PUT", f"{ENDPOINT}/{bucket}/sent/k?{subresource}&{query}", {"Content-Type": "text/plain", **headers}, body)
+    body = b"content" if (method, subresource) == ("PUT", "import") else b""
+    request = AWSRequest(method, f"{ENDPOINT}/{bucket}/sent/k?{subresource}&{query}", {"Content-Type": "text/plain", **headers}, body)
     S3SigV4Auth(keys, "s3", "us-east-1").add_auth(request)
     return send(request)[0]
 
@@ -94,6 +94,12 @@ class Replication(unittest.TestCase):
         self.assertEqual([412, 400], [arrive("replica", bucket, {"x-coffer-revision": late}) for late in ("0", "x")])
         self.assertEqual([{"Key": "a", "Value": "b"}], S3.get_object_tagging(Bucket=bucket, Key="sent/k")["TagSet"])
         self.assertNotIn("x-coffer-revision", S3.head_object(Bucket=bucket, Key="sent/k")["ResponseMetadata"]["HTTPHeaders"])
+
+    def test_upload_is_resumed_only_with_the_same_tags(self):
+        bucket = versioned("rules-resumed")
+        for tags in ("a=1", "a=1", "a=2"):
+            self.assertEqual(200, arrive("import", bucket, {**REPLICA, "x-amz-tagging": tags}, method="POST"))
+        self.assertEqual(2, len(S3.list_multipart_uploads(Bucket=bucket)["Uploads"]))
 
     def test_replicas_take_permissions_of_their_own(self):
         bucket = versioned("rules-permissions")

@@ -19,12 +19,15 @@ import coffer.http.s3.operation.object.UnsupportedObjectHeaders;
 import coffer.http.wire.S3Response;
 import coffer.policy.Principal;
 import coffer.store.bucket.Bucket;
+import coffer.store.lock.ObjectLock;
 import coffer.store.object.Provenance;
+import coffer.store.object.TagSet;
 import coffer.store.object.Uploads;
 import coffer.store.object.Uploads.Upload;
 import coffer.store.text.XmlWriter;
 import java.time.Clock;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -95,17 +98,27 @@ public final class CreateMultipartUpload implements S3Operation {
 
   /** An import that was interrupted gets its upload back, with the parts that have arrived. */
   private CompletionStage<Upload> resume(Bucket bucket, Upload draft, Principal principal) {
-    var wanted = Provenance.of(draft.headers());
+    var wanted = description(draft);
     return uploads
         .list(new Uploads.ListQuery(bucket, draft.key(), "", "", "", RESUMABLE_MAX))
         .thenCompose(
             listed ->
                 listed.uploads().stream()
                     .filter(upload -> upload.key().equals(draft.key()))
-                    .filter(upload -> Provenance.of(upload.headers()).equals(wanted))
+                    .filter(upload -> description(upload).equals(wanted))
                     .findFirst()
                     .<CompletionStage<Upload>>map(CompletableFuture::completedStage)
                     .orElseGet(() -> uploads.create(bucket, draft, principal)));
+  }
+
+  /** Tags and lock may have changed at the source, and an upload keeps those that it began with. */
+  private static List<Object> description(Upload upload) {
+    var headers = upload.headers();
+    return List.of(
+        Provenance.of(headers),
+        headers.getOrDefault(TagSet.HEADER, ""),
+        ObjectLock.of(headers),
+        upload.encryption().kmsKeyArn());
   }
 
   private static byte[] xml(Bucket bucket, Upload upload) {
