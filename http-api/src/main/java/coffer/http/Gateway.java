@@ -9,6 +9,7 @@ import coffer.http.control.ControlEndpoint;
 import coffer.http.control.ControlOperations;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
+import coffer.http.iam.ReplicationRoles;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.access.Permissions;
@@ -20,6 +21,8 @@ import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.http.s3.operation.bucket.NewBucketDefaults;
 import coffer.http.s3.operation.event.Notifications;
 import coffer.http.s3.operation.object.ExistingObjects;
+import coffer.http.s3.operation.replication.RoleReplicas;
+import coffer.http.s3.operation.replication.SourcePolicies;
 import coffer.http.s3.routing.FileSystemRoutes;
 import coffer.http.s3.routing.Route;
 import coffer.http.s3.routing.Router;
@@ -43,7 +46,9 @@ import coffer.store.event.Targets;
 import coffer.store.event.queue.Queues;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
+import coffer.store.replication.LocalReplicas;
 import coffer.store.replication.Replications;
+import coffer.store.replication.SourceAccess;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -65,6 +70,7 @@ public final class Gateway {
   private final Dependencies dependencies;
   private final Authentication authentication;
   private final AdmittedCalls admitted;
+  private final S3Environment environment;
   private final Router router;
   private final FileSystemRoutes files;
   private final CrossOrigin crossOrigin;
@@ -138,7 +144,7 @@ public final class Gateway {
                 parts.settings().kmsRequiresSigV4())
             .with(shared.admission());
     this.admitted = new AdmittedCalls(shared.admission(), parts.buckets());
-    var environment =
+    this.environment =
         environment(parts, verifier, parts.buckets(), parts.objects(), parts.uploads());
     this.files =
         new FileSystemRoutes(
@@ -205,6 +211,7 @@ public final class Gateway {
         uploads,
         parts.sites(),
         parts.replications(),
+        new ReplicationRoles(shared.iam(), shared.identities(), shared.clock(), shared.region()),
         access,
         new EncryptionDecider(parts.keys(), parts.settings().kmsPartsRequireDecrypt()),
         authentication,
@@ -220,6 +227,25 @@ public final class Gateway {
         parts.random(),
         parts.notifications(),
         parts.points());
+  }
+
+  /** The policies of requests, as they apply to what replication reads. */
+  public SourceAccess sourceAccess() {
+    return new SourcePolicies(
+        environment.access(),
+        environment.roles(),
+        dependencies.services().admission(),
+        environment.clock());
+  }
+
+  public LocalReplicas localReplicas() {
+    return new RoleReplicas(
+        environment.access(),
+        dependencies.services().admission(),
+        environment.encryption(),
+        environment.objects(),
+        environment.uploads(),
+        environment.clock());
   }
 
   /** Creates the listener for KMS calls, which updates the metrics and the audit log. */

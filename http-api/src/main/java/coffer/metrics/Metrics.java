@@ -228,15 +228,19 @@ public final class Metrics implements KmsCallListener {
       String label,
       String secondLabel,
       Supplier<Map<List<String>, Long>> values) {
+    gauge(name, help, List.of(label, secondLabel), values);
+  }
+
+  /** Registers a gauge with any number of labels. */
+  public void gauge(
+      String name, String help, List<String> labels, Supplier<Map<List<String>, Long>> values) {
     GaugeWithCallback.builder()
         .name(name)
         .help(help)
-        .labelNames(label, secondLabel)
+        .labelNames(labels.toArray(String[]::new))
         .callback(
             series ->
-                values
-                    .get()
-                    .forEach((of, value) -> series.call(value, of.getFirst(), of.getLast())))
+                values.get().forEach((of, value) -> series.call(value, of.toArray(String[]::new))))
         .register(registry);
   }
 

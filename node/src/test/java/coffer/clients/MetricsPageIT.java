@@ -112,6 +112,9 @@ final class MetricsPageIT {
                       all -> all.role("arn:coffer:site:::silent").rules(rule)));
       s3.putObject(request -> request.bucket("sent").key("k"), RequestBody.empty());
       client.send("POST", "/sent", Map.of("replication-resync", ""));
+      s3.putObject(
+          put -> put.bucket("sent").key("left out").serverSideEncryption("aws:kms"),
+          RequestBody.empty());
     }
   }
 

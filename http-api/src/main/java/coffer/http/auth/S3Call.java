@@ -6,6 +6,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.wire.RequestFacts;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.sse.CustomerKeyHeaders;
+import coffer.policy.Principal;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketConfiguration;
 import coffer.store.encryption.SseAlgorithm;
@@ -42,6 +43,11 @@ public record S3Call(
 
   public S3Call(S3Request request, Caller caller, PayloadSigning payload, Consumer<Bucket> found) {
     this(request, caller, payload, found, false);
+  }
+
+  /** A call that the store makes to itself for a principal. */
+  public static S3Call internal(Principal principal, S3Request request) {
+    return new S3Call(request, new Caller.Iam(principal, "", "s3"), new PayloadSigning.Unsigned());
   }
 
   /** Notes the bucket of the request, not the source of a copy. */

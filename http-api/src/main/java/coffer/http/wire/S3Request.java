@@ -1,6 +1,7 @@
 package coffer.http.wire;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -78,6 +79,24 @@ public record S3Request(
         Optional.empty(),
         RequestFacts.IGNORED,
         Optional.empty());
+  }
+
+  /** A request that the store makes to itself, as policies see it: over TLS, from no address. */
+  public static S3Request internal(
+      String method, String bucket, String key, Map<String, String> headers) {
+    return new S3Request(
+        method,
+        "",
+        "",
+        new Query(List.of()),
+        Headers.of(headers),
+        Optional.of(bucket),
+        Optional.of(key),
+        OptionalLong.empty(),
+        Entity.Whole.EMPTY,
+        "",
+        true,
+        "");
   }
 
   /** The name that path or host contain: that of the access point, if there is one. */

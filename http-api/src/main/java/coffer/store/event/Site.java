@@ -1,7 +1,10 @@
 package coffer.store.event;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint scheme, host and port, without a path
  * @param sealed the secret access key
  * @param bytesPerSecond the limit for all rules together; 0 for none
+ * @param requiresEncryption whether a version fails rather than being stored there unencrypted
+ * @param owners for some of its buckets, the account that may replicate to it, or {@code *}
  */
 public record Site(
     String name,
@@ -20,7 +25,9 @@ public record Site(
     @Nullable String authorities,
     long bytesPerSecond,
     List<String> accounts,
-    Bound bound)
+    Bound bound,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean requiresEncryption,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> owners)
     implements OperatorTarget {
   /** What the ids of sites start with. */
   public static final String KIND = "site/";
@@ -28,8 +35,12 @@ public record Site(
   /** What the ARNs of sites start with; the name follows. */
   public static final String ARN = "arn:coffer:site:::";
 
+  /** Stands for this store in the names of destinations. No site can have it, and it has no row. */
+  public static final String LOCAL = "(local)";
+
   public Site {
     accounts = List.copyOf(accounts);
+    owners = Map.copyOf(owners);
   }
 
   @Override

@@ -2,12 +2,15 @@ package coffer.store.event;
 
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.ring.KeyRing;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,11 +23,16 @@ public final class TargetFailures {
   private static final Duration PAUSE = Duration.ofSeconds(30);
 
   private static final int REASON_CHARS_MAX = 300;
+  private static final int LANES_SAVED_MAX = 100;
 
   /**
    * @param millis since 1970
+   * @param lanes the last failures of the target's outboxes, if it has several
    */
-  public record LastFailure(String reason, long millis) {}
+  public record LastFailure(
+      String reason,
+      long millis,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, LastFailure> lanes) {}
 
   private final KeyRing ring;
   private final Bookmarks<LastFailure> stored;
@@ -43,7 +51,17 @@ public final class TargetFailures {
    * @param reason a phrase without secrets and keys of objects
    */
   public void failed(String outbox, String reason) {
-    unsaved.put(Outboxes.targetOf(outbox), new LastFailure(printable(reason), clock.millis()));
+    var failure = new LastFailure(printable(reason), clock.millis(), Map.of());
+    unsaved.compute(
+        Outboxes.targetOf(outbox),
+        (target, earlier) -> {
+          Map<String, LastFailure> lanes =
+              earlier == null ? new ConcurrentHashMap<>() : earlier.lanes();
+          if (!target.equals(outbox)) {
+            lanes.put(outbox, failure);
+          }
+          return new LastFailure(failure.reason(), failure.millis(), lanes);
+        });
   }
 
   /** A reason, which may quote the target, as a short line of ASCII. */
@@ -53,8 +71,13 @@ public final class TargetFailures {
         .replaceAll("[^ -~]", "?");
   }
 
-  public Optional<LastFailure> last(String targetId) {
-    return Stream.concat(Stream.ofNullable(unsaved.get(targetId)), stored.find(targetId).stream())
+  /**
+   * @param outbox a lane, or the id of a target for all of its lanes
+   */
+  public Optional<LastFailure> last(String outbox) {
+    var target = Outboxes.targetOf(outbox);
+    return Stream.concat(Stream.ofNullable(unsaved.get(target)), stored.find(target).stream())
+        .flatMap(any -> Stream.ofNullable(target.equals(outbox) ? any : any.lanes().get(outbox)))
         .max(Comparator.comparingLong(LastFailure::millis));
   }
 
@@ -67,13 +90,17 @@ public final class TargetFailures {
           long before = stored.find(target).map(LastFailure::millis).orElse(0L);
           if (Math.abs(clock.millis() - before) >= PAUSE.toMillis()) {
             LOG.warn("a delivery to {} failed: {}", target, failure.reason());
-            stored.save(target, failure);
+            var lanes =
+                failure.lanes().entrySet().stream()
+                    .limit(LANES_SAVED_MAX)
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+            stored.save(target, new LastFailure(failure.reason(), failure.millis(), lanes));
             unsaved.remove(target, failure);
           }
         });
   }
 
   private boolean isDeleted(String targetId) {
-    return ring.read(Target.ROWS + targetId).isEmpty();
+    return !targetId.equals(Site.KIND + Site.LOCAL) && ring.read(Target.ROWS + targetId).isEmpty();
   }
 }

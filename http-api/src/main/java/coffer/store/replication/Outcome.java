@@ -15,6 +15,7 @@ import java.util.TreeMap;
  * @param sent the {@link #fingerprint} of the version as it was sent; empty for a delete marker
  * @param failure empty if the destination has it
  * @param named the {@link Destination#name names} of all destinations in the sender's rules
+ * @param replica empty unless the destination has given the version an id of its own
  */
 public record Outcome(
     String key,
@@ -22,7 +23,8 @@ public record Outcome(
     String sent,
     Destination destination,
     Optional<ReplicationFailure> failure,
-    List<String> named) {
+    List<String> named,
+    Optional<Replica> replica) {
   public Outcome {
     named = List.copyOf(named);
   }
@@ -38,7 +40,8 @@ public record Outcome(
         fingerprint(sent),
         destination,
         failure,
-        named);
+        named,
+        Optional.empty());
   }
 
   public static Outcome ofMarker(
@@ -47,7 +50,20 @@ public record Outcome(
       Destination destination,
       Optional<ReplicationFailure> failure,
       List<String> named) {
-    return new Outcome(key, versionId, "", destination, failure, named);
+    return new Outcome(key, versionId, "", destination, failure, named, Optional.empty());
+  }
+
+  public Outcome with(Optional<Replica> made) {
+    return new Outcome(key, versionId, sent, destination, failure, named, made);
+  }
+
+  /** Whether it is about this version, whose tags and lock may have changed since. */
+  public boolean isOf(ObjectInfo version) {
+    return sent.startsWith(identity(version));
+  }
+
+  private static String identity(ObjectInfo version) {
+    return version.lastModified().toEpochMilli() + " " + version.etag() + " ";
   }
 
   public ReplicationStatus status() {
@@ -69,6 +85,6 @@ public record Outcome(
     changing
         .keySet()
         .removeIf(name -> !name.equals(TagSet.HEADER) && !name.startsWith(ObjectLock.PREFIX));
-    return version.lastModified().toEpochMilli() + " " + version.etag() + " " + changing;
+    return identity(version) + changing;
   }
 }

@@ -3,6 +3,8 @@ package coffer.store.replication;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param catchUp the search for pending versions whose events were dropped, while it runs
  * @param search the latest search for the pending versions of {@link StrandedBuckets}
  * @param restored whether a restore has lost its backlog, and no resync has begun since
+ * @param leftOut the versions for each {@link Omission#reason}, since the last resync began
  */
 public record Progress(
     String outbox,
@@ -23,7 +26,8 @@ public record Progress(
     @Nullable Scan resync,
     @Nullable Scan catchUp,
     @Nullable Scan search,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean restored) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean restored,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Long> leftOut) {
   /**
    * A pass over the keys of a rule.
    *
@@ -40,11 +44,12 @@ public record Progress(
 
   /** Of a rule that has nothing to remember. */
   public static Progress none(String outbox, String bucketId) {
-    return new Progress(outbox, bucketId, 0, "", null, null, null, false);
+    return new Progress(outbox, bucketId, 0, "", null, null, null, false, Map.of());
   }
 
   public Progress afterRestore() {
-    return new Progress(outbox, bucketId, failed, lastRefusal, resync, catchUp, search, true);
+    return new Progress(
+        outbox, bucketId, failed, lastRefusal, resync, catchUp, search, true, leftOut);
   }
 
   public boolean isResyncing() {
@@ -54,13 +59,14 @@ public record Progress(
   /** A resync tries all refused versions again, so their count starts anew. */
   public Progress withNewResync(Instant now) {
     long id = Math.max(now.toEpochMilli(), resync == null ? 0 : resync.id() + 1);
-    return new Progress(outbox, bucketId, 0, "", Scan.begin(id), catchUp, search, false);
+    return new Progress(outbox, bucketId, 0, "", Scan.begin(id), catchUp, search, false, Map.of());
   }
 
   /** Unchanged if another resync has been asked for since. */
   public Progress withResync(Scan advanced) {
     return resync != null && resync.id() == advanced.id()
-        ? new Progress(outbox, bucketId, failed, lastRefusal, advanced, catchUp, search, restored)
+        ? new Progress(
+            outbox, bucketId, failed, lastRefusal, advanced, catchUp, search, restored, leftOut)
         : this;
   }
 
@@ -73,14 +79,40 @@ public record Progress(
         resync,
         advanced.finished() ? null : advanced,
         search,
-        restored);
+        restored,
+        leftOut);
   }
 
   public Progress withSearch(Scan advanced) {
-    return new Progress(outbox, bucketId, failed, lastRefusal, resync, catchUp, advanced, restored);
+    return new Progress(
+        outbox, bucketId, failed, lastRefusal, resync, catchUp, advanced, restored, leftOut);
   }
 
   public Progress withRefusals(long more, String last) {
-    return new Progress(outbox, bucketId, failed + more, last, resync, catchUp, search, restored);
+    return new Progress(
+        outbox, bucketId, failed + more, last, resync, catchUp, search, restored, leftOut);
+  }
+
+  public Progress withOmissions(Map<Omission, Long> more) {
+    var sums = new TreeMap<>(leftOut);
+    more.forEach((omission, count) -> sums.merge(omission.reason(), count, Long::sum));
+    return new Progress(
+        outbox, bucketId, failed, lastRefusal, resync, catchUp, search, restored, sums);
+  }
+
+  /**
+   * A finished resync says nothing about a rule that has changed since, and one that runs starts
+   * again.
+   */
+  public Progress afterChangeOfRule(Instant now) {
+    return isResyncing()
+        ? withNewResync(now)
+        : new Progress(
+            outbox, bucketId, failed, lastRefusal, null, catchUp, search, restored, leftOut);
+  }
+
+  /** The milliseconds since 1970 from which refusals and omissions are counted. */
+  public long countedSince() {
+    return resync == null ? 0 : resync.id();
   }
 }

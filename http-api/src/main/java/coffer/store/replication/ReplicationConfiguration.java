@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -50,20 +49,58 @@ public record ReplicationConfiguration(List<ReplicationRule> rules) {
    * its changes follow even if its tags no longer match. Whether it is a replica is not considered.
    */
   public List<ReplicationRule> rulesFor(ObjectInfo version) {
+    return deciding(version).filter(rule -> rule.takesEncryption(version)).toList();
+  }
+
+  private Stream<ReplicationRule> deciding(ObjectInfo version) {
     var state = ReplicationState.of(version);
     var covering = rules.stream().filter(rule -> rule.covers(version.key())).toList();
     return winners(
         Stream.concat(
             covering.stream().filter(rule -> rule.matchesTags(version)),
-            covering.stream().filter(rule -> state.at(rule.destination()).isPresent())),
-        rule -> rule.takesEncryption(version));
+            covering.stream().filter(rule -> state.at(rule.destination()).isPresent())));
   }
 
   /** The rules that send a delete marker of a key, at most one for each destination. */
   public List<ReplicationRule> rulesForMarker(String key) {
-    return winners(
-        rules.stream().filter(rule -> rule.covers(key) && rule.tags().isEmpty()),
-        ReplicationRule::deleteMarkers);
+    return decidingMarker(key).filter(ReplicationRule::deleteMarkers).toList();
+  }
+
+  private Stream<ReplicationRule> decidingMarker(String key) {
+    return winners(rules.stream().filter(rule -> rule.covers(key) && rule.tags().isEmpty()));
+  }
+
+  /**
+   * The rules whose filter matches, and that still do not send a version.
+   *
+   * @param version empty for a delete marker
+   */
+  public List<ReplicationRule> rulesOmitting(String key, Optional<ObjectInfo> version) {
+    return version
+        .map(info -> deciding(info).filter(rule -> !rule.takesEncryption(info)))
+        .orElseGet(() -> decidingMarker(key).filter(rule -> !rule.deleteMarkers()))
+        .toList();
+  }
+
+  /**
+   * Why a rule does not send a version with its prefix; empty if it does, or if another rule
+   * decides for its destination.
+   *
+   * @param version empty for a delete marker
+   */
+  public Optional<Omission> omission(
+      ReplicationRule rule, String key, Optional<ObjectInfo> version) {
+    if (rulesOmitting(key, version).contains(rule)) {
+      return Optional.of(version.isPresent() ? Omission.KMS : Omission.DELETE_MARKER);
+    }
+    boolean decided =
+        version
+            .map(this::deciding)
+            .orElseGet(() -> decidingMarker(key))
+            .anyMatch(any -> any.destination().equals(rule.destination()));
+    return decided || !rule.covers(key)
+        ? Optional.empty()
+        : Optional.of(version.isPresent() ? Omission.TAG_FILTER : Omission.DELETE_MARKER);
   }
 
   /**
@@ -83,9 +120,8 @@ public record ReplicationConfiguration(List<ReplicationRule> rules) {
   }
 
   /** The first rule that matches decides for its destination, also if it does not send. */
-  private static List<ReplicationRule> winners(
-      Stream<ReplicationRule> matching, Predicate<ReplicationRule> sends) {
+  private static Stream<ReplicationRule> winners(Stream<ReplicationRule> matching) {
     var decided = new HashSet<Destination>();
-    return matching.filter(rule -> decided.add(rule.destination()) && sends.test(rule)).toList();
+    return matching.filter(rule -> decided.add(rule.destination()));
   }
 }

@@ -46,6 +46,7 @@ public final class ReplicationRequest {
       checkForm(rule);
       checkEncryption(rule);
       checkSupport(rule);
+      checkOwner(root.childText("Role").orElse(""), rule);
       xml.open("Rule").text("ID", rule.childText("ID").filter(id -> !id.isEmpty()).orElseGet(ids));
       rule.children().stream().filter(child -> !child.name().equals("ID")).forEach(xml::element);
       xml.close();
@@ -112,9 +113,14 @@ public final class ReplicationRequest {
       throw unsupported(
           "ReplicationTime and EventThreshold", "Alert on the metrics of the lag instead.");
     }
+  }
+
+  private static void checkOwner(String role, XmlElement rule) {
     for (var name : List.of("Account", "AccessControlTranslation")) {
-      if (at(rule, "Destination", name).isPresent()) {
-        throw unsupported(name, "Replicas are written with the credentials of the site.");
+      if (at(rule, "Destination", name).isPresent()
+          && ReplicationXml.rule(role, rule).local().isEmpty()) {
+        throw unsupported(
+            name + " for a site", "Replicas are written with the credentials of the site.");
       }
     }
   }

@@ -1,5 +1,6 @@
 package coffer.store.replication;
 
+import coffer.store.bucket.Bucket;
 import coffer.store.event.Outboxes;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.TagSet;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param replicaKmsKey the destination's key for versions under SSE-KMS or DSSE-KMS; if empty, the
  *     rule sends none of them
  * @param storageClass of the replicas; if empty, that of each version
+ * @param local present if the destination is in this store
  */
 public record ReplicationRule(
     String id,
@@ -25,7 +27,20 @@ public record ReplicationRule(
     boolean deleteMarkers,
     Destination destination,
     Optional<String> replicaKmsKey,
-    Optional<String> storageClass) {
+    Optional<String> storageClass,
+    Optional<Local> local) {
+  /**
+   * What AWS's form of a rule has in place of a site.
+   *
+   * @param role the ARN of the IAM role that reads the versions and writes their replicas
+   * @param account that must own the destination
+   */
+  public record Local(String role, Optional<String> account) {
+    public boolean expects(Bucket destination) {
+      return account.map(destination.account()::equals).orElse(true);
+    }
+  }
+
   public ReplicationRule {
     tags = Map.copyOf(tags);
   }

@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What replication has noted in the row of a version or delete marker.
  *
  * @param text empty, {@code REPLICA}, {@code LIFECYCLE}, or {@code SITE/BUCKET=STATUS} for each
- *     destination, between spaces
+ *     destination and {@code SITE/BUCKET@ID} for each {@link Replica}, between spaces
  */
 public record ReplicationState(String text) {
   /** Its name among the stored headers of a version. No request sets it, no response has it. */
@@ -107,11 +108,36 @@ public record ReplicationState(String text) {
     return changed ? ofStatuses(all) : this;
   }
 
-  private static ReplicationState ofStatuses(Map<String, ReplicationStatus> all) {
-    return new ReplicationState(
-        all.entrySet().stream()
-            .map(each -> each.getKey() + "=" + each.getValue())
-            .collect(Collectors.joining(" ")));
+  /** Empty unless the version has been sent to a store that gave it another id. */
+  public Optional<Replica> replicaAt(Destination destination) {
+    var start = destination.name() + "@";
+    return words()
+        .filter(word -> word.startsWith(start))
+        .findFirst()
+        .map(word -> Replica.parse(word.substring(start.length())));
+  }
+
+  /** The state with the replica at a destination; the same one if it {@link #isExempt}. */
+  public ReplicationState with(Destination destination, Replica replica) {
+    var start = destination.name() + "@";
+    return isExempt()
+        ? this
+        : joined(
+            words().filter(word -> !word.startsWith(start)), Stream.of(start + replica.text()));
+  }
+
+  private ReplicationState ofStatuses(Map<String, ReplicationStatus> all) {
+    return joined(
+        all.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()),
+        words().filter(word -> word.contains("@")));
+  }
+
+  private Stream<String> words() {
+    return Stream.of(text.split(" ")).filter(word -> !word.isEmpty());
+  }
+
+  private static ReplicationState joined(Stream<String> some, Stream<String> others) {
+    return new ReplicationState(Stream.concat(some, others).collect(Collectors.joining(" ")));
   }
 
   private Map<String, ReplicationStatus> statuses() {

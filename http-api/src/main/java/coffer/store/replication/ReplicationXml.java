@@ -9,6 +9,7 @@ import static coffer.store.text.XmlType.STRING;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.event.OperatorTarget;
+import coffer.store.event.Site;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlSchema;
 import coffer.store.text.XmlType;
@@ -25,6 +26,7 @@ final class ReplicationXml {
   private static final String NAME = "([A-Za-z0-9._-]{1,255})";
   private static final Pattern SITE = Pattern.compile(OperatorTarget.ARN_START + "site:::" + NAME);
   private static final Pattern BUCKET = Pattern.compile("arn:aws:s3:::" + NAME);
+  private static final Pattern ROLE = Pattern.compile("arn:aws:iam::\\d{12}:role/[!-~]{1,576}");
   private static final Pattern BOTH = Pattern.compile(SITE + "/" + NAME);
 
   private static final XmlSchema STATUS = text("Status", XmlType.oneOf("Enabled", "Disabled"));
@@ -38,7 +40,8 @@ final class ReplicationXml {
           text("Bucket", STRING),
           text("Account", STRING).optional(),
           text("StorageClass", STRING).optional(),
-          element("AccessControlTranslation", text("Owner", STRING)).optional(),
+          element("AccessControlTranslation", text("Owner", XmlType.oneOf("Destination")))
+              .optional(),
           element("EncryptionConfiguration", text("ReplicaKmsKeyID", STRING).optional()).optional(),
           element("ReplicationTime", STATUS, element("Time", MINUTES).optional()).optional(),
           element("Metrics", STATUS, element("EventThreshold", MINUTES).optional()).optional());
@@ -74,10 +77,11 @@ final class ReplicationXml {
         root.children("Rule").stream().map(rule -> rule(role, rule)).toList());
   }
 
-  private static ReplicationRule rule(String role, XmlElement rule) {
+  static ReplicationRule rule(String role, XmlElement rule) {
     var filter = rule.child("Filter");
     var conditions = filter.map(found -> found.child("And").orElse(found)).orElse(rule);
     var to = rule.child("Destination").orElseThrow();
+    var destination = destination(role.strip(), to.childText("Bucket").orElseThrow().strip());
     return new ReplicationRule(
         rule.childText("ID").orElse(""),
         isEnabled(rule),
@@ -85,9 +89,12 @@ final class ReplicationXml {
         conditions.childText("Prefix").orElse(""),
         tags(conditions),
         filter.isEmpty() || isEnabled(rule, "DeleteMarkerReplication"),
-        destination(role.strip(), to.childText("Bucket").orElseThrow().strip()),
+        destination,
         replicaKmsKey(rule),
-        to.childText("StorageClass"));
+        to.childText("StorageClass"),
+        Optional.of(
+                new ReplicationRule.Local(role.strip(), to.childText("Account").map(String::strip)))
+            .filter(_ -> destination.inThisStore()));
   }
 
   static Optional<String> replicaKmsKey(XmlElement rule) {
@@ -119,12 +126,16 @@ final class ReplicationXml {
           arn,
           "Invalid bucket ARN. Use arn:aws:s3:::BUCKET or arn:coffer:site:::SITE/BUCKET.");
     }
+    if (ROLE.matcher(role).matches()) {
+      return new Destination(Site.LOCAL, bucket.group(1));
+    }
     var site = SITE.matcher(role);
     if (!site.matches()) {
       throw invalid(
           "Role",
           role,
-          "The Role must name the site of the destination bucket, as arn:coffer:site:::SITE."
+          "The Role must name the site of the destination bucket, as arn:coffer:site:::SITE,"
+              + " or be the ARN of an IAM role for a bucket in this store."
               + " An operator adds sites with `coffer target add`.");
     }
     return new Destination(site.group(1), bucket.group(1));

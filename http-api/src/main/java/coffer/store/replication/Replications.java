@@ -7,19 +7,26 @@ import coffer.store.event.TargetFailures;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * The state of each rule's sender, as any node can tell it, and the requests for a resync.
  *
  * @param node the id of this node, by which a sender knows its own store
+ * @param roleSupport completes if all nodes know rules with an IAM role
  */
 public record Replications(
     String node,
     Outboxes outboxes,
     ProgressRows progress,
     StrandedBuckets stranded,
+    DestinationOwners owners,
     TargetFailures failures,
+    Supplier<CompletionStage<Void>> roleSupport,
     InstantSource clock) {
   /** A search has no time; an outage that holds it up is reported at least this often. */
   private static final Duration RECENT = Duration.ofMinutes(1);
@@ -34,7 +41,7 @@ public record Replications(
               boolean searching = rule.enabled() && stranded.dueSearch(bucket, stored).isPresent();
               var outage =
                   failures
-                      .last(rule.destination().targetId())
+                      .last(outbox)
                       .filter(last -> last.millis() >= waitingSince(backlog, stored, searching))
                       .map(TargetFailures.LastFailure::reason);
               long seconds = RuleLag.seconds(backlog, clock.instant());
@@ -55,5 +62,26 @@ public record Replications(
   public CompletionStage<Void> resync(Bucket bucket, ReplicationRule rule) {
     return progress.update(
         bucket, rule.outbox(bucket.name()), stored -> stored.withNewResync(clock.instant()));
+  }
+
+  /** Notes that a bucket is about to get these rules. */
+  public CompletionStage<Void> changing(Bucket bucket, List<ReplicationRule> rules) {
+    var before =
+        Set.copyOf(
+            ReplicationConfiguration.of(bucket)
+                .map(ReplicationConfiguration::rules)
+                .orElse(List.of()));
+    CompletionStage<Void> all = CompletableFuture.completedStage(null);
+    for (var rule : rules) {
+      var outbox = rule.outbox(bucket.name());
+      if (!before.contains(rule) && progress.of(bucket, outbox).resync() != null) {
+        all =
+            all.thenCompose(
+                _ ->
+                    progress.update(
+                        bucket, outbox, stored -> stored.afterChangeOfRule(clock.instant())));
+      }
+    }
+    return all;
   }
 }

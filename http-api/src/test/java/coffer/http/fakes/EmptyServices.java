@@ -20,6 +20,7 @@ import coffer.store.event.Targets;
 import coffer.store.event.queue.LongPolls;
 import coffer.store.event.queue.Messages;
 import coffer.store.event.queue.Queues;
+import coffer.store.replication.DestinationOwners;
 import coffer.store.replication.ProgressRows;
 import coffer.store.replication.Replications;
 import coffer.store.replication.StrandedBuckets;
@@ -87,7 +88,9 @@ public final class EmptyServices {
         Unreachable.of(Outboxes.class),
         new ProgressRows(ring),
         new StrandedBuckets(ring),
+        new DestinationOwners(ring),
         new TargetFailures(ring, clock),
+        () -> CompletableFuture.completedStage(null),
         clock);
   }
 

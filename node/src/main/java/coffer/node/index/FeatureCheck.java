@@ -54,6 +54,12 @@ public final class FeatureCheck implements PeerHandler {
   /** Notifications and replication, whose events leaders of earlier releases would not store. */
   public static final String EVENTS = "events";
 
+  /**
+   * Rules with an IAM role, and sites that require encryption or name owners. Release 0.3.0 lacks
+   * them at the same level, so every node is asked.
+   */
+  public static final String REPLICATION_GUARDS = "replication-guards";
+
   /** Answered with the node's level, in one byte. */
   private static final String LEVEL = "level";
 
@@ -81,7 +87,7 @@ public final class FeatureCheck implements PeerHandler {
       return CompletableFuture.completedFuture(new Answer.Whole(level));
     }
     return CompletableFuture.completedFuture(
-        KNOWN.containsKey(call.path())
+        KNOWN.containsKey(call.path()) || call.path().equals(REPLICATION_GUARDS)
             ? new Answer.Whole(NOTHING)
             : new Answer.Refused(NOT_FOUND, "no such feature"));
   }
@@ -112,6 +118,10 @@ public final class FeatureCheck implements PeerHandler {
    */
   static CompletionStage<Void> require(
       String feature, ClusterLevel level, List<Member> others, PeerCalls calls, Duration patience) {
+    if (feature.equals(REPLICATION_GUARDS)) {
+      return require(others, calls, feature)
+          .thenCompose(_ -> require(EVENTS, level, others, calls, patience));
+    }
     var needed = Objects.requireNonNull(KNOWN.get(feature), feature);
     if (level.reached(needed)) {
       return feature.equals(EVENTS)

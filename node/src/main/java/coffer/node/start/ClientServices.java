@@ -176,8 +176,7 @@ final class ClientServices {
     var replication =
         new NodeReplication(
             index, folder.nodeId(), events.outboxes(), events.failures(), base.time().dates());
-    replication.start(
-        buckets, objects, rootKey, Materializer.matFromSystem(system), metrics, stopWith);
+
     var queues = events.queues();
     var notifications = new Notifications(List.of(queues.access(), webhooks), listeners);
     var gateway =
@@ -207,6 +206,15 @@ final class ClientServices {
                 queues.queues(),
                 new AccessPoints(index.keyRing(), index::requireAccessPoints),
                 fileSystems()));
+    replication.start(
+        buckets,
+        objects,
+        gateway,
+        keys.accounts()::ids,
+        rootKey,
+        Materializer.matFromSystem(system),
+        metrics,
+        stopWith);
     var housekeeping = housekeeping(keys.accounts()::ids, quarantine, metrics);
     NodeQuotas.start(index, keys.accounts(), housekeeping);
     keys.addTo(housekeeping);

@@ -7,8 +7,11 @@ import coffer.node.config.remote.S3Access;
 import coffer.node.config.remote.SignedClient;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -30,6 +33,10 @@ record ReplicationSteps(ConsoleBrowser browser, S3Client s3, URI endpoint) {
     addSite();
     browser.click("Save changes");
     browser.see("to copy at north, without delete markers");
+    leaveOutAVersion();
+    browser.open("buckets");
+    browser.open("buckets/" + BUCKET + "?tab=properties");
+    browser.see("1 not sent: under SSE-KMS");
     browser.picture("replication");
     var stored = s3.getBucketReplication(get -> get.bucket(BUCKET)).replicationConfiguration();
     assertEquals("<b>&", stored.rules().getFirst().filter().prefix());
@@ -40,13 +47,32 @@ record ReplicationSteps(ConsoleBrowser browser, S3Client s3, URI endpoint) {
     assertThrows(S3Exception.class, () -> s3.getBucketReplication(get -> get.bucket(BUCKET)));
   }
 
-  private void addSite() {
+  private void leaveOutAVersion() {
+    s3.putObject(
+        put -> put.bucket(BUCKET).key("<b>&").serverSideEncryption("aws:kms"), RequestBody.empty());
+    long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+    try (var client = client()) {
+      while (System.nanoTime() < deadline
+          && !client
+              .send("GET", "/" + BUCKET, Map.of("replication-status", ""))
+              .text()
+              .contains("<Waiting>0<")) {
+        LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+      }
+    }
+  }
+
+  private SignedClient client() {
     var variables =
         Map.of(
             "AWS_ENDPOINT_URL", endpoint.toString(),
             "AWS_ACCESS_KEY_ID", ConsoleNode.ACCESS_KEY,
             "AWS_SECRET_ACCESS_KEY", ConsoleNode.SECRET);
-    try (var client = SignedClient.of(S3Access.of(variables))) {
+    return SignedClient.of(S3Access.of(variables));
+  }
+
+  private void addSite() {
+    try (var client = client()) {
       client.query(
           "iam",
           "CreateTarget",

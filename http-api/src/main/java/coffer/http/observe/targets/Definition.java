@@ -15,8 +15,10 @@ import coffer.store.event.Webhook.Format;
 import coffer.store.event.Webhook.Proof;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,11 +36,13 @@ record Definition(IamParameters given, AccountDirectory accounts, TargetSecrets 
   private static final int SECRET_CHARS_MAX = 4096;
   private static final int AUTHORITIES_CHARS_MAX = 32 * 1024;
   private static final int ACCOUNTS_MAX = 100;
+  private static final int OWNERS_MAX = 1000;
+  private static final int OWNERS_CHARS_MAX = 32 * 1024;
   private static final long AGE_SECONDS_MAX = Duration.ofDays(365).toSeconds();
   private static final long BYTES_MAX = 1L << 40;
 
   Webhook webhook(Optional<Webhook> was) {
-    refuse("webhook", "AccessKeyId", "BytesPerSecond", "Region");
+    refuse("webhook", "AccessKeyId", "BytesPerSecond", "Encryption", "Owners", "Region");
     var name = name();
     var url = endpoint(was.map(Webhook::url));
     var proof =
@@ -88,7 +92,43 @@ record Definition(IamParameters given, AccountDirectory accounts, TargetSecrets 
         authorities(was, url),
         number("BytesPerSecond", was.map(Site::bytesPerSecond).orElse(0L), 0, BYTES_MAX),
         admitted(was),
-        bound(was));
+        bound(was),
+        given
+            .oneOf(
+                "Encryption",
+                encryption(was.map(Site::requiresEncryption).orElse(false)),
+                List.of("preferred", "required"))
+            .equals("required"),
+        owners(was.map(Site::owners).orElse(Map.of())));
+  }
+
+  static String encryption(boolean isRequired) {
+    return isRequired ? "required" : "preferred";
+  }
+
+  /** The pairs that are given change those that the site has; one without an account is removed. */
+  private Map<String, String> owners(Map<String, String> was) {
+    var owners = new HashMap<>(was);
+    for (var pair :
+        given
+            .optional("Owners", OWNERS_CHARS_MAX)
+            .map(text -> text.split(",", -1))
+            .orElse(new String[0])) {
+      var parts = pair.strip().split("=", -1);
+      if (parts.length != 2 || !TargetOperations.BUCKET.matcher(parts[0]).matches()) {
+        throw invalid(
+            "Owners must be pairs BUCKET=ACCOUNT between commas; * stands for all accounts.");
+      }
+      if (parts[1].isEmpty()) {
+        owners.remove(parts[0]);
+      } else {
+        owners.put(parts[0], account(parts[1]));
+      }
+    }
+    if (owners.size() > OWNERS_MAX) {
+      throw invalid("A site names the owners of at most " + OWNERS_MAX + " buckets.");
+    }
+    return owners;
   }
 
   private String name() {

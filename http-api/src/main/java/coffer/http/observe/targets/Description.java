@@ -61,7 +61,14 @@ record Description(List<Backlog> all, TargetFailures failures) {
               .with("Endpoint", site.endpoint().toASCIIString())
               .with("Region", site.region())
               .with("AccessKeyId", site.accessKeyId())
-              .with("BytesPerSecond", site.bytesPerSecond());
+              .with("BytesPerSecond", site.bytesPerSecond())
+              .with("Encryption", Definition.encryption(site.requiresEncryption()))
+              .with(
+                  "Owners",
+                  site.owners().entrySet().stream()
+                      .map(pair -> pair.getKey() + "=" + pair.getValue())
+                      .sorted()
+                      .toList());
     };
   }
 

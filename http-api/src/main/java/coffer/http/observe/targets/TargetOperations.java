@@ -18,21 +18,22 @@ import coffer.store.event.Outboxes;
 import coffer.store.event.Site;
 import coffer.store.event.TargetFailures;
 import coffer.store.event.TargetSecrets;
+import coffer.store.event.TargetTrial;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The operations on webhooks and sites.
  *
- * @param trial tries a site, or a bucket there, and completes with the reason if it cannot be used
- * @param support completes if all nodes know targets
+ * @param trial tries a site, or a bucket there
+ * @param support completes if all nodes know this kind of target and its settings
  */
 public record TargetOperations(
     KeyRing ring,
@@ -41,13 +42,13 @@ public record TargetOperations(
     Outboxes outboxes,
     TargetFailures failures,
     Webhooks webhooks,
-    BiFunction<Site, Optional<String>, CompletionStage<Optional<String>>> trial,
-    Supplier<CompletionStage<Void>> support)
+    BiFunction<Site, Optional<String>, CompletionStage<TargetTrial>> trial,
+    Function<OperatorTarget, CompletionStage<Void>> support)
     implements EventTargetHost {
   /** Of each kind. A webhook has two threads. */
   static final int TARGETS_MAX = 100;
 
-  private static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][\\w.-]*");
+  static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][\\w.-]{0,254}");
 
   /** The targets of one kind, and how a call defines one. */
   private record Kind<T extends OperatorTarget>(
@@ -115,7 +116,7 @@ public record TargetOperations(
           Code.LimitExceeded, "Cannot exceed quota for targets of a kind: " + TARGETS_MAX);
     }
     return support
-        .get()
+        .apply(target)
         .thenCompose(supported -> kind.stored.store(target, 0))
         .thenApply(written -> unlessOvertaken(written, target));
   }
@@ -124,8 +125,12 @@ public record TargetOperations(
     var was = kind.named(given);
     var target =
         kind.define.apply(new Definition(given, accounts, secrets), Optional.of(was.target()));
-    return kind.stored
-        .store(target, was.version())
+    CompletionStage<Void> supported =
+        given.has("Encryption") || given.has("Owners")
+            ? support.apply(target)
+            : CompletableFuture.completedStage(null);
+    return supported
+        .thenCompose(_ -> kind.stored.store(target, was.version()))
         .thenApply(written -> unlessOvertaken(written, target));
   }
 
@@ -136,16 +141,18 @@ public record TargetOperations(
         .isPresent()) {
       throw new IamException(Code.InvalidInput, "Bucket must be the name of a bucket at a site.");
     }
-    var fault =
+    var tried =
         switch (target) {
           case Site site -> trial.apply(site, bucket);
-          case Webhook webhook -> post(webhook, call);
+          case Webhook webhook ->
+              post(webhook, call).thenApply(fault -> new TargetTrial(fault, Optional.empty()));
         };
-    return fault.thenApply(
-        reason ->
+    return tried.thenApply(
+        found ->
             new Fields()
-                .with("Delivered", reason.isEmpty())
-                .with("Reason", reason.map(TargetFailures::printable).orElse(null)));
+                .with("Delivered", found.fault().isEmpty())
+                .with("Reason", found.fault().map(TargetFailures::printable))
+                .with("Encrypts", found.encrypts()));
   }
 
   private CompletionStage<Optional<String>> post(Webhook webhook, IamCall call) {

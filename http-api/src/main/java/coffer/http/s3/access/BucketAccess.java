@@ -78,6 +78,23 @@ public final class BucketAccess {
     Refusal.raise(refusal(Need.READ, asked));
   }
 
+  /**
+   * Why the caller may not do something to a version in a general purpose bucket.
+   *
+   * @param version empty if its tags do not matter
+   * @param isImplied whether another permission includes the action, so that only a Deny counts
+   */
+  public Optional<String> refusalOf(
+      String action, String key, Optional<ObjectInfo> version, boolean isImplied) {
+    var tagged = new Existing(version.map(TagSet::of).orElse(TagSet.NONE), Optional.empty());
+    var asked =
+        new Action(action, key, version.flatMap(ObjectInfo::versionId), Optional.empty(), tagged);
+    return general
+        .explicitDenial(call, bucket, asked)
+        .or(() -> isImplied ? Optional.empty() : general.refusal(call, bucket, asked))
+        .map(refusal -> refusal.words().get());
+  }
+
   /** Requires giving a new object the tags that it takes over from the source of a copy. */
   public void requireTagging(String key, TagSet tags) {
     var asked =

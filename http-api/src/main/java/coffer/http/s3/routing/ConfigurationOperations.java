@@ -193,7 +193,12 @@ final class ConfigurationOperations {
 
   private void replication() {
     var general = new RouteSection(routes, BUCKET, Kinds.GENERAL_PURPOSE, MANAGEMENT);
-    var kind = new ReplicationKind(environment.sites());
+    var kind =
+        new ReplicationKind(
+            environment.sites(),
+            environment.replications(),
+            environment.buckets(),
+            environment.roles());
     general.addWithAction(
         "GetBucketReplication", "GET ?replication", "GetReplicationConfiguration", get(kind::get));
     general.addWithAction(

@@ -4,6 +4,7 @@ import coffer.http.auth.Authentication;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.s3.access.Access;
+import coffer.http.s3.access.S3Roles;
 import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.http.s3.operation.bucket.NewBucketDefaults;
@@ -30,6 +31,7 @@ public record S3Environment(
     Uploads uploads,
     Targets<Site> sites,
     Replications replications,
+    S3Roles roles,
     Access access,
     EncryptionDecider encryption,
     Authentication authentication,

@@ -85,7 +85,7 @@ class BucketProperties extends View {
             <bucket-tags .bucket=${this.bucket} .kind=${TAGS}></bucket-tags>
             <bucket-config .bucket=${this.bucket} .kind=${loggingKind(this.bucket)}></bucket-config>
             <bucket-config .bucket=${this.bucket} .kind=${notificationsKind()}></bucket-config>
-            <bucket-config .bucket=${this.bucket} .kind=${REPLICATION}></bucket-config>
+            <bucket-replication .bucket=${this.bucket} .kind=${REPLICATION}></bucket-replication>
             <bucket-inventory .bucket=${this.bucket}></bucket-inventory>
             <bucket-config .bucket=${this.bucket} .kind=${websiteKind(this.bucket)}></bucket-config>`}`;
   }

@@ -1,9 +1,10 @@
 /** The rules by which a bucket replicates to other sites. */
 
 import {html} from 'lit';
-import {NAMESPACE} from '../../api/s3.js';
-import {first, text, xml} from '../../api/xml.js';
-import {fieldsOf, verbatim} from '../../ui/fields.js';
+import {NAMESPACE, s3} from '../../api/s3.js';
+import {all, first, parseXml, text, xml} from '../../api/xml.js';
+import {fieldsOf, verbatim, warningBox} from '../../ui/fields.js';
+import {BucketConfig} from './config.js';
 import {rulesOf} from './rules.js';
 
 const SITE = 'arn:coffer:site:::';
@@ -16,7 +17,7 @@ const SITE = 'arn:coffer:site:::';
  * @property {string} prefix
  * @property {boolean} tagged whether it also filters by tags, which only the text shows
  * @property {boolean} markers
- * @property {string} site
+ * @property {string} site empty for a bucket in this store, which only the text can name
  * @property {string} bucket
  * @property {string} kmsKey
  */
@@ -42,12 +43,47 @@ export const REPLICATION = {
     rules.length === 0 ? '' : xml(`ReplicationConfiguration ${NAMESPACE}`, {Role: '', Rule: rules.map(writeRule)}),
 };
 
+/** The rules, with what each has not sent. */
+class BucketReplication extends BucketConfig {
+  /** @type {Element[]} */
+  states = [];
+
+  async fetch() {
+    const stored = await super.fetch();
+    const answer = stored && (await s3({bucket: this.bucket, query: {'replication-status': ''}}));
+    this.states = answer ? all(parseXml(await answer.text()), 'Rule') : [];
+    this.requestUpdate();
+    return stored;
+  }
+
+  shown() {
+    return html`${this.states.map(gaps)} ${super.shown()}`;
+  }
+}
+customElements.define('bucket-replication', BucketReplication);
+
+/** @param {Element} state of a rule */
+function gaps(state) {
+  const lines = [
+    text(state, 'Failed') !== '0' && `${text(state, 'Failed')} failed, last ${text(state, 'LastRefusal')}`,
+    text(state, 'LastOutage') && `${text(state, 'Waiting')} waiting: ${text(state, 'LastOutage')}`,
+    ...all(state, 'LeftOut').map((some) => `${text(some, 'Versions')} ${text(some, 'Description')}`),
+  ].filter(Boolean);
+  return lines.length === 0
+    ? ''
+    : warningBox(html`Versions of the rule ${verbatim(text(state, 'ID'))}:
+        <ul class="plain">
+          ${lines.map((line) => html`<li>${line}</li>`)}
+        </ul>`);
+}
+
 /** @param {Element | undefined} rule @returns {Rule} */
 function readRule(rule) {
   const arn = arnIn(rule, 'Destination/Bucket');
+  const role = arnIn(rule?.parentElement ?? undefined, 'Role');
   const [site, bucket] = arn.startsWith(SITE)
     ? arn.slice(SITE.length).split('/')
-    : [arnIn(rule?.parentElement ?? undefined, 'Role').slice(SITE.length), arn.replace('arn:aws:s3:::', '')];
+    : [role.startsWith(SITE) ? role.slice(SITE.length) : '', arn.replace('arn:aws:s3:::', '')];
   return {
     id: text(rule, 'ID'),
     enabled: text(rule, 'Status') === 'Enabled',
@@ -91,7 +127,8 @@ function writeRule({id, enabled, priority, prefix, markers, site, bucket, kmsKey
 function sentence({id, enabled, prefix, tagged, markers, site, bucket, kmsKey}) {
   return html`${verbatim(id)}${enabled ? '' : ' (disabled)'}:
   ${prefix ? html`keys below ${verbatim(prefix)}` : 'all keys'}${tagged ? ' with certain tags' : ''}, to
-  ${verbatim(bucket)} at ${verbatim(site)}, ${markers ? 'with' : 'without'} delete markers,
+  ${verbatim(bucket)} ${site ? html`at ${verbatim(site)}` : 'in this store'},
+  ${markers ? 'with' : 'without'} delete markers,
   ${kmsKey ? 'with' : 'without'} objects under KMS keys`;
 }
 

@@ -10,6 +10,7 @@ import coffer.http.fakes.Samples;
 import coffer.http.fakes.Unreachable;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.access.Permissions;
+import coffer.http.s3.access.S3Roles;
 import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.http.s3.operation.bucket.NewBucketDefaults;
 import coffer.store.acl.ObjectOwnership;
@@ -49,6 +50,7 @@ final class Tables {
             uploads,
             EmptyServices.sites(),
             EmptyServices.replications(clock),
+            Unreachable.of(S3Roles.class),
             new Access(
                 buckets, new Permissions(), Samples.NO_OBJECTS, keys, region, clock, points, true),
             new EncryptionDecider(keys),

@@ -1,70 +1,84 @@
 package coffer.node.backup.replication;
 
 import coffer.node.config.remote.RemoteFailure;
-import coffer.node.config.remote.listing.Listing;
+import coffer.node.config.remote.copy.CopyHeaders;
 import coffer.node.config.remote.listing.Version;
+import coffer.policy.Principal;
 import coffer.store.object.ObjectInfo;
-import coffer.store.object.Objects;
-import coffer.store.replication.ReplicationRule;
-import coffer.store.replication.ReplicationStatus;
+import coffer.store.object.Provenance;
+import coffer.store.replication.Replica;
 import coffer.store.replication.Revision;
 import java.time.Instant;
-import java.util.HashMap;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Another Coffer, where a version keeps its id, time and ETag, and a repetition changes nothing.
+ * A bucket in a Coffer, where a version keeps its id, time and ETag, and a repetition changes
+ * nothing.
  *
  * @param isCurrent whether a version that was read earlier has not changed since
  */
-record CofferReceiver(Link link, String bucketPath, Predicate<ObjectInfo> isCurrent)
-    implements Receiver {
+record CofferReceiver(Operations store, Predicate<ObjectInfo> isCurrent) implements Receiver {
   private static final int ALREADY_THERE = 412;
   private static final int HAS_LATER_REVISION = 412;
   private static final int ORDER_BITS_BELOW_MILLIS = 16;
 
+  /** The operations for replicas. They block, and fail with {@link RemoteFailure}. */
+  sealed interface Operations permits OtherCoffer, SameStore {
+    void put(SourceVersion version, Provenance as, Map<String, String> headers, Upload upload);
+
+    void update(SourceVersion version, Provenance as, Map<String, String> headers);
+
+    void putMarker(Principal reader, String key, Provenance as);
+
+    Receiver.Versions list(String prefix, String after);
+
+    boolean isUp(String prefix);
+  }
+
   @Override
-  public void put(Objects.Handle version, ReplicationRule rule, Upload upload) {
+  public Optional<Replica> put(SourceVersion version, Upload upload) {
     var info = version.info();
-    var headers = asReplica(ReplicaHeaders.of(info, rule));
+    var headers = version.headers(CopyHeaders::forCoffer);
     if (Revision.of(info) > 0) {
       headers.put(Revision.HEADER, Long.toString(Revision.of(info)));
     }
     try {
-      upload.send(new Upload.Request(version, query("import", info), headers, true));
+      store.put(version, provenance(info), headers, upload);
     } catch (RemoteFailure failed) {
       if (failed.status() != ALREADY_THERE) {
         throw failed;
       }
-      if (!update(info)) {
+      if (!update(version)) {
         throw new IllegalStateException("a replica was deleted while it was sent", failed);
       }
     }
+    return Optional.empty();
   }
 
   @Override
-  public boolean update(ObjectInfo version) {
-    var headers = ReplicaHeaders.state(version);
-    headers.put(Revision.HEADER, Long.toString(Revision.of(version)));
+  public boolean update(SourceVersion version) {
+    var headers = version.state();
+    headers.put(Revision.HEADER, Long.toString(Revision.of(version.info())));
     try {
       return update(version, headers);
     } catch (RemoteFailure failed) {
       if (failed.status() != HAS_LATER_REVISION) {
         throw failed;
       }
-      if (!isCurrent.test(version)) {
+      if (!isCurrent.test(version.info())) {
         throw new IllegalStateException("a version was changed while it was sent", failed);
       }
       // This store has gone back in time, as after a restore, and is still the source.
-      return update(version, ReplicaHeaders.state(version));
+      return update(version, version.state());
     }
   }
 
-  private boolean update(ObjectInfo version, Map<String, String> headers) {
+  private boolean update(SourceVersion version, Map<String, String> headers) {
     try {
-      link.client()
-          .send("PUT", path(version.key()), query("replica", version), headers, new byte[0]);
+      store.update(version, provenance(version.info()), headers);
       return true;
     } catch (RemoteFailure failed) {
       if (failed.status() != 404) {
@@ -75,10 +89,9 @@ record CofferReceiver(Link link, String bucketPath, Predicate<ObjectInfo> isCurr
   }
 
   @Override
-  public void putMarker(String key, String versionId, Instant time) {
-    var query = query("import", versionId, time);
+  public void putMarker(Principal reader, String key, String versionId, Instant time) {
     try {
-      link.client().send("DELETE", path(key), query, asReplica(new HashMap<>()), new byte[0]);
+      store.putMarker(reader, key, provenance(versionId, time, ""));
     } catch (RemoteFailure failed) {
       if (failed.status() != ALREADY_THERE) {
         throw failed;
@@ -87,45 +100,28 @@ record CofferReceiver(Link link, String bucketPath, Predicate<ObjectInfo> isCurr
   }
 
   @Override
-  public Listing list(String prefix, String after) {
-    return new Listing(
-        next ->
-            link.client()
-                .send("GET", bucketPath, Receiver.page(Map.of("import", ""), prefix, after, next))
-                .xml("ListImportedVersionsResult"));
+  public Receiver.Versions list(String prefix, String after) {
+    return store.list(prefix, after);
   }
 
-  private String path(String key) {
-    return bucketPath + "/" + key;
+  @Override
+  public boolean isUp(String prefix) {
+    return store.isUp(prefix);
   }
 
-  private static Map<String, String> asReplica(Map<String, String> headers) {
-    headers.put(ReplicationStatus.HEADER, ReplicationStatus.REPLICA.name());
-    return headers;
-  }
-
-  private static Map<String, String> query(String subresource, ObjectInfo version) {
-    var query =
-        query(subresource, version.versionId().orElse(Version.NULL), version.lastModified());
-    query.put("etag", version.etag());
-    return query;
+  private static Provenance provenance(ObjectInfo version) {
+    return provenance(
+        version.versionId().orElse(Version.NULL), version.lastModified(), version.etag());
   }
 
   /** The version {@code null} has no id to give its position, so its time does. */
-  private static Map<String, String> query(String subresource, String versionId, Instant time) {
+  private static Provenance provenance(String versionId, Instant time, String etag) {
+    boolean isNull = versionId.equals(Version.NULL);
     var position =
-        versionId.equals(Version.NULL)
+        isNull
             ? "%016x%016x".formatted(time.toEpochMilli() << ORDER_BITS_BELOW_MILLIS, 0)
             : versionId;
-    return new HashMap<>(
-        Map.of(
-            subresource,
-            "",
-            "position",
-            position,
-            "source-version-id",
-            versionId,
-            "last-modified",
-            time.toString()));
+    return new Provenance(position, isNull, time.truncatedTo(ChronoUnit.MILLIS), etag, versionId)
+        .asReplica();
   }
 }

@@ -2,20 +2,30 @@ package coffer.node.backup.replication;
 
 import coffer.node.config.remote.listing.State;
 import coffer.node.config.remote.listing.Version;
+import coffer.store.lock.ObjectLock;
+import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects.ListedVersion;
 import coffer.store.object.TagSet;
+import coffer.store.replication.Omission;
 import coffer.store.replication.ReplicationConfiguration;
 import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 
-/** What a scan has to send of one key. Pure functions; all lists have the oldest version first. */
+/** What a scan has to send of one key. All lists have the oldest version first. */
 record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) {
+  private static final int CANDIDATES_MAX = 1000;
+
   /** Whether this rule is the one that sends the version. A resync also sends replicas. */
   boolean selects(ListedVersion version) {
     return !ReplicationState.of(version).equals(ReplicationState.LIFECYCLE)
@@ -24,6 +34,20 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
             .map(configuration::rulesFor)
             .orElseGet(() -> configuration.rulesForMarker(version.key()))
             .contains(rule);
+  }
+
+  /** Why the rule does not send a version, or what the replica that it has sent lacks. */
+  Set<Omission> omissions(ListedVersion version) {
+    var state = ReplicationState.of(version);
+    if (state.equals(ReplicationState.LIFECYCLE)) {
+      return Set.of(Omission.LIFECYCLE_MARKER);
+    }
+    return (selects(version)
+            ? state
+                .replicaAt(rule.destination())
+                .flatMap(replica -> version.object().map(replica::omissions))
+            : configuration.omission(rule, version.key(), version.object()).map(Set::of))
+        .orElse(Set.of());
   }
 
   /** After events were dropped or discarded. */
@@ -45,7 +69,7 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
           || !replica.time().equals(version.lastModified().truncatedTo(ChronoUnit.MILLIS))
           || !hasSameContent(version, replica)) {
         tasks.add(Task.of(Task.Need.MISSING, version));
-      } else if (isStale(version, replica)) {
+      } else if (isStale(version, replica) || !replica.isMarker() && replica.state().isEmpty()) {
         tasks.add(Task.of(Task.Need.STALE, version));
       }
     }
@@ -53,43 +77,86 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
   }
 
   /**
-   * Any other store has to have the latest version on top, and gets the older ones that it is owed.
+   * Any other store has to have every version under its recorded id, and the latest on top.
    *
    * @param hasLatest whether the last of {@code here} is the newest that the rule sends
    */
   List<Task> withPlainStore(List<ListedVersion> here, boolean hasLatest, List<Version> there) {
-    var tasks = new ArrayList<Task>();
-    for (var version : hasLatest ? here.subList(0, here.size() - 1) : here) {
-      if (isOwed(version)) {
-        tasks.add(Task.of(Task.Need.STALE, version));
+    var unclaimed = new LinkedHashMap<String, Version>();
+    there.stream()
+        .filter(version -> !version.isMarker())
+        .forEach(version -> unclaimed.put(version.id(), version));
+    var replicas = new HashMap<String, Version>();
+    for (var version : here) {
+      ReplicationState.of(version)
+          .replicaAt(rule.destination())
+          .map(replica -> unclaimed.remove(replica.versionId()))
+          .ifPresent(replica -> replicas.put(version.versionId(), replica));
+    }
+    var top = there.reversed().stream().findFirst();
+    boolean lacksMarkers =
+        there.stream().filter(Version::isMarker).count()
+            < here.stream().filter(version -> version.object().isEmpty()).count();
+    var tasks = new ArrayDeque<Task>();
+    for (var version : here.reversed()) {
+      boolean isLatest = hasLatest && version == here.getLast();
+      if (version.object().isEmpty()) {
+        tasks.addFirst(
+            ofMarker(
+                version, isLatest && top.filter(any -> !any.isMarker()).isPresent(), lacksMarkers));
+        continue;
+      }
+      var replica = Optional.ofNullable(replicas.get(version.versionId()));
+      var found = replica.or(() -> takeSimilar(version.object().get(), unclaimed));
+      if (isLatest && found.isPresent() && !found.equals(top)) {
+        tasks.addFirst(Task.of(Task.Need.HIDDEN, version));
+      } else if (replica.isEmpty()) {
+        tasks.addFirst(Task.of(Task.Need.MISSING, version).with(found));
+      } else if (isStale(version, replica.get())) {
+        tasks.addFirst(Task.of(Task.Need.STALE, version));
       }
     }
-    if (hasLatest) {
-      var latest = here.getLast();
-      if (there.isEmpty()) {
-        // Some stores keep no delete marker for a key that they do not have.
-        if (latest.object().isPresent() || isOwed(latest)) {
-          tasks.add(Task.of(Task.Need.MISSING, latest));
-        }
-      } else if (!standsFor(latest, there.getLast())) {
-        tasks.add(Task.of(Task.Need.MISSING, latest));
-      } else if (isStale(latest, there.getLast())) {
-        tasks.add(Task.of(Task.Need.STALE, latest));
-      }
-    }
-    return tasks;
+    return tasks.stream().dropWhile(task -> task.need() == Task.Need.FOLLOWS).toList();
   }
 
-  /** Where ETags cannot be compared, a version that was sent, of its size and no older, counts. */
-  private boolean standsFor(ListedVersion version, Version replica) {
-    return hasSameContent(version, replica)
-        || is(version, ReplicationStatus.COMPLETED)
-            && !replica.isMarker()
-            && !replica.time().isBefore(version.lastModified().truncatedTo(ChronoUnit.SECONDS))
-            && version
-                .object()
-                .filter(info -> !ReplicaHeaders.hasUsualEtag(info) && info.size() == replica.size())
-                .isPresent();
+  /**
+   * Some stores keep no marker for a key that they lack, or on another marker, so none has an id.
+   */
+  private Task ofMarker(ListedVersion marker, boolean isHidden, boolean lacksMarkers) {
+    if (isOwed(marker)
+        || lacksMarkers && ReplicationState.of(marker).at(rule.destination()).isEmpty()) {
+      return Task.of(Task.Need.CREATED, marker);
+    }
+    return Task.of(isHidden ? Task.Need.HIDDEN : Task.Need.FOLLOWS, marker);
+  }
+
+  /** The newest of its size, by preference with its ETag, which under a KMS key says nothing. */
+  private static Optional<Version> takeSimilar(
+      ObjectInfo version, SequencedMap<String, Version> unclaimed) {
+    var sized =
+        unclaimed.reversed().values().stream()
+            .limit(CANDIDATES_MAX)
+            .filter(there -> there.size() == version.size())
+            .toList();
+    var found =
+        sized.stream()
+            .filter(there -> there.etag().equals(version.etag()))
+            .findFirst()
+            .or(() -> sized.stream().findFirst());
+    found.ifPresent(there -> unclaimed.remove(there.id()));
+    return found;
+  }
+
+  /** Whether it only stands for a folder. MinIO keeps no versions of those. */
+  static boolean isFolder(ObjectInfo version) {
+    return version.size() == 0
+        && version.key().endsWith("/")
+        && ObjectLock.of(version.headers()).equals(ObjectLock.NONE);
+  }
+
+  /** Stores refuse a retention that is over. */
+  static boolean hasEnded(ObjectLock lock) {
+    return lock.retention().filter(kept -> kept.until().isBefore(Instant.now())).isPresent();
   }
 
   private static boolean hasSameContent(ListedVersion version, Version replica) {
@@ -99,17 +166,21 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
         .orElse(replica.isMarker());
   }
 
-  /** A retention that only the replica has is the default of its bucket, and stays. */
   private boolean isStale(ListedVersion version, Version replica) {
-    if (isOwed(version) || version.object().isEmpty() || replica.state().isEmpty()) {
-      return isOwed(version);
-    }
-    var info = version.object().get();
-    var wanted = State.of(TagSet.of(info), info.headers());
-    var found = replica.state().get();
+    return isOwed(version)
+        || version
+            .object()
+            .flatMap(info -> replica.state().filter(found -> differs(info, found)))
+            .isPresent();
+  }
+
+  /** A retention that only the replica has is the default of its bucket, and stays. */
+  static boolean differs(ObjectInfo version, State found) {
+    var wanted = State.of(TagSet.of(version), version.headers());
     return !wanted.tags().equals(found.tags())
         || wanted.lock().isHeld() != found.lock().isHeld()
         || wanted.lock().retention().isPresent()
+            && !hasEnded(wanted.lock())
             && !wanted.lock().retention().equals(found.lock().retention());
   }
 

@@ -4,11 +4,10 @@ import coffer.kms.stage.Reason;
 import coffer.store.bucket.Bucket;
 import coffer.store.event.Entry;
 import coffer.store.event.Outboxes;
+import coffer.store.replication.Omission;
 import coffer.store.replication.Outcome;
 import coffer.store.replication.Progress;
 import coffer.store.replication.Progress.Scan;
-import coffer.store.replication.ReplicationConfiguration;
-import coffer.store.replication.ReplicationRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +21,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,12 +39,14 @@ final class Lane implements Sender.Listener {
   private static final Duration REMOVAL_INTERVAL = Duration.ofMillis(200);
 
   private static final Duration IDLE = Duration.ofSeconds(30);
-  private static final int REASON_CHARS_MAX = 1500;
+
+  /** Saving counts makes every node flush. */
+  private static final Duration COUNT_INTERVAL = Duration.ofSeconds(2);
 
   private final Replicator.Parts parts;
   private final String outbox;
-  private final LocalBucket source;
-  private final Optional<Comparison> comparison;
+  private final Route route;
+  private final Optional<Link> link;
   private final Sender sender;
   private final BooleanSupplier isCurrent;
   private final ExecutorService threads =
@@ -53,29 +54,28 @@ final class Lane implements Sender.Listener {
   private final Semaphore wakes = new Semaphore(0);
   private final Queue<Long> delivered = new ConcurrentLinkedQueue<>();
   private final AtomicInteger open = new AtomicInteger();
-  private final AtomicLong refusals = new AtomicLong();
+  private final UnsavedCounts counts = new UnsavedCounts();
   private final AtomicBoolean stranded = new AtomicBoolean();
-  private volatile String lastRefusal = "";
+  private volatile long saved = System.nanoTime() - COUNT_INTERVAL.toNanos();
   private volatile int windowSize = 1;
   private boolean marked;
 
   /**
+   * @param link which it closes; empty for a destination in this store
    * @param isCurrent whether the site and the rules are still those that it was given; blocks
    */
   Lane(
       Replicator.Parts parts,
-      Link link,
       String outbox,
-      Bucket bucket,
-      ReplicationConfiguration configuration,
-      Optional<ReplicationRule> rule,
+      Route route,
+      Optional<Link> link,
       BooleanSupplier isCurrent) {
     this.isCurrent = isCurrent;
     this.parts = parts;
     this.outbox = outbox;
-    source = new LocalBucket(bucket, parts.objects(), parts.streams());
-    comparison = rule.map(own -> new Comparison(configuration, own));
-    sender = new Sender(link, source, configuration, rule, this);
+    this.route = route;
+    this.link = link;
+    sender = new Sender(route, this);
   }
 
   void start() {
@@ -92,7 +92,17 @@ final class Lane implements Sender.Listener {
   }
 
   Bucket bucket() {
-    return source.bucket();
+    return route.source().bucket();
+  }
+
+  /** Stops it if its settings have ended, or the site has stopped reading a body. Blocks. */
+  void review() {
+    if (link.filter(Link::isStalled).isPresent()) {
+      interrupted("it has taken no data for " + Link.STALL.toSeconds() + " seconds");
+      stop();
+    } else if (!isCurrent.getAsBoolean()) {
+      stop();
+    }
   }
 
   /** Sets how many entries it works on at once. */
@@ -107,6 +117,7 @@ final class Lane implements Sender.Listener {
 
   void stop() {
     threads.shutdownNow();
+    link.ifPresent(Link::close);
   }
 
   boolean hasEnded() {
@@ -175,7 +186,7 @@ final class Lane implements Sender.Listener {
   private void deliver(Entry entry) {
     // An earlier bucket of the same name has taken its versions with it.
     if (entry.event().bucket().id().equals(bucket().id())) {
-      sender.run(Task.of(entry.event()));
+      sender.run(List.of(Task.of(entry.event())));
     }
     delivered.add(entry.sequence());
     if (open.decrementAndGet() <= windowSize / 2) {
@@ -183,14 +194,17 @@ final class Lane implements Sender.Listener {
     }
   }
 
-  /** Refusals and discards are stored first, so that an empty outbox never hides one. */
+  /** Counts and discards are stored first, so that an empty outbox never hides one. */
   private void removeDelivered() {
+    if (!counts.isEmpty() && System.nanoTime() - saved < COUNT_INTERVAL.toNanos()) {
+      return;
+    }
     while (!delivered.isEmpty()) {
       var sequences = new ArrayList<Long>();
       while (sequences.size() < Outboxes.BATCH_MAX && !delivered.isEmpty()) {
         sequences.add(delivered.remove());
       }
-      if (refusals.get() > 0) {
+      if (!counts.isEmpty()) {
         save(UnaryOperator.identity());
       }
       if (stranded.getAndSet(false)) {
@@ -211,10 +225,10 @@ final class Lane implements Sender.Listener {
   }
 
   private synchronized Progress save(UnaryOperator<Progress> change) {
-    long more = refusals.getAndSet(0);
-    UnaryOperator<Progress> counted =
-        stored -> change.apply(more > 0 ? stored.withRefusals(more, lastRefusal) : stored);
-    Waits.of(parts.progress().update(bucket(), outbox, counted));
+    saved = System.nanoTime();
+    var counted = counts.take();
+    Waits.of(
+        parts.progress().update(bucket(), outbox, stored -> change.apply(counted.apply(stored))));
     return parts.progress().of(bucket(), outbox);
   }
 
@@ -222,33 +236,48 @@ final class Lane implements Sender.Listener {
     var progress = parts.progress().of(bucket(), outbox);
     var backlog = Waits.of(parts.outboxes().backlog(outbox));
     var resync = progress.resync();
-    if (comparison.isPresent() && resync != null && !resync.finished()) {
-      scanner(true).run(resync, at -> at.equals(save(stored -> stored.withResync(at)).resync()));
+    // Asked after the read, so that no resync goes by rules that had ended before its request.
+    if (progress.isResyncing() && !isCurrent.getAsBoolean()) {
+      stop();
+    } else if (route.own().isPresent() && resync != null && !resync.finished()) {
+      route.receivers().forget();
+      scanner(Optional.of(omission -> counts.leftOut(resync.id(), omission)))
+          .run(resync, at -> at.equals(save(stored -> stored.withResync(at)).resync()));
     } else if (backlog.dropped() > backlog.settled()) {
       var from = Optional.ofNullable(progress.catchUp()).orElse(Scan.begin(backlog.dropped()));
-      if (comparison.isPresent()) {
-        scanner(false).run(from, at -> !save(stored -> stored.withCatchUp(at)).isResyncing());
+      if (route.own().isPresent()) {
+        scanner(Optional.empty())
+            .run(from, at -> !save(stored -> stored.withCatchUp(at)).isResyncing());
       } else {
         markStranded();
       }
-      if (comparison.isEmpty() || parts.progress().of(bucket(), outbox).catchUp() == null) {
+      if (route.own().isEmpty() || parts.progress().of(bucket(), outbox).catchUp() == null) {
         Waits.of(parts.outboxes().settle(outbox, from.id()));
       }
-    } else if (comparison.isPresent()) {
+    } else if (route.own().isPresent()) {
       parts.stranded().dueSearch(bucket(), progress).ifPresent(id -> search(id, progress));
     }
   }
 
   private void search(long id, Progress progress) {
     var from = Optional.ofNullable(progress.search()).filter(begun -> begun.id() == id);
-    scanner(false)
+    scanner(Optional.empty())
         .run(
             from.orElse(Scan.begin(id)),
             at -> !save(stored -> stored.withSearch(at)).isResyncing());
   }
 
-  private Scanner scanner(boolean comparesBoth) {
-    return new Scanner(source, sender, comparison.orElseThrow(), new Window(threads), comparesBoth);
+  private Scanner scanner(Optional<Consumer<Omission>> resync) {
+    return new Scanner(route, sender, new Window(threads), resync);
+  }
+
+  private long countedSince() {
+    return parts.progress().of(bucket(), outbox).countedSince();
+  }
+
+  @Override
+  public void leftOut(Omission omission) {
+    counts.leftOut(countedSince(), omission);
   }
 
   @Override
@@ -263,9 +292,7 @@ final class Lane implements Sender.Listener {
 
   @Override
   public void refused(String key, String reason) {
-    var text = key + ": " + reason;
-    lastRefusal = text.substring(0, Math.min(text.length(), REASON_CHARS_MAX));
-    if (refusals.getAndIncrement() == 0) {
+    if (counts.refused(countedSince(), key + ": " + reason)) {
       LOG.warn("{} has refused a version; see coffer replication status", outbox);
     }
   }

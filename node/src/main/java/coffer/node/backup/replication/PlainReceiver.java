@@ -1,90 +1,194 @@
 package coffer.node.backup.replication;
 
-import coffer.node.config.remote.listing.Listing;
-import coffer.node.config.remote.listing.Version;
+import coffer.node.config.StartException;
+import coffer.node.config.remote.RemoteFailure;
+import coffer.node.config.remote.copy.CopyHeaders;
+import coffer.node.config.remote.copy.StateChange;
+import coffer.node.config.remote.copy.VersionUpload;
+import coffer.policy.Principal;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
-import coffer.store.object.Objects;
 import coffer.store.object.TagSet;
-import coffer.store.replication.ReplicationRule;
-import coffer.store.text.XmlWriter;
+import coffer.store.replication.Replica;
+import coffer.store.replication.ReplicationState;
+import coffer.store.text.XmlElement;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/** Any other S3 store. It gives versions its own ids, so they are known by size and ETag. */
-record PlainReceiver(Link link, String bucketPath) implements Receiver {
+/**
+ * Any other S3 store. It gives versions its own ids, which the source records, and each of its
+ * answers is checked for what it has not kept.
+ */
+final class PlainReceiver implements Receiver {
+  /** Keys that a store may take for a path, and clean. */
+  private static final Pattern LIKE_A_PATH = Pattern.compile("^/|//|(^|/)\\.\\.?(/|$)");
+
+  private static final Set<String> OF_DAMAGE = Set.of("BadDigest", "XAmzContentChecksumMismatch");
+
+  private final SiteBucket bucket;
+  private final SiteEncryption encryption;
+  private volatile boolean hasLostVersioning;
+
+  PlainReceiver(SiteBucket bucket) {
+    this.bucket = bucket;
+    encryption = new SiteEncryption(bucket);
+  }
+
+  SiteBucket bucket() {
+    return bucket;
+  }
+
   @Override
-  public void put(Objects.Handle version, ReplicationRule rule, Upload upload) {
-    var headers = ReplicaHeaders.of(version.info(), rule);
-    if (hasEnded(ObjectLock.of(headers))) {
+  public Optional<Replica> put(SourceVersion version, Upload upload) {
+    var info = version.info();
+    if (hasLostVersioning) {
+      requireVersioning();
+    }
+    var encrypted = encryption.headers(info.key(), version.encryption());
+    requireSameKey(info.key(), encrypted);
+    var headers = version.headers(CopyHeaders::forAnyStore);
+    headers.putAll(encrypted);
+    if (Comparison.hasEnded(ObjectLock.of(headers))) {
       headers.keySet().removeAll(List.of(ObjectLock.MODE, ObjectLock.RETAIN_UNTIL));
     }
-    upload.send(new Upload.Request(version, Map.of(), headers, false));
+    var receipt = send(version, headers, upload);
+    if (!receipt.isEncrypted()) {
+      encryption.doubt();
+      if (bucket.link().site().requiresEncryption()) {
+        throw SiteEncryption.refusal("the destination has stored it unencrypted");
+      }
+    }
+    return receipt
+        .versionId()
+        .or(() -> missingId(info))
+        .map(
+            id ->
+                new Replica(
+                    id,
+                    receipt.isEncrypted(),
+                    receipt.hasChecksum() || info.checksum().isEmpty(),
+                    false));
   }
 
-  /** Stores refuse a retention that is over. */
-  private static boolean hasEnded(ObjectLock lock) {
-    return lock.retention().filter(kept -> kept.until().isBefore(Instant.now())).isPresent();
+  /** Stores have no common error for an algorithm that they lack. */
+  private VersionUpload.Receipt send(
+      SourceVersion version, Map<String, String> headers, Upload upload) {
+    var path = bucket.path(version.info().key());
+    try {
+      return upload.send(bucket.link(), path, version, Map.of(), headers, Upload.Check.BOTH);
+    } catch (RemoteFailure failed) {
+      if (!Refusal.is(failed)
+          || failed.status() != 400 && failed.status() != 501
+          || OF_DAMAGE.contains(failed.code()) && version.info().parts().isEmpty()) {
+        throw failed;
+      }
+      return upload.send(bucket.link(), path, version, Map.of(), headers, Upload.Check.MD5);
+    }
   }
 
-  /** Where several versions look alike, none is changed. */
-  @Override
-  public boolean update(ObjectInfo version) {
-    var alike =
-        list(version.key(), "").first(version.key()).versions().stream()
-            .filter(there -> there.size() == version.size() && there.etag().equals(version.etag()))
+  /** A write without a version id has replaced the one before, and the next would replace it. */
+  private Optional<String> missingId(ObjectInfo version) {
+    hasLostVersioning = true;
+    requireVersioning();
+    if (Comparison.isFolder(version)) {
+      return Optional.empty();
+    }
+    // A completion that takes long sends its headers before the version has an id.
+    var latest =
+        list(version.key(), "").of(version.key()).reversed().stream()
+            .findFirst()
             .filter(
                 there ->
-                    !there.time().isBefore(version.lastModified().truncatedTo(ChronoUnit.SECONDS)))
-            .toList();
-    if (alike.size() != 1) {
+                    !version.parts().isEmpty()
+                        && !there.isNull()
+                        && there.size() == version.size());
+    return Optional.of(
+        latest
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        "DstBucketUnversioned", "the destination keeps no versions of this key"))
+            .id());
+  }
+
+  private void requireVersioning() {
+    bucket.requireVersioning();
+    hasLostVersioning = false;
+  }
+
+  /** MinIO stores {@code /a} as {@code a}, which would hide the replica of another object. */
+  private void requireSameKey(String key, Map<String, String> headers) {
+    if (LIKE_A_PATH.matcher(key).find()
+        && !bucket
+            .tryUpload(key, headers)
+            .created()
+            .xml("InitiateMultipartUploadResult")
+            .childText("Key")
+            .orElse(key)
+            .equals(key)) {
+      throw new Refusal("DstKeyChanged", "the destination would store it under another key");
+    }
+  }
+
+  @Override
+  public boolean update(SourceVersion version) {
+    var info = version.info();
+    var replica = ReplicationState.of(info).replicaAt(version.rule().destination());
+    if (replica.isEmpty()) {
       return false;
     }
-    var replica = alike.getFirst();
-    put(replica, "tagging", TagSet.of(version).xml());
-    var lock = ObjectLock.of(version.headers());
-    if (lock.legalHold().isPresent()) {
-      var status = lock.isHeld() ? ObjectLock.ON : ObjectLock.OFF;
-      put(replica, "legal-hold", XmlWriter.document("LegalHold").text("Status", status).bytes());
+    Consumer<StateChange> send =
+        change ->
+            change.send(bucket.link().client(), bucket.path(info.key()), replica.get().versionId());
+    try {
+      send.accept(StateChange.tags(TagSet.of(info)));
+    } catch (RemoteFailure failed) {
+      // The id is malformed if the site's URL has come to lead to another kind of store.
+      if (failed.status() != 404 && !failed.code().equals("InvalidArgument")) {
+        throw failed;
+      }
+      return false;
     }
-    if (lock.retention().isPresent() && !hasEnded(lock)) {
-      var xml =
-          XmlWriter.document("Retention")
-              .text("Mode", lock.retention().get().mode().name())
-              .text("RetainUntilDate", lock.retention().get().until().toString());
-      put(replica, "retention", xml.bytes());
+    var lock = ObjectLock.of(info.headers());
+    lock.legalHold().map(StateChange::legalHold).ifPresent(send);
+    if (lock.retention().isPresent() && !Comparison.hasEnded(lock)) {
+      send.accept(StateChange.retention(lock.retention()));
     }
     return true;
   }
 
-  private void put(Version replica, String subresource, byte[] document) {
-    var query = Map.of(subresource, "", "versionId", replica.id());
-    link.client()
-        .send("PUT", path(replica.key()), query, ReplicaHeaders.ofDocument(document), document);
-  }
-
+  /** Without versioning, the request would destroy an object. */
   @Override
-  public void putMarker(String key, String versionId, Instant time) {
-    int status = link.client().send("DELETE", path(key), Map.of()).status();
+  public void putMarker(Principal reader, String key, String versionId, Instant time) {
+    requireVersioning();
+    requireSameKey(key, Map.of());
+    int status = bucket.link().client().send("DELETE", bucket.path(key), Map.of()).status();
     if (status != 204) {
       throw new IllegalStateException("it answers a DELETE with the status " + status);
     }
   }
 
-  /** With {@code metadata}, MinIO adds tags and locks; other stores ignore it. */
   @Override
-  public Listing list(String prefix, String after) {
-    var kind = Map.of("versions", "", "metadata", "true");
-    return new Listing(
-        next ->
-            link.client()
-                .send("GET", bucketPath, Receiver.page(kind, prefix, after, next))
-                .xml("ListVersionsResult"));
+  public Receiver.Versions list(String prefix, String after) {
+    return SiteBucket.list(prefix, after, this::page);
   }
 
-  private String path(String key) {
-    return bucketPath + "/" + key;
+  /** With {@code metadata}, MinIO adds tags and locks, in a document that odd names can break. */
+  private XmlElement page(Map<String, String> query) {
+    try {
+      return bucket.page("ListVersionsResult", Map.of("versions", "", "metadata", "true"), query);
+    } catch (StartException malformed) {
+      return bucket.page("ListVersionsResult", Map.of("versions", ""), query);
+    }
+  }
+
+  @Override
+  public boolean isUp(String prefix) {
+    return bucket.isUp(prefix);
   }
 }

@@ -1,8 +1,12 @@
 package coffer.node.backup.replication;
 
 import coffer.kms.key.KmsException;
+import coffer.kms.stage.Reason;
 import coffer.node.config.remote.RemoteFailure;
+import coffer.store.StoreException;
+import coffer.store.replication.ReplicationException;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** A version that cannot be sent as things are. It is marked as failed, and waits for a resync. */
@@ -14,6 +18,8 @@ final class Refusal extends RuntimeException {
   /** These would meet every version alike, and end when an operator acts. */
   private static final Set<String> OF_THE_DESTINATION =
       Set.of(
+          "AccountProblem",
+          "AllAccessDisabled",
           "AuthorizationHeaderMalformed",
           "ExpiredToken",
           "InvalidAccessKeyId",
@@ -42,6 +48,7 @@ final class Refusal extends RuntimeException {
   static String codeOf(RuntimeException refusal, boolean ofMarker) {
     return switch (refusal) {
       case Refusal own -> own.code;
+      case ReplicationException denied -> denied.code();
       case KmsException key when key.code() == KmsException.Code.NotFoundException ->
           "SrcKmsKeyNotFound";
       case KmsException key when key.code() == KmsException.Code.AccessDeniedException ->
@@ -50,11 +57,12 @@ final class Refusal extends RuntimeException {
       case RemoteFailure remote ->
           switch (remote.code()) {
             case "AccessDenied" -> ofMarker ? "DstDelObjNotPermitted" : "DstPutObjectNotPermitted";
-            case "KMS.NotFoundException" -> "DstKmsKeyNotFound";
+            case "KMS.NotFoundException", "kms:KeyNotFound" -> "DstKmsKeyNotFound";
             case "KMS.DisabledException", "KMS.KMSInvalidStateException" -> "DstKmsKeyInvalidState";
             default -> CODE.matcher(remote.code()).matches() ? remote.code() : "DstRefused";
           };
-      default -> throw new IllegalArgumentException("no refusal", refusal);
+      case StoreException _ -> "SrcObjectUnreadable";
+      default -> "DstRefused";
     };
   }
 
@@ -62,6 +70,7 @@ final class Refusal extends RuntimeException {
   static boolean is(RuntimeException failure) {
     return switch (failure) {
       case Refusal _ -> true;
+      case ReplicationException denied -> !OF_THE_DESTINATION.contains(denied.code());
       case KmsException key ->
           key.httpStatus() < 500 && key.code() != KmsException.Code.ThrottlingException;
       case RemoteFailure remote ->
@@ -73,5 +82,19 @@ final class Refusal extends RuntimeException {
               && !OF_THE_ATTEMPT.contains(remote.code());
       default -> false;
     };
+  }
+
+  /** Does work that concerns no version, so that whatever is refused is an outage. */
+  static <T> T never(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (RemoteFailure failed) {
+      throw new IllegalStateException(Reason.of(failed), failed);
+    }
+  }
+
+  /** An outage. */
+  static IllegalStateException withoutVersioning(String bucket) {
+    return new IllegalStateException("its bucket " + bucket + " does not have versioning enabled");
   }
 }

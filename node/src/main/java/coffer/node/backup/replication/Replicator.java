@@ -10,17 +10,21 @@ import coffer.store.event.Outboxes;
 import coffer.store.event.Site;
 import coffer.store.event.Targets;
 import coffer.store.object.Objects;
+import coffer.store.replication.DestinationOwners;
+import coffer.store.replication.LocalReplicas;
 import coffer.store.replication.Outcome;
 import coffer.store.replication.Progress;
 import coffer.store.replication.ProgressRows;
 import coffer.store.replication.ReplicationConfiguration;
 import coffer.store.replication.ReplicationRule;
+import coffer.store.replication.SourceAccess;
 import coffer.store.replication.StrandedBuckets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -28,6 +32,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.Materializer;
 import org.slf4j.Logger;
@@ -65,17 +70,22 @@ public final class Replicator implements AutoCloseable {
       BiFunction<Bucket, Outcome, CompletionStage<?>> outcomes,
       ProgressRows progress,
       StrandedBuckets stranded,
+      DestinationOwners owners,
+      Supplier<Set<String>> accounts,
+      SourceAccess access,
+      LocalReplicas replicas,
       Predicate<String> isOwnNode,
       BiConsumer<String, String> outages,
       Materializer streams) {}
 
-  private record OpenLink(long version, Link link) {}
+  private record Budget(long bytesPerSecond, SiteBudget shared) {}
 
   private final Parts parts;
   private final Map<String, Lane> lanes = new ConcurrentHashMap<>();
-  private final Map<String, OpenLink> links = new ConcurrentHashMap<>();
+  private final Map<String, Budget> budgets = new HashMap<>();
   private final Outboxes.Registration registration;
   private final Thread thread;
+  private boolean hasClaimed;
 
   public Replicator(Parts parts) {
     this.parts = parts;
@@ -104,11 +114,15 @@ public final class Replicator implements AutoCloseable {
   private void review(boolean searches) {
     boolean leads = parts.outboxes().leads();
     lanes.values().removeIf(Lane::hasEnded);
-    for (var target : List.copyOf(links.keySet())) {
-      reviewLink(target, leads);
-    }
+    budgets.keySet().retainAll(lanes.keySet().stream().map(Outboxes::targetOf).toList());
     if (!leads) {
+      lanes.values().forEach(Lane::stop);
+      hasClaimed = false;
       return;
+    }
+    if (!hasClaimed) {
+      new EarlierClaims(parts).store();
+      hasClaimed = true;
     }
     var due = new HashSet<>(lanes.keySet());
     Waits.of(parts.outboxes().backlogs()).stream()
@@ -143,59 +157,84 @@ public final class Replicator implements AutoCloseable {
         .map(Progress::outbox);
   }
 
-  private void reviewLink(String target, boolean leads) {
-    var open = links.get(target);
-    if (open == null || leads && isCurrent(open) && !open.link().isStalled()) {
-      return;
-    }
-    boolean stalled = open.link().isStalled();
-    lanes.forEach(
-        (outbox, lane) -> {
-          if (Outboxes.targetOf(outbox).equals(target)) {
-            lane.stop();
-            if (stalled) {
-              lane.interrupted("it has taken no data for " + Link.STALL.toSeconds() + " seconds");
-            }
-          }
-        });
-    open.link().close();
-    links.remove(target);
-  }
-
   private void reviewLane(String outbox, int window) {
-    var bucket = bucketOf(outbox);
     var running = lanes.get(outbox);
     if (running != null) {
       running.resize(window);
-      if (bucket.filter(now -> hasSameRules(now, running.bucket())).isEmpty()) {
-        running.stop();
-      }
+      running.review();
       return;
     }
-    var site = parts.sites().find(Outboxes.targetOf(outbox));
-    if (site.isEmpty()) {
+    var target = Outboxes.targetOf(outbox);
+    var site = parts.sites().find(target);
+    if (site.isEmpty() && !target.equals(Site.KIND + Site.LOCAL)) {
       return;
     }
-    var configuration = bucket.flatMap(ReplicationConfiguration::of);
-    if (configuration.isEmpty()) {
+    var bucket = bucketOf(outbox);
+    if (bucket.flatMap(ReplicationConfiguration::of).isEmpty()) {
       discard(outbox);
-      return;
-    }
-    var rule = ruleOf(outbox, bucket.orElseThrow());
-    if (!site.get().target().admits(bucket.get().account())) {
+    } else if (site.filter(found -> !found.target().admits(bucket.orElseThrow().account()))
+        .isPresent()) {
       parts.outages().accept(outbox, "the bucket's account may no longer use this site");
-    } else if (rule.filter(own -> !own.enabled()).isEmpty()) {
-      var open = link(site.get());
-      BooleanSupplier isCurrent =
-          () ->
-              isCurrent(open)
-                  && bucketOf(outbox).filter(now -> hasSameRules(now, bucket.get())).isPresent();
-      var lane =
-          new Lane(parts, open.link(), outbox, bucket.get(), configuration.get(), rule, isCurrent);
+    } else if (ruleOf(outbox, bucket.orElseThrow()).filter(own -> !own.enabled()).isEmpty()) {
+      var lane = lane(outbox, bucket.orElseThrow(), site);
       lane.resize(window);
       lanes.put(outbox, lane);
       lane.start();
     }
+  }
+
+  /**
+   * @param site empty for a destination in this store
+   */
+  private Lane lane(String outbox, Bucket bucket, Optional<Targets.Versioned<Site>> site) {
+    var target = Outboxes.targetOf(outbox);
+    var budget = budget(target, site.map(found -> found.target().bytesPerSecond()).orElse(0L));
+    var link =
+        site.map(Targets.Versioned::target)
+            .map(to -> new Link(to, parts.secrets().apply(to), budget.rate(), parts.isOwnNode()));
+    var source = new LocalBucket(bucket, parts.objects());
+    var route =
+        new Route(
+            target.substring(Site.KIND.length()),
+            source,
+            ReplicationConfiguration.of(bucket).orElseThrow(),
+            ruleOf(outbox, bucket),
+            (rule, key, version) ->
+                parts.access().reader(bucketOf(outbox).orElseThrow(), rule, key, version),
+            new Receivers(rule -> receiver(link, source, rule)),
+            budget,
+            parts.streams());
+    BooleanSupplier isCurrent =
+        () ->
+            parts
+                    .sites()
+                    .find(target)
+                    .map(Targets.Versioned::version)
+                    .equals(site.map(Targets.Versioned::version))
+                && bucketOf(outbox).filter(now -> hasSameRules(now, bucket)).isPresent();
+    return new Lane(parts, outbox, route, link, isCurrent);
+  }
+
+  private Receiver receiver(Optional<Link> link, LocalBucket source, ReplicationRule rule) {
+    if (link.isEmpty()) {
+      return new CofferReceiver(new SameStore(parts, rule), source::isCurrent);
+    }
+    var to = rule.destination();
+    if (!Waits.of(
+        parts.owners().claim(link.get().site(), to.bucket(), source.bucket().account()))) {
+      throw new IllegalStateException(DestinationOwners.refusal(to));
+    }
+    return Receiver.at(
+        new SiteBucket(link.get(), to.bucket()), source.bucket().name(), source::isCurrent);
+  }
+
+  private SiteBudget budget(String target, long bytesPerSecond) {
+    var known = budgets.get(target);
+    if (known == null || known.bytesPerSecond() != bytesPerSecond) {
+      known = new Budget(bytesPerSecond, new SiteBudget(bytesPerSecond));
+      budgets.put(target, known);
+    }
+    return known.shared();
   }
 
   private static boolean hasSameRules(Bucket one, Bucket other) {
@@ -215,24 +254,6 @@ public final class Replicator implements AutoCloseable {
       Waits.of(parts.outboxes().settle(outbox, backlog.dropped()));
       forgetDeletedRules();
     }
-  }
-
-  private boolean isCurrent(OpenLink open) {
-    return parts
-        .sites()
-        .find(open.link().site().id())
-        .filter(site -> site.version() == open.version())
-        .isPresent();
-  }
-
-  private OpenLink link(Targets.Versioned<Site> site) {
-    var target = site.target();
-    return links.computeIfAbsent(
-        target.id(),
-        id ->
-            new OpenLink(
-                site.version(),
-                new Link(target, parts.secrets().apply(target), parts.isOwnNode())));
   }
 
   private void forgetDeletedRules() {
@@ -270,7 +291,7 @@ public final class Replicator implements AutoCloseable {
     thread.interrupt();
     Waits.on(() -> thread.join(STOP));
     lanes.values().forEach(Lane::stop);
-    links.values().forEach(open -> open.link().close());
+
     lanes.values().forEach(lane -> lane.awaitEnd(STOP));
   }
 }

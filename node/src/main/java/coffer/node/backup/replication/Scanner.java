@@ -2,15 +2,17 @@ package coffer.node.backup.replication;
 
 import coffer.node.config.remote.listing.Listing;
 import coffer.node.config.remote.listing.Version;
-import coffer.store.object.Objects;
 import coffer.store.object.Objects.ListedVersion;
+import coffer.store.replication.Omission;
 import coffer.store.replication.Progress.Scan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +21,15 @@ final class Scanner {
   private static final int PAGE = 1000;
   private static final Duration SAVE_INTERVAL = Duration.ofSeconds(5);
 
-  private final LocalBucket source;
+  /** The versions of a key are compared together, so that they are sent in their order. */
+  private static final int VERSIONS_OF_KEY_MAX = 20_000;
+
+  private final Route route;
   private final Sender sender;
   private final Comparison comparison;
   private final Window window;
-  private final boolean comparesBoth;
-  private @Nullable Listing remote;
+  private final Optional<Consumer<Omission>> resync;
+  private Receiver.@Nullable Versions remote;
 
   /** The key that was compared last, and its versions at the destination. */
   private Optional<Listing.History> there = Optional.empty();
@@ -33,19 +38,14 @@ final class Scanner {
   private String selected = "";
 
   /**
-   * @param comparesBoth whether it is a resync, and not a search for pending versions
+   * @param resync hears what the rule leaves out; empty for a search for pending versions
    */
-  Scanner(
-      LocalBucket source,
-      Sender sender,
-      Comparison comparison,
-      Window window,
-      boolean comparesBoth) {
-    this.source = source;
+  Scanner(Route route, Sender sender, Window window, Optional<Consumer<Omission>> resync) {
+    this.route = route;
     this.sender = sender;
-    this.comparison = comparison;
     this.window = window;
-    this.comparesBoth = comparesBoth;
+    this.resync = resync;
+    comparison = new Comparison(route.configuration(), route.own().orElseThrow());
   }
 
   /**
@@ -56,9 +56,13 @@ final class Scanner {
     var after = from.after();
     var afterId = Optional.<String>empty();
     long saved = System.nanoTime();
+    var byKey = new LinkedHashMap<String, List<ListedVersion>>();
     while (true) {
-      var page = source.page(comparison.rule().prefix(), after, afterId, PAGE);
-      at = send(at, page);
+      var page = route.source().page(comparison.rule().prefix(), after, afterId, PAGE);
+      page.versions()
+          .forEach(
+              version -> byKey.computeIfAbsent(version.key(), _ -> new ArrayList<>()).add(version));
+      at = send(at, byKey, page.next());
       if (at.finished() || System.nanoTime() - saved > SAVE_INTERVAL.toNanos()) {
         if (!save.apply(at) || at.finished()) {
           return;
@@ -70,32 +74,44 @@ final class Scanner {
     }
   }
 
-  private Scan send(Scan at, Objects.VersionListing page) {
-    var byKey = new LinkedHashMap<String, List<ListedVersion>>();
+  /**
+   * @param unfinished the key that may go on in the next page, and stays in the map
+   */
+  private Scan send(Scan at, Map<String, List<ListedVersion>> byKey, Optional<String> unfinished) {
     var done = at.after();
-    long compared = 0;
-    for (var version : page.versions()) {
-      // The page's last key may go on in the next.
-      done = version.key().equals(page.next().orElse("")) ? done : version.key();
-      if (comparison.selects(version)) {
-        byKey.computeIfAbsent(version.key(), key -> new ArrayList<>()).add(version);
-        compared++;
-      }
-    }
+    long compared = at.compared();
+    long sent = at.sent();
     var sending = new ArrayList<CompletableFuture<Void>>();
-    byKey.forEach(
-        (key, versions) -> {
-          for (var task : tasks(key, versions.reversed(), at.after())) {
-            sending.add(window.add(key, () -> sender.run(task)));
-          }
-        });
+    for (var keys = byKey.entrySet().iterator(); keys.hasNext(); ) {
+      var next = keys.next();
+      var key = next.getKey();
+      var versions = next.getValue();
+      boolean isWhole = !unfinished.equals(Optional.of(key));
+      if (!isWhole && versions.size() < VERSIONS_OF_KEY_MAX) {
+        break;
+      }
+      keys.remove();
+      // Later versions are counted as they are made.
+      resync.ifPresent(
+          count ->
+              versions.stream()
+                  .filter(version -> version.lastModified().toEpochMilli() <= at.id())
+                  .forEach(version -> comparison.omissions(version).forEach(count)));
+      var here = versions.reversed().stream().filter(comparison::selects).toList();
+      var tasks = here.isEmpty() ? List.<Task>of() : tasks(key, here, at.after());
+      if (!tasks.isEmpty()) {
+        sending.add(window.add(key, () -> sender.run(tasks)));
+      }
+      done = isWhole ? key : done;
+      compared += here.size();
+      sent += tasks.stream().filter(task -> task.need() != Task.Need.FOLLOWS).count();
+    }
     sending.forEach(Waits::of);
-    return new Scan(
-        at.id(), done, at.compared() + compared, at.sent() + sending.size(), page.next().isEmpty());
+    return new Scan(at.id(), done, compared, sent, unfinished.isEmpty());
   }
 
   private List<Task> tasks(String key, List<ListedVersion> here, String done) {
-    if (!comparesBoth) {
+    if (resync.isEmpty()) {
       return comparison.pending(here);
     }
     boolean hasLatest = !key.equals(selected);
@@ -103,8 +119,9 @@ final class Scanner {
     return sender.patiently(
         0,
         () -> {
-          var receiver = sender.receiver(comparison.rule().destination());
+          var receiver = route.receivers().of(comparison.rule());
           var versions = versionsThere(receiver, key, done);
+
           return switch (receiver) {
             case CofferReceiver _, SourceItself _ -> comparison.withCoffer(here, versions);
             case PlainReceiver _ -> comparison.withPlainStore(here, hasLatest, versions);
@@ -117,11 +134,7 @@ final class Scanner {
     if (there.filter(known -> known.key().equals(key)).isEmpty()) {
       var listing = remote != null ? remote : receiver.list(comparison.rule().prefix(), done);
       remote = null;
-      while (listing.peek().filter(next -> Version.KEY_ORDER.compare(next, key) < 0).isPresent()) {
-        listing.next();
-      }
-      boolean found = listing.peek().filter(key::equals).isPresent();
-      there = found ? listing.next() : Optional.of(Listing.History.none(key));
+      there = Optional.of(new Listing.History(key, listing.of(key), true));
       remote = listing;
     }
     return there.orElseThrow().versions();

@@ -1,254 +1,171 @@
 package coffer.node.backup.replication;
 
 import coffer.kms.stage.Reason;
-import coffer.node.config.remote.RemoteFailure;
-import coffer.store.event.ReplicationFailure;
-import coffer.store.object.Objects;
 import coffer.store.object.Objects.ListedVersion;
 import coffer.store.replication.Destination;
+import coffer.store.replication.Omission;
 import coffer.store.replication.Outcome;
-import coffer.store.replication.ReplicationConfiguration;
-import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Carries out the tasks of one outbox: sends a version as it is now, and notes the outcome. */
 final class Sender {
-  private static final int NEWEST_PAGE = 8;
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
-  private final Link link;
-  private final LocalBucket source;
-  private final ReplicationConfiguration configuration;
-  private final List<String> destinations;
-  private final Optional<ReplicationRule> own;
+  private final Route route;
+  private final List<Destination> destinations;
+  private final SiteBudget.Share share;
   private final Listener listener;
-  private final Map<Destination, Receiver> receivers = new ConcurrentHashMap<>();
 
   /** Hears how tasks go. */
   interface Listener {
     /** Stores an outcome, and blocks until it is durable. */
     void ended(Outcome outcome);
 
-    /** No rule sends the version of a task now. */
+    /** No rule sends the version of a task now, although it waits. */
     void discarded();
+
+    void leftOut(Omission omission);
 
     void refused(String key, String reason);
 
     void interrupted(String reason);
   }
 
-  /**
-   * @param own the rule of the outbox. If it has been deleted or renamed, its entries go by
-   *     whatever rules now send their versions to the same site
-   */
-  Sender(
-      Link link,
-      LocalBucket source,
-      ReplicationConfiguration configuration,
-      Optional<ReplicationRule> own,
-      Listener listener) {
-    this.link = link;
-    this.source = source;
-    this.configuration = configuration;
-    destinations = configuration.destinations();
-    this.own = own;
+  Sender(Route route, Listener listener) {
+    this.route = route;
     this.listener = listener;
+    destinations = route.destinations();
+    share = route.budget().share();
   }
 
-  /** Returns when the task is done or refused, after however long an outage. */
-  void run(Task task) {
-    var uploads = new HashMap<Destination, Upload>();
-    link.inTurn(
-        source.bucket().name() + "/" + task.key(),
-        () -> {
-          patiently(task.bytes(), () -> attempt(task, uploads));
-          uploads.values().forEach(Upload::abort);
-        });
-  }
-
-  /** Repeats work through all failures, refusals too. */
-  <T> T patiently(long bytes, Supplier<T> work) {
-    return link.patiently(bytes, listener::interrupted, () -> asOutage(work));
-  }
-
-  private static <T> T asOutage(Supplier<T> work) {
-    try {
-      return work.get();
-    } catch (RemoteFailure failed) {
-      throw new IllegalStateException(Reason.of(failed), failed);
-    }
-  }
-
-  /** A destination that cannot be examined has not refused any version. */
-  Receiver receiver(Destination destination) {
-    var known = receivers.get(destination);
-    if (known == null) {
-      known =
-          asOutage(
-              () ->
-                  Receiver.at(
-                      link, destination.bucket(), source.bucket().name(), source::isCurrent));
-      receivers.put(destination, known);
-    }
-    return known;
-  }
-
-  private List<Outcome> attempt(Task task, Map<Destination, Upload> uploads) {
-    var outcomes = new ArrayList<Outcome>();
-    if (task.isMarker()) {
-      source
-          .marker(task.key(), task.versionId())
-          .ifPresent(
-              time ->
-                  ours(configuration.rulesForMarker(task.key()))
-                      .forEach(rule -> outcomes.add(sendMarker(task, time, rule))));
-    } else {
-      source
-          .version(task.key(), task.versionId())
-          .ifPresent(
-              version ->
-                  ours(configuration.rulesFor(version.info())).stream()
-                      .filter(rule -> task.isFromComparison() || !isCompleted(version, rule))
-                      .forEach(rule -> outcomes.add(sendVersion(task, version, rule, uploads))));
-    }
-    outcomes.forEach(listener::ended);
-    return outcomes;
-  }
-
-  private List<ReplicationRule> ours(List<ReplicationRule> rules) {
-    var found =
-        rules.stream()
-            .filter(
-                rule ->
-                    own.map(known -> known.destination().equals(rule.destination()))
-                        .orElse(rule.destination().site().equals(link.site().name())))
-            .toList();
-    if (found.isEmpty()) {
+  /**
+   * Returns when the tasks are done or refused, after however long an outage.
+   *
+   * @param tasks of one key, for its oldest version first
+   */
+  void run(List<Task> tasks) {
+    if (destinations.isEmpty()) {
       listener.discarded();
     }
-    return found;
-  }
-
-  private static boolean isCompleted(Objects.Handle version, ReplicationRule rule) {
-    return ReplicationState.of(version.info())
-        .at(rule.destination())
-        .equals(Optional.of(ReplicationStatus.COMPLETED));
-  }
-
-  private Outcome sendMarker(Task task, Instant time, ReplicationRule rule) {
-    var receiver = receiver(rule.destination());
-    var failure =
-        failureOf(
-            task,
-            rule,
-            time,
-            () -> {
-              receiver.putMarker(task.key(), task.versionId(), time);
-              keepNewestOnTop(task, receiver, rule);
-            });
-    return Outcome.ofMarker(
-        task.key(), task.versionId(), rule.destination(), failure, destinations);
-  }
-
-  private Outcome sendVersion(
-      Task task, Objects.Handle version, ReplicationRule rule, Map<Destination, Upload> uploads) {
-    var receiver = receiver(rule.destination());
-    var upload = uploads.computeIfAbsent(rule.destination(), to -> upload(to, task.key()));
-    var failure =
-        failureOf(
-            task,
-            rule,
-            version.info().lastModified(),
-            () -> {
-              if (!task.isAboutState() || !receiver.update(version.info())) {
-                receiver.put(version, rule, upload);
-                keepNewestOnTop(task, receiver, rule);
-              }
-            });
-    return Outcome.of(version.info(), rule.destination(), failure, destinations);
-  }
-
-  private Upload upload(Destination to, String key) {
-    return new Upload(link, source, "/" + to.bucket() + "/" + key);
-  }
-
-  private Optional<ReplicationFailure> failureOf(
-      Task task, ReplicationRule rule, Instant written, Runnable sending) {
-    try {
-      sending.run();
-      return Optional.empty();
-    } catch (RuntimeException failure) {
-      if (!Refusal.is(failure)) {
-        throw failure;
-      }
-      listener.refused(task.key(), Reason.of(failure));
-      var code = Refusal.codeOf(failure, task.isMarker());
-      return Optional.of(
-          new ReplicationFailure(rule.id(), rule.destination().bucket(), written, code));
+    for (var to : destinations) {
+      var path =
+          String.join("/", route.source().bucket().name(), to.bucket(), tasks.getFirst().key());
+      route.budget().inTurn(path, () -> run(tasks, to));
     }
+  }
+
+  /**
+   * The outcome of the last write is noted last, so that a crash leaves no old version on top for
+   * good.
+   */
+  private void run(List<Task> tasks, Destination to) {
+    var top = Optional.<Task>empty();
+    var unnoted = Optional.<Outcome>empty();
+    var arrived = new HashSet<String>();
+    boolean hasJustWritten = false;
+    for (var task : tasks) {
+      if (task.need() == Task.Need.FOLLOWS && !hasJustWritten
+          || task.need() == Task.Need.HIDDEN && newerAndArrived(task, to, arrived).isPresent()) {
+        continue;
+      }
+      var transfer = new Transfer(route, listener, task, to);
+      var outcome = patiently(task.bytes(), transfer::attempt);
+      outcome
+          .filter(ended -> ended.failure().isEmpty())
+          .ifPresent(ended -> arrived.add(ended.versionId()));
+      hasJustWritten = transfer.isOnTop();
+      if (hasJustWritten) {
+        unnoted.ifPresent(this::note);
+        unnoted = outcome;
+        top = Optional.of(task);
+      } else {
+        outcome.ifPresent(this::note);
+      }
+    }
+    top.flatMap(task -> newerAndArrived(task, to, arrived)).ifPresent(newer -> putOnTop(newer, to));
+    unnoted.ifPresent(this::note);
   }
 
   /**
    * In a plain store the last write is the latest version. If that write was late, being a
    * repetition, another rule's or a scan's, the newest version that had arrived is sent again.
    */
-  private void keepNewestOnTop(Task sent, Receiver receiver, ReplicationRule rule) {
-    if (receiver instanceof CofferReceiver) {
-      return;
-    }
-    var newer = newerAndArrived(sent, rule.destination());
-    if (newer.isEmpty()) {
-      return;
-    }
-    var id = newer.get().versionId();
-    if (newer.get().object().isEmpty()) {
-      receiver.putMarker(sent.key(), id, newer.get().lastModified());
-      return;
-    }
-    source
-        .version(sent.key(), id)
-        .ifPresent(
-            version -> {
-              var by =
-                  configuration.rulesFor(version.info()).stream()
-                      .filter(any -> any.destination().equals(rule.destination()))
-                      .findFirst()
-                      .orElseThrow(
-                          () ->
-                              new Refusal(
-                                  Refusal.NOT_ELIGIBLE,
-                                  "it hides a newer version that no rule sends"));
-              receiver.put(version, by, upload(rule.destination(), sent.key()));
-            });
+  private void putOnTop(ListedVersion hidden, Destination to) {
+    var task = Task.of(Task.Need.HIDDEN, hidden);
+    patiently(task.bytes(), new Transfer(route, listener, task, to)::attempt)
+        .ifPresentOrElse(
+            this::note,
+            () ->
+                listener.refused(
+                    task.key(), "an older version hides a newer one that no rule sends"));
   }
 
-  /** Empty also if a still newer version is pending, which will come out on top anyway. */
-  private Optional<ListedVersion> newerAndArrived(Task sent, Destination destination) {
-    var page = source.page(sent.key(), "", Optional.empty(), NEWEST_PAGE);
+  /** Among changes in their order, empty also if a still newer version will come out on top. */
+  private Optional<ListedVersion> newerAndArrived(Task sent, Destination to, Set<String> arrived) {
+    Predicate<ListedVersion> isThere =
+        version -> {
+          var state = ReplicationState.of(version);
+          return arrived.contains(version.versionId())
+              || state.replicaAt(to).isPresent()
+              || state.at(to).equals(Optional.of(ReplicationStatus.COMPLETED));
+        };
+    Predicate<ListedVersion> isComing =
+        version ->
+            sent.need() == Task.Need.CREATED
+                && ReplicationState.of(version)
+                    .at(to)
+                    .equals(Optional.of(ReplicationStatus.PENDING));
+    return retried(
+        () ->
+            route
+                .source()
+                .history(sent.key())
+                .takeWhile(version -> !version.versionId().equals(sent.versionId()))
+                .filter(isThere.or(isComing))
+                .findFirst()
+                .filter(isThere));
+  }
+
+  private void note(Outcome outcome) {
+    retried(
+        () -> {
+          listener.ended(outcome);
+          return outcome;
+        });
+  }
+
+  /**
+   * Repeats work through all failures, within the rule's share of the site.
+   *
+   * @param bytes that it sends
+   */
+  <T> T patiently(long bytes, Supplier<T> work) {
+    return retried(() -> share.use(bytes, work));
+  }
+
+  private <T> T retried(Supplier<T> work) {
+    var pause = FIRST_PAUSE;
     while (true) {
-      for (var version : page.versions()) {
-        var status = ReplicationState.of(version).at(destination).orElse(ReplicationStatus.FAILED);
-        if (!version.key().equals(sent.key())
-            || version.versionId().equals(sent.versionId())
-            || status == ReplicationStatus.PENDING) {
-          return Optional.empty();
+      try {
+        return work.get();
+      } catch (RuntimeException failure) {
+        if (Thread.currentThread().isInterrupted()) {
+          throw failure;
         }
-        if (status == ReplicationStatus.COMPLETED) {
-          return Optional.of(version);
-        }
+        listener.interrupted(Reason.of(failure));
       }
-      if (page.next().isEmpty()) {
-        return Optional.empty();
-      }
-      page = source.page(sent.key(), page.next().get(), page.nextVersionId(), NEWEST_PAGE);
+      Waits.pause(pause);
+      pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
     }
   }
 }

@@ -1,31 +1,36 @@
 package coffer.node.backup.replication;
 
-import coffer.node.config.remote.listing.Listing;
-import coffer.store.object.ObjectInfo;
-import coffer.store.object.Objects;
-import coffer.store.replication.ReplicationRule;
+import coffer.policy.Principal;
+import coffer.store.replication.Replica;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /** A destination that is the rule's own bucket. It has every version, but no copy of any. */
 record SourceItself() implements Receiver {
   @Override
-  public void put(Objects.Handle version, ReplicationRule rule, Upload upload) {
+  public Optional<Replica> put(SourceVersion version, Upload upload) {
     throw refusal();
   }
 
   @Override
-  public boolean update(ObjectInfo version) {
+  public boolean update(SourceVersion version) {
     throw refusal();
   }
 
   @Override
-  public void putMarker(String key, String versionId, Instant time) {
+  public void putMarker(Principal reader, String key, String versionId, Instant time) {
     throw refusal();
   }
 
   @Override
-  public Listing list(String prefix, String after) {
-    return Listing.empty();
+  public Receiver.Versions list(String prefix, String after) {
+    return _ -> List.of();
+  }
+
+  @Override
+  public boolean isUp(String prefix) {
+    return true;
   }
 
   private static Refusal refusal() {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** The waits of senders, which all end with CancellationException when the thread is to stop. */
 final class Waits {
@@ -45,5 +46,20 @@ final class Waits {
                 : new IllegalStateException(Reason.of(failed), failed);
           }
         });
+  }
+
+  /** Does work with some permits of a semaphore. */
+  static <T> T holding(Semaphore semaphore, int permits, Supplier<T> work) {
+    int taken =
+        on(
+            () -> {
+              semaphore.acquire(permits);
+              return permits;
+            });
+    try {
+      return work.get();
+    } finally {
+      semaphore.release(taken);
+    }
   }
 }

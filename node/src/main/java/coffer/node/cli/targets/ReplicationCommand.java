@@ -38,8 +38,15 @@ public final class ReplicationCommand implements Runnable {
 
   @Option(
       names = "--wait",
-      description = "waits until nothing is left to send, and fails if a version has failed")
+      description =
+          "waits until nothing is left to send, and fails if a version has failed or one under"
+              + " SSE-KMS is left out")
   private boolean waits;
+
+  @Option(
+      names = "--without-kms",
+      description = "with --wait: the rules leave out versions under SSE-KMS on purpose")
+  private boolean withoutKms;
 
   @Option(names = "--json", description = "prints JSON")
   private boolean json;
@@ -52,6 +59,9 @@ public final class ReplicationCommand implements Runnable {
     if (words.size() != 2 || !words.getLast().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
       throw new StartException(
           "coffer replication " + words.getFirst() + " needs the name of one bucket");
+    }
+    if (withoutKms && !waits) {
+      throw new StartException("--without-kms needs --wait");
     }
     try (var client = SignedClient.ofProcess()) {
       var rules = ask(client, words.getFirst().equals("resync"));
@@ -76,6 +86,11 @@ public final class ReplicationCommand implements Runnable {
     if (waits && rules.stream().anyMatch(shown -> shown.failed() > 0)) {
       throw new StartException(
           "some versions were not sent: remove the cause, then run coffer replication resync");
+    }
+    if (waits && !withoutKms && rules.stream().anyMatch(ShownRule::leavesOutKms)) {
+      throw new StartException(
+          "versions under SSE-KMS were not sent: give the rule a ReplicaKmsKeyID and run coffer"
+              + " replication resync, or add --without-kms");
     }
     if (waits && rules.stream().anyMatch(shown -> shown.restored() && shown.enabled())) {
       throw new StartException(

@@ -1,7 +1,9 @@
 package coffer.node.cli.targets;
 
+import coffer.store.replication.Omission;
 import coffer.store.text.XmlElement;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,17 @@ record ShownRule(
     long failed,
     @Nullable String lastRefusal,
     @Nullable String lastOutage,
-    @Nullable Resync resync) {
+    @Nullable Resync resync,
+    List<LeftOut> leftOut) {
+  record LeftOut(String reason, long versions, String description) {
+    static LeftOut of(XmlElement some) {
+      return new LeftOut(
+          some.childText("Reason").orElse(""),
+          number(some, "Versions"),
+          some.childText("Description").orElse(""));
+    }
+  }
+
   record Resync(String started, boolean finished, long compared, long differed) {
     static Resync of(XmlElement resync) {
       return new Resync(
@@ -50,7 +62,8 @@ record ShownRule(
         number(rule, "Failed"),
         rule.childText("LastRefusal").orElse(null),
         rule.childText("LastOutage").orElse(null),
-        rule.child("Resync").map(Resync::of).orElse(null));
+        rule.child("Resync").map(Resync::of).orElse(null),
+        rule.children("LeftOut").stream().map(LeftOut::of).toList());
   }
 
   private static long number(XmlElement parent, String name) {
@@ -61,6 +74,10 @@ record ShownRule(
   boolean busy() {
     return enabled
         && (waiting > 0 || dropped > 0 || searching || resync != null && !resync.finished());
+  }
+
+  boolean leavesOutKms() {
+    return leftOut.stream().anyMatch(some -> some.reason().equals(Omission.KMS.reason()));
   }
 
   String text() {
@@ -83,7 +100,12 @@ record ShownRule(
     if (failed > 0) {
       lines.add("  failed   %d versions, last %s".formatted(failed, lastRefusal));
     }
-    if (resync != null) {
+    leftOut.forEach(
+        some ->
+            lines.add("  left out %d versions %s".formatted(some.versions(), some.description())));
+    if (resync == null) {
+      lines.add("  resync   none since the rule was set: earlier versions may be missing there");
+    } else {
       lines.add(
           "  resync   %s: %d versions compared, %d differed (started %s)"
               .formatted(

@@ -33,7 +33,12 @@ record ShownTarget(
   /**
    * @param bytesPerSecond 0 for no limit
    */
-  record OfSite(String region, String accessKeyId, long bytesPerSecond) {}
+  record OfSite(
+      String region,
+      String accessKeyId,
+      long bytesPerSecond,
+      String encryption,
+      List<String> owners) {}
 
   record Waiting(long events, long bytes, @Nullable String oldest, long dropped) {}
 
@@ -77,7 +82,15 @@ record ShownTarget(
   }
 
   private static OfSite site(XmlElement of) {
-    return new OfSite(text(of, "Region"), text(of, "AccessKeyId"), number(of, "BytesPerSecond"));
+    return new OfSite(
+        text(of, "Region"),
+        text(of, "AccessKeyId"),
+        number(of, "BytesPerSecond"),
+        text(of, "Encryption"),
+        of.children("Owners").stream()
+            .flatMap(all -> all.children("member").stream())
+            .map(XmlElement::text)
+            .toList());
   }
 
   private static String text(XmlElement of, String name) {

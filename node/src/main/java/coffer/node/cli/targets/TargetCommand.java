@@ -2,6 +2,7 @@ package coffer.node.cli.targets;
 
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
+import coffer.node.config.remote.RemoteFailure;
 import coffer.node.config.remote.SignedClient;
 import coffer.store.text.XmlElement;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "  add      defines a target",
       "  update   changes the settings that are given, and keeps the backlog",
       "  show     shows one target",
-      "  test     posts a test event to a webhook, or tries a site's address, certificate and key",
+      "  test     posts a test event to a webhook, or tries a site's address, key and encryption",
       "  purge    discards the backlog of a webhook",
       "  remove   deletes a target",
       "The server and the operator's credentials are named as for the AWS CLI."
@@ -78,7 +79,38 @@ public final class TargetCommand implements Runnable {
             : Optional.<String>empty();
     try (var client = SignedClient.ofProcess()) {
       System.out.print(text(action, client.query("iam", operation, parameters), newKey));
+      if (action.equals("add") && words.get(1).equals("site")) {
+        System.err.print(advice(client));
+      }
     }
+  }
+
+  /** A site is added even while it is down, so nothing that its test finds is an error. */
+  private String advice(SignedClient client) {
+    try {
+      var answer = client.query("iam", "TestTarget", Map.of("Kind", "site", "Name", words.get(2)));
+      return answer
+          .childText("Reason")
+          .map(
+              reason -> "coffer: warning: the site is added, but its test failed: " + reason + "\n")
+          .orElseGet(() -> encryption(answer));
+    } catch (RemoteFailure failed) {
+      return "coffer: warning: the site is added, but not tested: " + failed.getMessage() + "\n";
+    }
+  }
+
+  private String encryption(XmlElement tested) {
+    return switch (tested.childText("Encrypts").orElse("")) {
+      case "true" -> "coffer: it encrypts replicas\n";
+      case "false" ->
+          "coffer: warning: it does not encrypt, so replicas are stored there unencrypted;"
+              + " --encryption required refuses them\n";
+      default ->
+          "coffer: it is not known whether it encrypts replicas; "
+              + (bucket == null
+                  ? "run coffer target test site " + words.get(2) + " --bucket BUCKET\n"
+                  : "its key may not upload .coffer-test to this bucket\n");
+    };
   }
 
   private static boolean defines(String action) {
@@ -131,7 +163,9 @@ public final class TargetCommand implements Runnable {
         }
         yield "coffer: "
             + named
-            + (isSite ? " answers and accepts the key\n" : " has taken the test event\n");
+            + (isSite
+                ? " answers and accepts the key\n" + encryption(answer)
+                : " has taken the test event\n");
       }
       case "purge" -> "coffer: " + named + " is purged (" + events + " discarded)\n";
       case "remove" ->

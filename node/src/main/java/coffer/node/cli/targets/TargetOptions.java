@@ -87,6 +87,20 @@ final class TargetOptions {
   private @Nullable String rate;
 
   @Option(
+      names = "--encryption",
+      paramLabel = "NAME",
+      description = "site: preferred (default), or required to refuse unencrypted replicas")
+  private @Nullable String encryption;
+
+  @Option(
+      names = "--owners",
+      paramLabel = "LIST",
+      description =
+          "site: who may replicate to a bucket there, as BUCKET=ACCOUNT or BUCKET=* between commas"
+              + " (default: the first account that names it)")
+  private @Nullable String owners;
+
+  @Option(
       names = "--max-age",
       paramLabel = "AGE",
       description = "how long an event may wait (default: 4d)")
@@ -119,6 +133,8 @@ final class TargetOptions {
     put(all, "AccessKeyId", accessKey, text -> text);
     put(all, "Region", region, text -> text);
     put(all, "BytesPerSecond", rate, TargetOptions::bytesPerSecond);
+    put(all, "Encryption", encryption, text -> text);
+    put(all, "Owners", owners, text -> text);
     put(all, "MaxAgeSeconds", maxAge, text -> Quantities.age("--max-age", text).toSeconds());
     put(all, "MaxBytes", maxBytes, text -> Quantities.bytes("--max-bytes", text));
     put(all, "WhenFull", whenFull, text -> text);

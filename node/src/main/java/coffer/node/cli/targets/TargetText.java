@@ -46,6 +46,10 @@ final class TargetText {
       line(text, "region", site.region());
       line(text, "access key", site.accessKeyId());
       line(text, "rate", rate == 0 ? "no limit" : ActivityText.size(rate) + "/s");
+      line(text, "encryption", site.encryption());
+      if (!site.owners().isEmpty()) {
+        line(text, "owners", String.join(", ", site.owners()));
+      }
     }
     line(text, "accounts", String.join(", ", target.accounts()));
     line(text, "limits", limits(target));

@@ -26,20 +26,28 @@ import java.util.function.Supplier;
 final class ReplicationDecisions {
   private ReplicationDecisions() {}
 
-  /** Stores how the sending of a version has ended, unless that has changed or gone since. */
+  /**
+   * Stores how the sending of a version has ended, unless that has changed or gone since. One that
+   * has changed still gets its replica's id, so that the change can follow it.
+   */
   static Decision<Void> note(IndexView view, Bucket bucket, Outcome outcome) {
     BucketDecisions.require(view, bucket);
     var changes = new RowChanges();
-    var found =
-        VersionDecisions.version(view, bucket, outcome.key(), outcome.versionId())
-            .filter(row -> outcome.describes(row.object().map(ObjectRow::info)));
+    var found = VersionDecisions.version(view, bucket, outcome.key(), outcome.versionId());
     if (found.isEmpty()) {
       return BucketDecisions.done(changes);
     }
-    var noted = found.get().replication().with(outcome.destination(), outcome.status());
-    // What a rule's earlier destination was owed would keep the version pending or failed for ever.
-    var pruned = noted.owingOnly(outcome.named());
-    var state = !pruned.equals(noted) && hasPresentRules(view, bucket) ? pruned : noted;
+    var info = found.get().object().map(ObjectRow::info);
+    var state = found.get().replication();
+    if (outcome.replica().isPresent() && info.filter(outcome::isOf).isPresent()) {
+      state = state.with(outcome.destination(), outcome.replica().get());
+    }
+    if (outcome.describes(info)) {
+      state = state.with(outcome.destination(), outcome.status());
+      // What a rule's earlier destination was owed would keep it pending or failed for ever.
+      var pruned = state.owingOnly(outcome.named());
+      state = !pruned.equals(state) && hasPresentRules(view, bucket) ? pruned : state;
+    }
     if (state.equals(found.get().replication())) {
       return BucketDecisions.done(changes);
     }
@@ -48,8 +56,9 @@ final class ReplicationDecisions {
       return BucketDecisions.done(changes);
     }
     var id = Optional.of(outcome.versionId());
+    var noted = state;
     return BucketDecisions.done(
-        VersionDecisions.change(view, bucket, outcome.key(), id, row -> row.with(state)).changes());
+        VersionDecisions.change(view, bucket, outcome.key(), id, row -> row.with(noted)).changes());
   }
 
   private static boolean hasPresentRules(IndexView view, Bucket bucket) {

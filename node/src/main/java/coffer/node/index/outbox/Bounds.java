@@ -6,6 +6,7 @@ import coffer.node.index.row.KeyRingCodec;
 import coffer.node.index.row.RowKeys;
 import coffer.store.event.Bound;
 import coffer.store.event.Outboxes;
+import coffer.store.event.Site;
 import coffer.store.event.Target;
 import java.util.Optional;
 
@@ -29,6 +30,9 @@ final class Bounds {
     var target = Outboxes.targetOf(outbox);
     if (target.equals(Outboxes.LISTENERS)) {
       return Optional.of(OF_LISTENERS);
+    }
+    if (target.equals(Site.KIND + Site.LOCAL)) {
+      return Optional.of(Bound.USUAL);
     }
     var key = RowKeys.keyRing(Target.ROWS + target);
     return view.get(key)

@@ -4,7 +4,10 @@ import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
+import coffer.store.StoreException;
+import coffer.store.event.Bound;
 import coffer.store.event.Event;
+import coffer.store.object.ObjectInfo;
 import coffer.store.object.ReplicaUpdate;
 import coffer.store.replication.ReplicationConfiguration;
 import coffer.store.replication.ReplicationRule;
@@ -12,6 +15,7 @@ import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
 import coffer.store.replication.Revision;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
@@ -31,7 +35,10 @@ record ReplicationSubscriber(ReplicationConfiguration configuration) implements 
       case DELETE_MARKER ->
           changeMarker(
               change,
-              state -> queue(change, state, configuration.rulesForMarker(change.key()), outboxes));
+              state -> {
+                count(change, state, Optional.empty(), outboxes);
+                return queue(change, state, configuration.rulesForMarker(change.key()), outboxes);
+              });
       case EXPIRATION_MARKER -> changeMarker(change, state -> ReplicationState.LIFECYCLE);
       case DELETE, EXPIRATION, PUT_ACL, REPLICATION_FAILED, TEST -> {}
     }
@@ -46,8 +53,30 @@ record ReplicationSubscriber(ReplicationConfiguration configuration) implements 
     var info = version.row().info();
     var before = ReplicationState.of(info);
     var rules = configuration.rulesFor(info);
+    count(change, before, Optional.of(info), outboxes);
     if (!before.isExempt() && !rules.isEmpty()) {
       version.replace(revised.apply(version.row()).with(queue(change, before, rules, outboxes)));
+    }
+  }
+
+  /** Tells the rules that leave a version out, whose senders count it. It gets no status. */
+  private void count(
+      Change change,
+      ReplicationState state,
+      Optional<ObjectInfo> version,
+      BiConsumer<String, Event> outboxes) {
+    if (state.isExempt()) {
+      return;
+    }
+    for (var rule : configuration.rulesOmitting(change.key(), version)) {
+      try {
+        outboxes.accept(rule.outbox(change.bucket().name()), change.event(rule.id()));
+      } catch (StoreException failed) {
+        // A full backlog is no reason to refuse a write that would never be sent.
+        if (!failed.details().containsKey(Bound.FULL_TARGET)) {
+          throw failed;
+        }
+      }
     }
   }
 

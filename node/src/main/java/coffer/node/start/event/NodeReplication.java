@@ -1,8 +1,10 @@
 package coffer.node.start.event;
 
+import coffer.http.Gateway;
 import coffer.kms.rootkey.RootKey;
 import coffer.metrics.Metrics;
 import coffer.node.backup.replication.Replicator;
+import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.object.lifecycle.Housekeeping;
 import coffer.store.bucket.Buckets;
@@ -13,6 +15,7 @@ import coffer.store.event.TargetFailures;
 import coffer.store.event.TargetSecrets;
 import coffer.store.event.Targets;
 import coffer.store.object.Objects;
+import coffer.store.replication.DestinationOwners;
 import coffer.store.replication.Progress;
 import coffer.store.replication.ProgressRows;
 import coffer.store.replication.Replications;
@@ -22,10 +25,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.stream.Materializer;
 
@@ -50,7 +56,14 @@ public final class NodeReplication {
     var ring = index.keyRing();
     replications =
         new Replications(
-            node, outboxes, new ProgressRows(ring), new StrandedBuckets(ring), failures, clock);
+            node,
+            outboxes,
+            new ProgressRows(ring),
+            new StrandedBuckets(ring),
+            new DestinationOwners(ring),
+            failures,
+            () -> index.require(FeatureCheck.REPLICATION_GUARDS),
+            clock);
   }
 
   public Replications replications() {
@@ -63,6 +76,8 @@ public final class NodeReplication {
   public void start(
       Buckets buckets,
       Objects objects,
+      Gateway gateway,
+      Supplier<Set<String>> accounts,
       RootKey rootKey,
       Materializer streams,
       Metrics metrics,
@@ -77,6 +92,10 @@ public final class NodeReplication {
             index.index()::noteReplication,
             replications.progress(),
             replications.stranded(),
+            replications.owners(),
+            accounts,
+            gateway.sourceAccess(),
+            gateway.localReplicas(),
             this::isOwnNode,
             replications.failures()::failed,
             streams);
@@ -124,6 +143,27 @@ public final class NodeReplication {
                 .sorted(Comparator.comparingLong(Progress::failed).reversed())
                 .limit(SERIES_MAX)
                 .collect(Collectors.toMap(of -> labels(of.outbox()), Progress::failed)));
+    metrics.gauge(
+        "coffer_replication_left_out",
+        "Versions that a rule has not sent, or not in full, since its last resync began.",
+        List.of("site", "rule", "reason"),
+        this::leftOut);
+  }
+
+  private Map<List<String>, Long> leftOut() {
+    var series = new HashMap<List<String>, Long>();
+    replications.progress().all().stream()
+        .filter(of -> !of.leftOut().isEmpty())
+        .limit(SERIES_MAX)
+        .forEach(
+            of -> {
+              var rule = labels(of.outbox());
+              of.leftOut()
+                  .forEach(
+                      (reason, count) ->
+                          series.put(List.of(rule.getFirst(), rule.getLast(), reason), count));
+            });
+    return series;
   }
 
   private Map<List<String>, Long> byRule(Function<Backlog, Long> value) {

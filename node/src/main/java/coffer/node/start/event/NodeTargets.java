@@ -9,7 +9,9 @@ import coffer.node.backup.replication.SiteTrial;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.object.lifecycle.Housekeeping;
+import coffer.store.event.OperatorTarget;
 import coffer.store.event.Outboxes;
+import coffer.store.event.Site;
 import coffer.store.event.TargetAccess;
 import coffer.store.event.TargetFailures;
 import coffer.store.event.TargetSecrets;
@@ -54,7 +56,13 @@ public final class NodeTargets {
             failures,
             webhooks,
             new SiteTrial(secrets::open)::run,
-            () -> index.require(FeatureCheck.EVENTS)));
+            target -> index.require(featureOf(target))));
     return new WebhookAccess(stored, outboxes);
+  }
+
+  private static String featureOf(OperatorTarget target) {
+    return target instanceof Site site && (site.requiresEncryption() || !site.owners().isEmpty())
+        ? FeatureCheck.REPLICATION_GUARDS
+        : FeatureCheck.EVENTS;
   }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.record.Samples;
-import coffer.store.object.ObjectInfo;
 import coffer.store.replication.Revision;
 import java.io.IOException;
 import java.util.List;
@@ -16,13 +15,18 @@ import org.junit.jupiter.api.Test;
 
 /** An update that the destination refuses because its replica has a later revision. */
 final class CofferReceiverTest {
-  private static final ObjectInfo VERSION =
-      Samples.object("k", "e", Samples.extent(1, 1, 3, Samples.run(1)))
-          .info()
-          .withHeaders(Map.of(Revision.HEADER, "5"));
+  private static final SourceVersion VERSION =
+      new SourceVersion(
+          new SenderTest.Stored(
+              Samples.object("k", "e", Samples.extent(1, 1, 3, Samples.run(1)))
+                  .info()
+                  .withHeaders(Map.of(Revision.HEADER, "5"))),
+          null,
+          null,
+          null);
 
   private final PlainStore store = new PlainStore();
-  private final Link link = new Link(store.site(), "secret", _ -> false);
+  private final Link link = store.link(false);
 
   CofferReceiverTest() throws IOException {
     store.errors.add("412 PreconditionFailed");
@@ -36,14 +40,16 @@ final class CofferReceiverTest {
 
   @Test
   void overtakenSenderStartsAgain() {
-    var receiver = new CofferReceiver(link, "/copy", _ -> false);
+    var receiver = new CofferReceiver(new OtherCoffer(new SiteBucket(link, "copy")), _ -> false);
     assertFalse(Refusal.is(assertThrows(RuntimeException.class, () -> receiver.update(VERSION))));
     assertEquals(List.of("5"), store.revisions);
   }
 
   @Test
   void restoredSourceReplacesTheLaterRevision() {
-    assertTrue(new CofferReceiver(link, "/copy", _ -> true).update(VERSION));
+    assertTrue(
+        new CofferReceiver(new OtherCoffer(new SiteBucket(link, "copy")), _ -> true)
+            .update(VERSION));
     assertEquals(List.of("5", "none"), store.revisions);
   }
 }

@@ -27,7 +27,16 @@ final class ComparisonTest {
   private static final Destination TO = new Destination("other", "copy");
   private static final ReplicationRule RULE =
       new ReplicationRule(
-          "all", true, 1, "", Map.of(), true, TO, Optional.empty(), Optional.empty());
+          "all",
+          true,
+          1,
+          "",
+          Map.of(),
+          true,
+          TO,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   private final Comparison comparison =
       new Comparison(new ReplicationConfiguration(List.of(RULE)), RULE);
@@ -59,7 +68,14 @@ final class ComparisonTest {
   }
 
   private static List<String> shown(List<Task> tasks) {
-    return tasks.stream().map(task -> task.need() + " " + task.versionId()).toList();
+    return tasks.stream()
+        .map(
+            task ->
+                task.need()
+                    + " "
+                    + task.versionId()
+                    + task.candidate().map(like -> " like " + like.id()).orElse(""))
+        .toList();
   }
 
   @Test
@@ -79,15 +95,35 @@ final class ComparisonTest {
   }
 
   @Test
-  void plainStoreGetsTheLatestAndWhatItIsOwed() {
-    var here = List.of(here("1", ""), here("2", "other/copy=FAILED"), here("3", ""));
+  void plainStoreHasAVersionOnlyUnderItsRecordedId() {
+    var here =
+        List.of(
+            here("1", ""),
+            here("2", "other/copy=FAILED"),
+            here("3", "other/copy=COMPLETED other/copy@1"));
     assertEquals(
-        List.of("STALE 2"), shown(comparison.withPlainStore(here, true, List.of(there("3", "")))));
+        List.of("MISSING 1", "MISSING 2"),
+        shown(comparison.withPlainStore(here, true, List.of(there("1", "")))));
     assertEquals(
-        List.of("STALE 2", "MISSING 3"),
-        shown(comparison.withPlainStore(here, true, List.of(there("3", ""), there("1", "")))));
-    assertEquals(List.of("STALE 2"), shown(comparison.withPlainStore(here, false, List.of())));
-    assertEquals(List.of(), comparison.withPlainStore(List.of(marker("")), true, List.of()));
+        List.of("MISSING 1", "MISSING 2 like 2", "HIDDEN 3"),
+        shown(comparison.withPlainStore(here, true, List.of(there("1", ""), there("2", "")))));
+    assertEquals(
+        List.of("STALE 3"),
+        shown(
+            comparison.withPlainStore(
+                here.subList(2, 3), false, List.of(there("1", "a=b"), there("2", "")))));
+  }
+
+  @Test
+  void markerThatWasSentGoesAgainOnlyAboveAnObject() {
+    var marker = marker("other/copy=COMPLETED");
+    assertEquals(List.of(), comparison.withPlainStore(List.of(marker), true, List.of()));
+    assertEquals(
+        List.of("HIDDEN m"),
+        shown(comparison.withPlainStore(List.of(marker), true, List.of(there("1", "")))));
+    assertEquals(
+        List.of("MISSING 1", "FOLLOWS m"),
+        shown(comparison.withPlainStore(List.of(here("1", ""), marker), true, List.of())));
   }
 
   @Test
@@ -107,6 +143,7 @@ final class ComparisonTest {
             Map.of(),
             true,
             new Destination("third", "copy"),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty());
     var besideThird = new Comparison(new ReplicationConfiguration(List.of(RULE, third)), RULE);

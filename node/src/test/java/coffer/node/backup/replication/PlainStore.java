@@ -2,6 +2,8 @@ package coffer.node.backup.replication;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import coffer.node.config.remote.copy.CopyHeaders;
+import coffer.node.runtime.pace.Throttle;
 import coffer.store.event.Bound;
 import coffer.store.event.Site;
 import coffer.store.replication.Revision;
@@ -12,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,6 +32,14 @@ final class PlainStore implements AutoCloseable {
   /** The revision that each request has named, or {@code none}. */
   final List<String> revisions = new CopyOnWriteArrayList<>();
 
+  /** The id of each version whose tags were set. An id is the index in {@link #versions}. */
+  final List<String> tagged = new CopyOnWriteArrayList<>();
+
+  /** If not, it ignores the request for it. */
+  volatile boolean encrypts = true;
+
+  volatile boolean hasVersioning = true;
+
   private final HttpServer server;
 
   PlainStore() throws IOException {
@@ -37,24 +48,51 @@ final class PlainStore implements AutoCloseable {
     server.start();
   }
 
-  Site site() {
+  Link link(boolean requiresEncryption) {
     var url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-    return new Site("far", url, "us-east-1", "AKID", new byte[0], null, 0, List.of(), Bound.USUAL);
+    var site =
+        new Site(
+            "far",
+            url,
+            "us-east-1",
+            "AKID",
+            new byte[0],
+            null,
+            0,
+            List.of(),
+            Bound.USUAL,
+            requiresEncryption,
+            Map.of());
+    return new Link(site, "secret", Throttle.NONE, _ -> false);
   }
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
       revisions.addAll(exchange.getRequestHeaders().getOrDefault(Revision.HEADER, List.of("none")));
+      var query = String.valueOf(exchange.getRequestURI().getQuery());
+      if (encrypts && exchange.getRequestHeaders().containsKey(CopyHeaders.ENCRYPTION)) {
+        exchange.getResponseHeaders().add(CopyHeaders.ENCRYPTION, "AES256");
+      }
       if (exchange.getRequestMethod().equals("GET")) {
-        var versioning =
-            "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>";
-        answer(exchange, 200, versioning);
+        answer(
+            exchange,
+            200,
+            "<VersioningConfiguration><Status>%s</Status></VersioningConfiguration>"
+                .formatted(hasVersioning ? "Enabled" : "Suspended"));
+      } else if (query.contains("upload")) {
+        answer(exchange, 200, "<UploadId>1</UploadId>");
+      } else if (query.startsWith("tagging")) {
+        tagged.add(query.substring(query.lastIndexOf('=') + 1));
+        exchange.sendResponseHeaders(200, -1);
       } else if (!errors.isEmpty()) {
         var error = errors.remove().split(" ", -1);
         answer(
             exchange, Integer.parseInt(error[0]), "<Error><Code>" + error[1] + "</Code></Error>");
       } else if (exchange.getRequestMethod().equals("PUT")) {
+        if (hasVersioning) {
+          exchange.getResponseHeaders().add("x-amz-version-id", "" + versions.size());
+        }
         versions.add(body);
         exchange.getResponseHeaders().add("ETag", "e");
         exchange.sendResponseHeaders(200, -1);

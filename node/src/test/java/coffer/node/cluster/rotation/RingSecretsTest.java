@@ -102,7 +102,19 @@ final class RingSecretsTest {
     var codec = new RowCodec<>(Site.class);
     var sealed = new TargetSecrets(old).seal("site/paris", "secret");
     var endpoint = URI.create("https://example.org");
-    var site = new Site("paris", endpoint, "eu", "id", sealed, null, 0, List.of(), Bound.USUAL);
+    var site =
+        new Site(
+            "paris",
+            endpoint,
+            "eu",
+            "id",
+            sealed,
+            null,
+            0,
+            List.of(),
+            Bound.USUAL,
+            false,
+            Map.of());
     var row = secrets.rewrapped(new Row("target/site/paris", 1, codec.encode(site)));
     var moved = codec.decode(row.value());
     assertEquals("secret", new TargetSecrets(next.alone()).open(moved));

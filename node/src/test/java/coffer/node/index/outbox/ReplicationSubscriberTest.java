@@ -35,6 +35,7 @@ import coffer.store.object.TagSet;
 import coffer.store.object.WriteCondition;
 import coffer.store.replication.Destination;
 import coffer.store.replication.Outcome;
+import coffer.store.replication.Replica;
 import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
 import coffer.store.replication.Revision;
@@ -314,5 +315,20 @@ final class ReplicationSubscriberTest {
     update(version, "c=d", held, Optional.empty());
     assertEquals("c=d", TagSet.of(latest()).header());
     assertEquals(9, Revision.of(latest()));
+  }
+
+  @Test
+  void versionThatChangedWhileItWasSentKeepsTheIdOfItsReplica() {
+    put(Map.of());
+    var untagged = latest();
+    call(new IndexCall.Tag(BUCKET, "k", Optional.empty(), "a=b"));
+    var replica = Optional.of(new Replica("an id=,u@", true, false, true));
+    call(
+        new IndexCall.NoteReplication(
+            BUCKET,
+            Outcome.of(untagged, FAR, Optional.empty(), List.of(FAR.name())).with(replica)));
+    assertEquals(Optional.of(ReplicationStatus.PENDING), ReplicationState.of(latest()).status());
+    note(latest(), COMPLETED);
+    assertEquals(replica, ReplicationState.of(latest()).replicaAt(FAR));
   }
 }

@@ -7,6 +7,7 @@ import coffer.http.s3.access.Access;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.S3Response;
 import coffer.store.bucket.Bucket;
+import coffer.store.replication.Omission;
 import coffer.store.replication.ReplicationConfiguration;
 import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.Replications;
@@ -81,6 +82,16 @@ public record ReplicationStatusOperation(
         .text("Failed", Long.toString(progress.failed()))
         .text("LastRefusal", Optional.of(progress.lastRefusal()).filter(text -> !text.isEmpty()))
         .text("LastOutage", lag.outage());
+    for (var omission : Omission.values()) {
+      var versions = progress.leftOut().get(omission.reason());
+      if (versions != null) {
+        xml.open("LeftOut")
+            .text("Reason", omission.reason())
+            .text("Versions", versions.toString())
+            .text("Description", omission.description())
+            .close();
+      }
+    }
     var resync = progress.resync();
     if (resync != null) {
       xml.open("Resync")

@@ -6,7 +6,9 @@ import coffer.node.config.remote.SignedClient;
 import coffer.node.config.remote.listing.Version;
 import coffer.store.checksum.Checksum;
 import coffer.store.object.ObjectInfo.PartInfo;
+import coffer.store.text.XmlElement;
 import coffer.store.text.XmlWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.hc.core5.http.io.entity.EntityTemplate;
 
@@ -27,12 +30,16 @@ import org.apache.hc.core5.http.io.entity.EntityTemplate;
 public final class VersionUpload {
   private static final long ONE_STREAM_BYTES = 64 << 20;
   private static final int STREAMS = 4;
+  private static final Pattern UPLOAD_ID = Pattern.compile("<UploadId>[^<]+</UploadId>");
 
-  private final SignedClient client;
+  private final Supplier<SignedClient> client;
   private final String path;
   private final Policy policy;
   private final Map<Integer, String> etags = new ConcurrentHashMap<>();
   private volatile Optional<Begun> begun = Optional.empty();
+
+  /** Stores differ in which of an upload's answers says so. */
+  private volatile boolean isEncrypted;
 
   /** What the caller decides about an upload in parts. */
   public interface Policy {
@@ -87,20 +94,21 @@ public final class VersionUpload {
    *
    * @param versionId empty for the version {@code null}
    */
-  public record Receipt(Optional<String> versionId, boolean isEncrypted) {
-    public static Receipt of(Answer answer) {
-      return new Receipt(
-          answer.header("x-amz-version-id").filter(id -> !id.isEmpty() && !id.equals(Version.NULL)),
-          answer.header(CopyHeaders.ENCRYPTION).isPresent());
-    }
-  }
+  public record Receipt(Optional<String> versionId, boolean isEncrypted, boolean hasChecksum) {}
 
-  private record Begun(String id, List<Object> description, boolean isEncrypted) {}
+  private record Begun(String id, List<Object> description) {}
 
   /**
    * @param path {@code /BUCKET/KEY}
    */
   public VersionUpload(SignedClient client, String path, Policy policy) {
+    this(() -> client, path, policy);
+  }
+
+  /**
+   * @param client is asked before each request
+   */
+  public VersionUpload(Supplier<SignedClient> client, String path, Policy policy) {
     this.client = client;
     this.path = path;
     this.policy = policy;
@@ -115,7 +123,7 @@ public final class VersionUpload {
   public Receipt send(Request request) {
     if (request.parts().isEmpty()) {
       var whole = new PartInfo(0, request.size(), request.checksum());
-      return Receipt.of(put(request, whole, 0, request.query(), request.headers()));
+      return receipt(request, put(request, whole, 0, request.query(), request.headers()));
     }
     if (begun.filter(earlier -> !earlier.description().equals(request.description())).isPresent()) {
       abort();
@@ -123,9 +131,7 @@ public final class VersionUpload {
     try {
       var upload = begun.orElseGet(() -> create(request));
       sendParts(request, upload.id());
-      var receipt = Receipt.of(policy.step(() -> complete(request, upload.id())));
-      forget();
-      return new Receipt(receipt.versionId(), receipt.isEncrypted() || upload.isEncrypted());
+      return receipt(request, policy.step(() -> complete(request, upload.id())));
     } catch (RemoteFailure failed) {
       if (failed.status() == 404) {
         forget();
@@ -136,15 +142,46 @@ public final class VersionUpload {
 
   /** Gives up the parts that were sent, if any. */
   public void abort() {
-    try {
-      begun.ifPresent(upload -> client.send("DELETE", path, Map.of("uploadId", upload.id())));
-    } catch (RemoteFailure left) {
-      // They stay for the destination's lifecycle rules.
-    }
+    begun.ifPresent(upload -> abort(client.get(), path, upload.id()));
     forget();
   }
 
+  /** Aborts an upload, if the destination lets it. */
+  public static void abort(SignedClient client, String path, String id) {
+    try {
+      client.send("DELETE", path, Map.of("uploadId", id));
+    } catch (RemoteFailure left) {
+      // Its parts stay for the destination's lifecycle rules.
+    }
+  }
+
+  private Receipt receipt(Request request, Answer last) {
+    noteEncryption(last);
+    var id =
+        last.header("x-amz-version-id")
+            .filter(text -> !text.isEmpty() && !text.equals(Version.NULL));
+    boolean hasChecksum =
+        request
+            .checksum()
+            .filter(
+                sent ->
+                    last.header(sent.algorithm().header())
+                        .orElseGet(last::text)
+                        .contains(sent.value()))
+            .isPresent();
+    var receipt = new Receipt(id, isEncrypted, hasChecksum);
+    forget();
+    return receipt;
+  }
+
+  private void noteEncryption(Answer answer) {
+    if (answer.header(CopyHeaders.ENCRYPTION).isPresent()) {
+      isEncrypted = true;
+    }
+  }
+
   private void forget() {
+    isEncrypted = false;
     begun = Optional.empty();
     etags.clear();
   }
@@ -159,18 +196,24 @@ public final class VersionUpload {
               headers.put("x-amz-checksum-algorithm", whole.algorithm().name());
               headers.put("x-amz-checksum-type", whole.type().name());
             });
-    var answer = policy.step(() -> client.send("POST", path, query, headers, new byte[0]));
-    var id =
-        answer
-            .xml("InitiateMultipartUploadResult")
-            .childText("UploadId")
-            .orElseThrow(() -> new IllegalStateException("its answer has no UploadId"));
-    var upload = new Begun(id, request.description(), Receipt.of(answer).isEncrypted());
+    var answer = policy.step(() -> client.get().send("POST", path, query, headers, new byte[0]));
+    var id = uploadId(answer);
+    var upload = new Begun(id, request.description());
+    noteEncryption(answer);
     begun = Optional.of(upload);
     if (policy.resumes()) {
       findParts(request, id);
     }
     return upload;
+  }
+
+  /** Reads nothing else of the answer, which is no XML if the key has a control character. */
+  public static String uploadId(Answer created) {
+    var found = UPLOAD_ID.matcher(created.text());
+    if (!found.find()) {
+      throw new IllegalStateException("its answer has no UploadId");
+    }
+    return XmlElement.parse(found.group().getBytes(StandardCharsets.UTF_8), "UploadId").text();
   }
 
   private void findParts(Request request, String id) {
@@ -179,7 +222,7 @@ public final class VersionUpload {
     var after = Optional.of("0");
     while (after.isPresent()) {
       var query = Map.of("uploadId", id, "part-number-marker", after.get(), "encoding-type", "url");
-      var page = policy.step(() -> client.send("GET", path, query)).xml("ListPartsResult");
+      var page = policy.step(() -> client.get().send("GET", path, query)).xml("ListPartsResult");
       for (var part : page.children("Part")) {
         int number = Integer.parseInt(part.childText("PartNumber").orElseThrow());
         if (Long.valueOf(part.childText("Size").orElseThrow()).equals(sizes.get(number))) {
@@ -226,6 +269,7 @@ public final class VersionUpload {
     if (!etags.containsKey(part.number())) {
       var query = Map.of("uploadId", id, "partNumber", Integer.toString(part.number()));
       var answer = policy.step(() -> put(request, part, from, query, Map.of()));
+      noteEncryption(answer);
       etags.put(part.number(), answer.header("etag").orElseThrow());
     }
     policy.arrived(part.size());
@@ -251,7 +295,7 @@ public final class VersionUpload {
               headers.put(whole.algorithm().header(), whole.value());
               headers.put("x-amz-checksum-type", whole.type().name());
             });
-    var answer = client.send("POST", path, Map.of("uploadId", id), headers, xml.bytes());
+    var answer = client.get().send("POST", path, Map.of("uploadId", id), headers, xml.bytes());
     // A completion that takes long reports its failure after the status 200.
     if (!answer.text().contains("<CompleteMultipartUploadResult")) {
       throw RemoteFailure.refused(500, answer.body());
@@ -272,8 +316,13 @@ public final class VersionUpload {
     request.original().md5(from, range.size()).ifPresent(md5 -> headers.put(CopyHeaders.MD5, md5));
     try (var body = request.original().open(from, range.size())) {
       var answer =
-          client.upload(
-              path, query, headers, new EntityTemplate(range.size(), null, null, body::writeTo));
+          client
+              .get()
+              .upload(
+                  path,
+                  query,
+                  headers,
+                  new EntityTemplate(range.size(), null, null, body::writeTo));
       if (answer.header("etag").isEmpty()) {
         throw new IllegalStateException("its answer to a PUT has no ETag");
       }
