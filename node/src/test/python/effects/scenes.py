@@ -169,6 +169,9 @@ S3 = {
     "PutBucketQuota": lambda operation: own("PUT", "quota", Own().Bucket, body=QUOTA),
     "DeleteBucketQuota": lambda operation: own("DELETE", "quota", Own().Bucket),
     "GetBucketReplicationStatus": lambda operation: own("GET", "replication-status", replicating()),
+    "PutBucketReplication/role": of(of_s3.OwnLocked, lambda t: {"ReplicationConfiguration": {
+        "Role": "arn:aws:iam::000000000000:role/replication",
+        "Rules": [{"Status": "Enabled", "Destination": {"Bucket": "arn:aws:s3:::" + of_s3.OwnLocked().Bucket}}]}}),
     "ResyncBucketReplication": lambda operation: own("POST", "replication-resync", replicating()),
     "ListBuckets ListDirectoryBuckets": of(Plain),
 }

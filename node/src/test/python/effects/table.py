@@ -123,6 +123,7 @@ BUCKETS = {
     "PutBucketQuota DeleteBucketQuota": {WRITES: "PutBucketQuota"},
     "GetBucketReplication GetBucketReplicationStatus": {METADATA: "GetReplicationConfiguration"},
     "PutBucketReplication DeleteBucketReplication ResyncBucketReplication": {WRITES: "PutReplicationConfiguration"},
+    "PutBucketReplication/role": {WRITES: "PutReplicationConfiguration iam:PassRole"},
     "PutBucketTagging DeleteBucketTagging": {WRITES: "PutBucketTagging"},
     "GetObjectLockConfiguration": {METADATA: "GetBucketObjectLockConfiguration"},
     "PutObjectLockConfiguration": {LOCKS: "PutBucketObjectLockConfiguration"},
@@ -216,7 +217,9 @@ DELIVERY = Proven("s3:PutObject", "nothingIsWrittenAgainstThePolicyOfTheTarget")
 # packages that work below objects and accounts.
 TASKS = {
     "node/backup/replication/Lane node/backup/replication/Replicator":
-        {DATA: Excepted("Replication"), KEY: Proven("kms:Decrypt", "keyPolicyCanAllowAndDenyIt")},
+        {DATA: Proven("s3:GetObjectVersionForReplication", "test_key_policy_and_bucket_policy_keep_versions_here"),
+         METADATA: Excepted("Replication"), KEY: Proven("kms:Decrypt", "test_key_policy_and_bucket_policy_keep_versions_here"),
+         WRITES: Proven("s3:ReplicateTags", "test_each_missing_permission_fails_the_version_by_name")},
     "http/observe/delivery/LogDelivery node/start/Deliveries:inventory": {METADATA: REPORTS, WRITES: DELIVERY},
     "node/index/outbox/ReplicatedOutboxes":
         {METADATA: REPORTS, WRITES: Proven("sqs:SendMessage", "test_policy_admits_a_foreign_bucket_and_shuts_it_out_again")},

@@ -1,0 +1,142 @@
+"""Random histories are imported from MinIO, go on in Coffer, and are replicated. Every difference must have been reported.
+
+SEEDS is a range such as 1-4. A seed decides the history, and by its remainder the kind of destination.
+"""
+
+import collections
+import os
+import random
+import unittest
+
+from differential import checks, stores
+from differential.history import KEYS, NESTED, ONLY_IN_COFFER, History
+from differential.reader import listing, read
+
+FIRST, LAST = map(int, os.environ["SEEDS"].split("-"))
+SEEDS_IN_ONE_IMPORT = 8
+COFFER = stores.coffer()
+
+
+class Differential(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.minio = cls.enterClassContext(stores.minio(encrypts=True))
+        sites = [cls.minio, cls.enterClassContext(stores.minio(encrypts=False)), stores.coffer(os.environ["SECOND_URL"])]
+        cls.destinations = [(store, store.as_site(f"differential-{number}")) for number, store in enumerate(sites)] + [(COFFER, None)]
+        cls.counts = collections.Counter()
+
+    def test_histories(self):
+        for first in range(FIRST, LAST + 1, SEEDS_IN_ONE_IMPORT):
+            histories = {seed: self.begin(seed) for seed in range(first, min(first + SEEDS_IN_ONE_IMPORT, LAST + 1))}
+            self.imports(list(histories.values()))
+            # They take turns, so that one's wait for its rule is another's time to write.
+            running = {seed: self.replicates(history, *self.destinations[seed % 4]) for seed, history in histories.items()}
+            while running:
+                running = {seed: steps for seed, steps in running.items() if next(steps, False)}
+        print(dict(self.counts))
+        self.assertGreater(self.counts["versions imported"], 5 * (LAST - FIRST))
+
+    def object_to(self, objections, bucket, said):
+        with self.subTest(bucket):
+            objections = list(objections)
+            if objections:
+                self.fail("\n".join([*objections, *(line for line in str(said).splitlines() if bucket in line)]))
+
+    def begin(self, seed):
+        chance = random.Random(seed)
+        bucket, locked = f"seed-{seed:05}", chance.random() < 0.4
+        self.minio.s3.create_bucket(Bucket=bucket, ObjectLockEnabledForBucket=locked)
+        if chance.random() < 0.6:
+            self.minio.versioning(bucket, "Enabled")
+        keys = ["plain", *chance.sample(KEYS[1:], 4), *chance.choice([[], NESTED])]
+        return History(chance, self.minio, bucket, locked, keys, in_coffer=False)
+
+    def run_import(self, histories, *options):
+        buckets = [word for history in histories for word in ("--bucket", history.bucket)]
+        return stores.command("import", "--from", self.minio.url, "--retry-for", "5s", *buckets, *options,
+                              COFFER_SOURCE_CA_BUNDLE=str(self.minio.certificate), COFFER_SOURCE_ACCESS_KEY_ID=self.minio.keys.access_key,
+                              COFFER_SOURCE_SECRET_ACCESS_KEY=self.minio.keys.secret_key)
+
+    def sides(self, history):
+        return history.bucket, read(self.minio, history.bucket, history.keys, history.ids), read(COFFER, history.bucket, history.keys)
+
+    def imports(self, histories):
+        for history in histories:
+            history.run(20)
+        self.run_import(histories)
+        for history in histories:
+            history.changes.clear()
+            history.run(12)
+        self.verifies(histories, [self.sides(history) for history in histories])
+        _, said = self.run_import(histories, "--delete")
+        all_sides = [self.sides(history) for history in histories]
+        for history, sides in zip(histories, all_sides, strict=True):
+            weakened = [key for key, kinds in history.changes.items() if kinds & {"hold", "retain"}]
+            self.object_to([*checks.unreported_by_import(*sides, said), *checks.not_imported(*sides, weakened)], history.bucket, said)
+            self.counts["versions imported"] += sum(len(key.versions) for key in sides[2].values())
+        self.verifies(histories, all_sides)
+
+    def verifies(self, histories, all_sides):
+        code, said = self.run_import(histories, "--verify")
+        for bucket, source, target in all_sides:
+            differing = checks.differing(source, target)
+            silent = ["--verify exits with 0"] if differing and code == 0 else []
+            self.object_to([*checks.unreported_by_import(bucket, source, target, said), *silent], bucket, said)
+            self.counts["differing keys shown to --verify"] += len(differing)
+
+    def replicates(self, imported, store, site):
+        chance, bucket = imported.random, imported.bucket
+        history = History(chance, COFFER, bucket, imported.locked, [*imported.keys, chance.choice(ONLY_IN_COFFER)], in_coffer=True)
+        history.ids.update(listing(COFFER, bucket)[0])
+        history.run(5)
+        history.changes.clear()
+        COFFER.versioning(bucket, "Enabled")
+        copy = store.bucket(bucket + "-copy", history.locked)
+        is_minio = store in [minio for minio, _ in self.destinations[:2]]
+        replicas = checks.Replicas(is_minio, store.kms_key and chance.random() < 0.8, chance.random() < 0.8, history.changes)
+        rule = stores.rule(copy, replicas.sends_kms and store.kms_key, replicas.sends_markers)
+        stores.replicate(bucket, site or stores.role(bucket, bucket, copy), [rule])
+
+        def compare():
+            status = stores.settled(bucket)
+            source = read(COFFER, bucket, history.keys)
+            self.object_to(replicas.objections(source, read(store, copy, history.keys), status), bucket, status)
+            return source
+
+        stores.status(bucket, resync=True)
+        history.run(6)
+        yield True
+        stores.settled(bucket)
+        if not history.locked:
+            store.versioning(copy, "Suspended")
+        history.run(6)
+        store.versioning(copy, "Enabled")
+        history.run(10)
+        yield True
+        compare()
+        stores.status(bucket, resync=True)
+        yield True
+        self.counts.update(f"versions {version.status or 'left out'}" for key in compare().values() for version in key.versions)
+        before = listing(store, copy)
+        stores.settled(bucket, resync=True)
+        after = listing(store, copy)
+        self.object_to([f"another resync has changed\n  {before} to\n  {after}"] * (before != after), bucket, "")
+
+    def test_checks_object_to_each_kind_of_difference(self):
+        source, target = COFFER.bucket("sabotaged", locked=True), self.minio.bucket("sabotaged", locked=True)
+        sound = {"Body": b"x", "ContentType": "a/b", "ServerSideEncryption": "AES256", "ChecksumAlgorithm": "CRC32"}
+        damages = {"content": {"Body": b"y"}, "metadata": {"Metadata": {"a": "b"}}, "tags": {"Tagging": "a=b"},
+                   "hold": {"ObjectLockLegalHoldStatus": "ON"}, "missing": {"Key": "extra"}, "sound": {}}
+        stores.replicate(source, self.destinations[0][1], [stores.rule(self.minio.bucket("sabotaged-aside", locked=True))])
+        for key, damage in damages.items():
+            COFFER.s3.put_object(Bucket=source, Key=key, **sound)
+            self.minio.s3.put_object(Bucket=target, **{"Key": key} | sound | damage)
+        status = stores.settled(source)
+        sides = read(COFFER, source, damages), read(self.minio, target, damages)
+        replicas = checks.Replicas(True, True, True, collections.defaultdict(set))
+        for objections in (checks.unreported_by_import(source, *sides, ""), replicas.objections(*sides, status)):
+            self.assertEqual({*damages, "extra"} - {"sound"}, {line.split("'")[1] for line in objections})
+
+
+if __name__ == "__main__":
+    unittest.main()
