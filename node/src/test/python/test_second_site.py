@@ -15,7 +15,8 @@ import boto3
 
 CHECKOUT = Path(__file__).resolve().parents[4]
 PAGE = (CHECKOUT / "docs/operate/replication.md").read_text()
-SET_UP, WATCH, CREATE, REFILL, DRAIN, MOVE_BACK = re.findall(r"```sh\n(.*?)```", PAGE, re.DOTALL)
+PREPARE, CONNECT, RESYNC, WATCH = re.findall(r"```sh\n(.*?)```", PAGE, re.DOTALL)
+FORWARD, BACKWARD = "FROM=first TO=second URL=$SECOND_URL\n" + CONNECT, "FROM=second TO=first URL=$FIRST_URL\n" + CONNECT
 KEY, SECRET = os.environ["AWS_ACCESS_KEY_ID"], os.environ["AWS_SECRET_ACCESS_KEY"]
 SECOND = os.environ["AWS_ENDPOINT_URL"]
 BUCKET = "photos"
@@ -90,7 +91,7 @@ class SecondSiteTest(unittest.TestCase):
         s3.delete_object(Bucket=BUCKET, Key="gone")
         large = self.folder / "large"
         large.write_bytes(os.urandom(9 << 20))
-        s3.upload_file(str(large), BUCKET, "large")
+        s3.upload_file(str(large), BUCKET, "large", {"ServerSideEncryption": "aws:kms"})
 
     def outage(self, first: Any, second: Any) -> None:
         """Changes are dropped at the bound, the rest loses its rule, and the second site has a newer version."""
@@ -146,7 +147,8 @@ class SecondSiteTest(unittest.TestCase):
         with self.first_site("old") as first:
             first.create_bucket(Bucket=BUCKET)
             first.put_object(Bucket=BUCKET, Key="existing", Body=b"before versioning")
-            self.assertIn("1 versions compared, 1 differed", self.follow(SET_UP))
+            self.follow(f"for SITE in first second; do\n{PREPARE}done")
+            self.assertIn("1 versions compared, 1 differed", self.follow(FORWARD + RESYNC))
             self.write(first)
             self.follow(WATCH)
             self.assertEqual("COMPLETED", first.head_object(Bucket=BUCKET, Key="large")["ReplicationStatus"])
@@ -159,12 +161,12 @@ class SecondSiteTest(unittest.TestCase):
             self.site_is_this_store(first)
         second.put_object(Bucket=BUCKET, Key=ODD, Body=b"during the disaster")
         with self.first_site("new") as first:
-            self.follow(CREATE)
+            self.follow("SITE=first\n" + PREPARE)
             self.assertNotEqual(contents(first), contents(second))
-            self.assertIn("20 versions compared, 20 differed", self.follow(REFILL))
+            self.assertIn("20 versions compared, 20 differed", self.follow(BACKWARD + RESYNC))
             second.delete_object(Bucket=BUCKET, Key="existing")
-            self.follow(DRAIN)
-            self.follow(MOVE_BACK)
+            self.follow("AWS_PROFILE=second " + RESYNC)
+            self.follow(FORWARD + RESYNC)
             first.put_object(Bucket=BUCKET, Key="back", Body=b"at the first site")
             self.follow(WATCH)
             self.assertEqual(contents(first), contents(second))
