@@ -89,7 +89,6 @@ class Differential(unittest.TestCase):
         history = History(chance, COFFER, bucket, imported.locked, [*imported.keys, chance.choice(ONLY_IN_COFFER)], in_coffer=True)
         history.ids.update(listing(COFFER, bucket)[0])
         history.run(5)
-        history.changes.clear()
         COFFER.versioning(bucket, "Enabled")
         copy = store.bucket(bucket + "-copy", history.locked)
         is_minio = store in [minio for minio, _ in self.destinations[:2]]

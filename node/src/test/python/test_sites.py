@@ -96,6 +96,9 @@ class Sites(unittest.TestCase):
         put(bucket, "refused")
         self.assertEqual(("1", {"k": 1}), (settled(bucket)["Failed"], counts(plain, bucket)))
         self.assertNotIn("Uploads", plain.s3.list_multipart_uploads(Bucket=bucket, Prefix="refused"))
+        self.assertEqual("2", settled(bucket, resync=True)["Failed"], "with the plaintext from before")
+        manage("UpdateTarget", Kind="site", Name="plain", Endpoint=COFFER.url, AccessKeyId="another", Secret="another")
+        self.assertNotIn("Resync", status(bucket))
 
     def test_default_key_of_the_destination_stays_and_causes_no_duplicates(self):
         bucket = self.pair("doubled")
@@ -139,6 +142,21 @@ class Sites(unittest.TestCase):
         self.assertEqual({"kms": 1, "delete-marker": 1}, status(bucket)["LeftOut"])
         replicate(bucket, self.site, [rule(bucket, "first")])
         self.assertNotIn("Resync", status(bucket))
+        replicate(bucket, self.site, [rule(bucket) | {"ID": "renamed"}])
+        self.assertEqual({"kms": 1, "delete-marker": 1}, status(bucket)["LeftOut"])
+
+    def test_keys_that_trouble_minio_fail_alone_and_hidden_ones_are_repaired(self):
+        bucket = self.pair("troubling")
+        for keys in (["folder/"], ["f/xl.meta", "a", "a/deleted", "a/replaced"], ["f", "e__XLDIR__"]):
+            for key in keys:
+                put(bucket, key, b"" if key.endswith("/") else b"data")
+            settled(bucket)
+        self.assertEqual(["COMPLETED", "FAILED", "FAILED"], [state(bucket, key) for key in ("folder/", "f", "e__XLDIR__")])
+        self.minio.s3.delete_object(Bucket=bucket, Key="a/deleted")
+        put(bucket, "a/replaced", b"foreign", self.minio.s3)
+        settled(bucket, resync=True)
+        for key in ("a/deleted", "a/replaced"):
+            self.assertEqual(b"data", self.minio.s3.get_object(Bucket=bucket, Key=key)["Body"].read())
 
     def test_stuck_rule_holds_up_no_other_of_its_bucket(self):
         bucket = self.minio.bucket(COFFER.bucket("two-rules"))
@@ -182,6 +200,10 @@ class Roles(unittest.TestCase):
         S3.delete_bucket_policy(Bucket=copy)
         settled(source, resync=True)
         self.assertEqual(["COMPLETED", "REPLICA"], [state(source), state(copy)])
+        marker = S3.delete_object(Bucket=source, Key="k")["VersionId"]
+        self.assertEqual({}, settled(source, resync=True)["LeftOut"])
+        S3.delete_object(Bucket=source, Key="k", VersionId=marker)
+        self.assertEqual({"not-current": 1}, settled(source, resync=True)["LeftOut"])
 
 
 if __name__ == "__main__":

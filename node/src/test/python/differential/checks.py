@@ -33,7 +33,7 @@ def not_imported(bucket, source, target, conflicts):
 
 @dataclasses.dataclass
 class Replicas:
-    """`changes` has the kinds of change of each key since the rule was set."""
+    """`changes` has the kinds of change of each key in Coffer."""
 
     is_minio: bool
     sends_kms: bool
@@ -93,5 +93,6 @@ class Replicas:
         return version in (replica, dataclasses.replace(replica, retention=None))
 
     def may_fail(self, key, version):
-        beyond_minio = key in ONLY_IN_COFFER or version.encryption == "aws:kms:dsse" or key.endswith("/")
+        locked_folder = key.endswith("/") and (version.held or version.retention or "hold" in self.changes[key])
+        beyond_minio = key in ONLY_IN_COFFER or version.encryption == "aws:kms:dsse" or locked_folder
         return version.encryption == "SSE-C" or "retain" in self.changes[key] or self.is_minio and beyond_minio

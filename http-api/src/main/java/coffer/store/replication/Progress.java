@@ -115,4 +115,22 @@ public record Progress(
   public long countedSince() {
     return resync == null ? 0 : resync.id();
   }
+
+  /** With the counts of the rule that this one replaces. */
+  public Progress inheriting(Progress earlier) {
+    return new Progress(
+        outbox,
+        bucketId,
+        earlier.failed,
+        earlier.lastRefusal,
+        resync,
+        catchUp,
+        search,
+        earlier.restored,
+        earlier.leftOut);
+  }
+
+  boolean hasFindings() {
+    return failed > 0 || restored || !leftOut.isEmpty();
+  }
 }

@@ -7,11 +7,14 @@ import coffer.store.event.TargetFailures;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The state of each rule's sender, as any node can tell it, and the requests for a resync.
@@ -64,22 +67,39 @@ public record Replications(
         bucket, rule.outbox(bucket.name()), stored -> stored.withNewResync(clock.instant()));
   }
 
-  /** Notes that a bucket is about to get these rules. */
+  /** Notes that a bucket is about to get these rules. One that is renamed keeps its counts. */
   public CompletionStage<Void> changing(Bucket bucket, List<ReplicationRule> rules) {
     var before =
-        Set.copyOf(
-            ReplicationConfiguration.of(bucket)
-                .map(ReplicationConfiguration::rules)
-                .orElse(List.of()));
+        ReplicationConfiguration.of(bucket).map(ReplicationConfiguration::rules).orElse(List.of());
+    var ids = rules.stream().map(ReplicationRule::id).collect(Collectors.toSet());
+    var replaced = new HashMap<Destination, Progress>();
+    for (var old : before) {
+      var of = progress.of(bucket, old.outbox(bucket.name()));
+      if (!ids.contains(old.id()) && of.hasFindings()) {
+        replaced.put(old.destination(), of);
+      }
+    }
+    var unchanged = Set.copyOf(before);
     CompletionStage<Void> all = CompletableFuture.completedStage(null);
     for (var rule : rules) {
       var outbox = rule.outbox(bucket.name());
-      if (!before.contains(rule) && progress.of(bucket, outbox).resync() != null) {
+      if (unchanged.contains(rule)) {
+        continue;
+      }
+      var earlier = Optional.ofNullable(replaced.remove(rule.destination()));
+      if (earlier.isPresent() || progress.of(bucket, outbox).resync() != null) {
         all =
             all.thenCompose(
                 _ ->
                     progress.update(
-                        bucket, outbox, stored -> stored.afterChangeOfRule(clock.instant())));
+                        bucket,
+                        outbox,
+                        stored ->
+                            earlier
+                                .filter(_ -> !stored.hasFindings())
+                                .map(stored::inheriting)
+                                .orElse(stored)
+                                .afterChangeOfRule(clock.instant())));
       }
     }
     return all;

@@ -21,6 +21,7 @@ import coffer.store.event.TargetSecrets;
 import coffer.store.event.TargetTrial;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;
+import coffer.store.replication.ProgressRows;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -131,7 +132,14 @@ public record TargetOperations(
             : CompletableFuture.completedStage(null);
     return supported
         .thenCompose(_ -> kind.stored.store(target, was.version()))
-        .thenApply(written -> unlessOvertaken(written, target));
+        .thenApply(written -> unlessOvertaken(written, target))
+        .thenCompose(
+            stored ->
+                stored instanceof Site now
+                        && was.target() instanceof Site before
+                        && !now.endpoint().equals(before.endpoint())
+                    ? new ProgressRows(ring).siteMoved(now).thenApply(_ -> stored)
+                    : CompletableFuture.completedStage(stored));
   }
 
   private CompletionStage<Fields> test(OperatorTarget target, IamCall call) {

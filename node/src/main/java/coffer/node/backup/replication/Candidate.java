@@ -36,7 +36,11 @@ record Candidate(SiteBucket bucket, Version there) {
             .headers();
     boolean isEncrypted = headers.containsKey(CopyHeaders.ENCRYPTION);
     boolean isSame =
-        (isEncrypted || !bucket.link().site().requiresEncryption())
+        (version.encryption().isEmpty()
+                || info.encryption()
+                    .algorithm()
+                    .wireName()
+                    .equals(headers.get(CopyHeaders.ENCRYPTION)))
             && hasMetadataOf(info, headers)
             && !Comparison.differs(info, State.of(tags(), headers))
             && (info.etag().equals(there.etag()) || version.md5(0, info.size()).equals(md5()));

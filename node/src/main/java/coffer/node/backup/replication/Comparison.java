@@ -76,12 +76,23 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
     return tasks;
   }
 
+  /** Whether a Coffer has a version on top that is newer than all of these, and so stays there. */
+  static boolean isOvertaken(List<ListedVersion> here, List<Version> there) {
+    return !there.isEmpty()
+        && here.stream().noneMatch(version -> version.versionId().equals(there.getLast().id()))
+        && !there.getLast().time().isBefore(here.getLast().lastModified());
+  }
+
   /**
    * Any other store has to have every version under its recorded id, and the latest on top.
    *
    * @param hasLatest whether the last of {@code here} is the newest that the rule sends
    */
-  List<Task> withPlainStore(List<ListedVersion> here, boolean hasLatest, List<Version> there) {
+  List<Task> withPlainStore(
+      List<ListedVersion> here,
+      boolean hasLatest,
+      List<Version> there,
+      boolean requiresEncryption) {
     var unclaimed = new LinkedHashMap<String, Version>();
     there.stream()
         .filter(version -> !version.isMarker())
@@ -112,7 +123,8 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
         tasks.addFirst(Task.of(Task.Need.HIDDEN, version));
       } else if (replica.isEmpty()) {
         tasks.addFirst(Task.of(Task.Need.MISSING, version).with(found));
-      } else if (isStale(version, replica.get())) {
+      } else if (isStale(version, replica.get())
+          || requiresEncryption && omissions(version).contains(Omission.UNENCRYPTED)) {
         tasks.addFirst(Task.of(Task.Need.STALE, version));
       }
     }

@@ -49,6 +49,8 @@ final class FailureCount {
           when !remote.isPassing()
               && (remote.code().isEmpty() || remote.code().equals("SignatureDoesNotMatch")) ->
           OptionalInt.of(0);
+      case RemoteFailure remote when Refusal.OF_THE_ATTEMPT.contains(remote.code()) ->
+          OptionalInt.of(1);
       case StoreException own when own.failure() == Failure.INTERNAL ->
           OptionalInt.of(OF_SERVER_ERROR);
       case StartException _ -> OptionalInt.of(OF_SERVER_ERROR);

@@ -5,6 +5,7 @@ import coffer.node.config.remote.RemoteFailure;
 import coffer.node.config.remote.copy.CopyHeaders;
 import coffer.node.config.remote.copy.StateChange;
 import coffer.node.config.remote.copy.VersionUpload;
+import coffer.node.config.remote.listing.Version;
 import coffer.policy.Principal;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
@@ -26,7 +27,10 @@ import java.util.regex.Pattern;
  */
 final class PlainReceiver implements Receiver {
   /** Keys that a store may take for a path, and clean. */
-  private static final Pattern LIKE_A_PATH = Pattern.compile("^/|//|(^|/)\\.\\.?(/|$)");
+  private static final Pattern LIKE_A_PATH = Pattern.compile("^/|//|\\\\|(^|/)\\.\\.?(/|$)");
+
+  /** What MinIO stores for the slash at the end of a key. Such a key breaks its listings. */
+  private static final String MINIOS_SLASH = "__XLDIR__";
 
   private static final Set<String> OF_DAMAGE = Set.of("BadDigest", "XAmzContentChecksumMismatch");
 
@@ -39,6 +43,38 @@ final class PlainReceiver implements Receiver {
     encryption = new SiteEncryption(bucket);
   }
 
+  boolean requiresEncryption() {
+    return bucket.link().site().requiresEncryption();
+  }
+
+  /**
+   * Fails for plaintext from before the site required encryption. Another copy would not remove it.
+   */
+  void requireEncrypted(Replica replica) {
+    if (requiresEncryption() && !replica.isEncrypted()) {
+      throw SiteEncryption.refusal(
+          "its replica " + replica.versionId() + " is unencrypted and must be deleted there");
+    }
+  }
+
+  /** Whether something else is current there; false if the site's key may not ask. */
+  boolean hides(String key, Replica replica) {
+    try {
+      return !bucket
+          .link()
+          .client()
+          .send("HEAD", bucket.path(key), Map.of())
+          .header("x-amz-version-id")
+          .orElse(Version.NULL)
+          .equals(replica.versionId());
+    } catch (RemoteFailure failed) {
+      if (failed.isPassing()) {
+        throw failed;
+      }
+      return failed.status() != 403;
+    }
+  }
+
   SiteBucket bucket() {
     return bucket;
   }
@@ -49,7 +85,11 @@ final class PlainReceiver implements Receiver {
     if (hasLostVersioning) {
       requireVersioning();
     }
-    var encrypted = encryption.headers(info.key(), version.encryption());
+    if (requiresEncryption() && info.key().endsWith("/") && info.size() > 0) {
+      throw SiteEncryption.refusal(
+          "some stores take this key for a folder, which they do not encrypt");
+    }
+    var encrypted = encryption.headers(SiteBucket.trialKey(info.key()), version.encryption());
     requireSameKey(info.key(), encrypted);
     var headers = version.headers(CopyHeaders::forAnyStore);
     headers.putAll(encrypted);
@@ -57,9 +97,9 @@ final class PlainReceiver implements Receiver {
       headers.keySet().removeAll(List.of(ObjectLock.MODE, ObjectLock.RETAIN_UNTIL));
     }
     var receipt = send(version, headers, upload);
-    if (!receipt.isEncrypted()) {
+    if (!receipt.isEncrypted() && !Comparison.isFolder(info)) {
       encryption.doubt();
-      if (bucket.link().site().requiresEncryption()) {
+      if (requiresEncryption()) {
         throw SiteEncryption.refusal("the destination has stored it unencrypted");
       }
     }
@@ -123,14 +163,16 @@ final class PlainReceiver implements Receiver {
 
   /** MinIO stores {@code /a} as {@code a}, which would hide the replica of another object. */
   private void requireSameKey(String key, Map<String, String> headers) {
-    if (LIKE_A_PATH.matcher(key).find()
-        && !bucket
-            .tryUpload(key, headers)
-            .created()
-            .xml("InitiateMultipartUploadResult")
-            .childText("Key")
-            .orElse(key)
-            .equals(key)) {
+    var tried = SiteBucket.trialKey(key);
+    if (key.endsWith(MINIOS_SLASH)
+        || LIKE_A_PATH.matcher(key).find()
+            && !bucket
+                .tryUpload(tried, headers)
+                .created()
+                .xml("InitiateMultipartUploadResult")
+                .childText("Key")
+                .orElse(tried)
+                .equals(tried)) {
       throw new Refusal("DstKeyChanged", "the destination would store it under another key");
     }
   }
@@ -159,6 +201,7 @@ final class PlainReceiver implements Receiver {
     if (lock.retention().isPresent() && !Comparison.hasEnded(lock)) {
       send.accept(StateChange.retention(lock.retention()));
     }
+    requireEncrypted(replica.get());
     return true;
   }
 

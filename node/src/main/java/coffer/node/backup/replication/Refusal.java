@@ -31,7 +31,7 @@ final class Refusal extends RuntimeException {
           "XMinioAdminBucketQuotaExceeded");
 
   /** These are faults of one attempt. */
-  private static final Set<String> OF_THE_ATTEMPT =
+  static final Set<String> OF_THE_ATTEMPT =
       Set.of("IncompleteBody", "NoSuchUpload", "OperationAborted");
 
   private final String code;

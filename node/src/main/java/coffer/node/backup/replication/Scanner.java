@@ -122,9 +122,20 @@ final class Scanner {
           var receiver = route.receivers().of(comparison.rule());
           var versions = versionsThere(receiver, key, done);
 
+          if (receiver instanceof CofferReceiver
+              && hasLatest
+              && Comparison.isOvertaken(here, versions)
+              && route
+                  .source()
+                  .history(key)
+                  .limit(PAGE)
+                  .noneMatch(own -> own.versionId().equals(versions.getLast().id()))) {
+            resync.orElseThrow().accept(Omission.NOT_CURRENT);
+          }
           return switch (receiver) {
             case CofferReceiver _, SourceItself _ -> comparison.withCoffer(here, versions);
-            case PlainReceiver _ -> comparison.withPlainStore(here, hasLatest, versions);
+            case PlainReceiver plain ->
+                comparison.withPlainStore(here, hasLatest, versions, plain.requiresEncryption());
           };
         });
   }

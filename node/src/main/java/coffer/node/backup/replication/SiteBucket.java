@@ -27,6 +27,11 @@ record SiteBucket(Link link, String name) {
    */
   record Trial(Answer created, Optional<String> encryption) {}
 
+  /** The key with which an upload is tried. Stores take no parts for a folder. */
+  static String trialKey(String key) {
+    return key.endsWith("/") ? key + TEST_KEY : key;
+  }
+
   String path(String key) {
     return "/" + name + "/" + key;
   }

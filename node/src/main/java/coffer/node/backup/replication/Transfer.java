@@ -155,7 +155,7 @@ final class Transfer {
     var _ = version.reader().get();
     // A listing may be older than the replica, and MinIO's leaves some keys out.
     boolean mayBeThere = task.isAboutState() || state.replicaAt(to).isPresent();
-    if (task.need() != Task.Need.HIDDEN && mayBeThere && receiver.update(version)) {
+    if (!isHidden(receiver, state) && mayBeThere && receiver.update(version)) {
       return state.replicaAt(to);
     }
     version.requireKey();
@@ -164,8 +164,11 @@ final class Transfer {
       try {
         var adopted = new Candidate(plain.bucket(), candidate.get()).asReplicaOf(version);
         if (adopted.isPresent()) {
-          return adopted.filter(
-              _ -> !Comparison.isFolder(version.info()) || !candidate.get().isNull());
+          var recorded =
+              adopted.filter(
+                  _ -> !Comparison.isFolder(version.info()) || !candidate.get().isNull());
+          recorded.ifPresent(plain::requireEncrypted);
+          return recorded;
         }
       } catch (RemoteFailure unreadable) {
         if (unreadable.isPassing()) {
@@ -182,6 +185,25 @@ final class Transfer {
     var made = receiver.put(version, upload);
     isOnTop = receiver instanceof PlainReceiver;
     return made;
+  }
+
+  /** Where the listing lacked the replica of the latest version, the destination is asked. */
+  private boolean isHidden(Receiver receiver, ReplicationState state) {
+    return task.need() == Task.Need.HIDDEN
+        || task.need() == Task.Need.MISSING
+            && receiver instanceof PlainReceiver plain
+            && state
+                .replicaAt(to)
+                .filter(replica -> isLatest() && plain.hides(task.key(), replica))
+                .isPresent();
+  }
+
+  private boolean isLatest() {
+    return route
+        .source()
+        .history(task.key())
+        .limit(1)
+        .anyMatch(latest -> latest.versionId().equals(task.versionId()));
   }
 
   /** It may be the replica of a version that was sent after the comparison. */

@@ -104,7 +104,9 @@ record ShownRule(
         some ->
             lines.add("  left out %d versions %s".formatted(some.versions(), some.description())));
     if (resync == null) {
-      lines.add("  resync   none since the rule was set: earlier versions may be missing there");
+      lines.add(
+          "  resync   none since the rule or its URL was set: earlier versions may be missing"
+              + " there");
     } else {
       lines.add(
           "  resync   %s: %d versions compared, %d differed (started %s)"

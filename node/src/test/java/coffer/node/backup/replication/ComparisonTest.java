@@ -103,27 +103,28 @@ final class ComparisonTest {
             here("3", "other/copy=COMPLETED other/copy@1"));
     assertEquals(
         List.of("MISSING 1", "MISSING 2"),
-        shown(comparison.withPlainStore(here, true, List.of(there("1", "")))));
+        shown(comparison.withPlainStore(here, true, List.of(there("1", "")), false)));
     assertEquals(
         List.of("MISSING 1", "MISSING 2 like 2", "HIDDEN 3"),
-        shown(comparison.withPlainStore(here, true, List.of(there("1", ""), there("2", "")))));
+        shown(
+            comparison.withPlainStore(here, true, List.of(there("1", ""), there("2", "")), false)));
     assertEquals(
         List.of("STALE 3"),
         shown(
             comparison.withPlainStore(
-                here.subList(2, 3), false, List.of(there("1", "a=b"), there("2", "")))));
+                here.subList(2, 3), false, List.of(there("1", "a=b"), there("2", "")), false)));
   }
 
   @Test
   void markerThatWasSentGoesAgainOnlyAboveAnObject() {
     var marker = marker("other/copy=COMPLETED");
-    assertEquals(List.of(), comparison.withPlainStore(List.of(marker), true, List.of()));
+    assertEquals(List.of(), comparison.withPlainStore(List.of(marker), true, List.of(), false));
     assertEquals(
         List.of("HIDDEN m"),
-        shown(comparison.withPlainStore(List.of(marker), true, List.of(there("1", "")))));
+        shown(comparison.withPlainStore(List.of(marker), true, List.of(there("1", "")), false)));
     assertEquals(
         List.of("MISSING 1", "FOLLOWS m"),
-        shown(comparison.withPlainStore(List.of(here("1", ""), marker), true, List.of())));
+        shown(comparison.withPlainStore(List.of(here("1", ""), marker), true, List.of(), false)));
   }
 
   @Test

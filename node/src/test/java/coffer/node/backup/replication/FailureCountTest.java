@@ -14,6 +14,7 @@ final class FailureCountTest {
   @CsvSource({
     "500, InternalError, true, 0, true",
     "413, '', true, 0, true",
+    "400, IncompleteBody, true, 0, true",
     "500, InternalError, false, 0, false",
     "500, InternalError, true, 1, false",
     "403, SignatureDoesNotMatch, false, 0, false",
