@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
+import software.amazon.awssdk.services.s3.model.LifecycleRule;
 import software.amazon.awssdk.services.s3.model.ObjectLockEnabled;
 import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
 import software.amazon.awssdk.services.s3.model.ObjectLockMode;
@@ -394,6 +395,7 @@ final class ImportIT {
     old.deleteObject(delete -> delete.bucket(bucket).key("k").versionId("null"));
 
     assertFinds("differs: undone/k", run(bucket, Job.Mode.VERIFY));
+    assertSays("would delete: undone/k", run(bucket, Job.Mode.DRY_RUN, "delete"));
     assertSays("1 deleted", run(bucket, Job.Mode.COPY, "delete"));
     assertEquals("data", get(bucket, "k"));
     assertSays("total: 1 equal", run(bucket, Job.Mode.VERIFY));
@@ -414,6 +416,8 @@ final class ImportIT {
           "joined/both: the target has an object from 127.0.0.1",
           run(second, Job.Mode.COPY, "delete", "overwrite"));
       first.objects.remove("of-first");
+      assertSays("would delete: joined/of-first", run(first, Job.Mode.DRY_RUN, "delete"));
+      assertSays("pass --source-name 127.0.0.1", run(first, Job.Mode.DRY_RUN));
       assertSays(
           "total: 1 unchanged, 1 deleted, 1 only in the target",
           run(first, Job.Mode.COPY, "delete"));
@@ -460,7 +464,7 @@ final class ImportIT {
                                       rule.defaultRetention(
                                           kept -> kept.mode("GOVERNANCE").days(days)))));
     }
-    assertFinds("the target keeps its longer", run(bucket, Job.Mode.COPY));
+    assertFinds("the target keeps its own", run(bucket, Job.Mode.COPY));
     assertEquals(
         2,
         fresh
@@ -600,6 +604,8 @@ final class ImportIT {
           request -> request.has("list-type"),
           page -> page.replacing("<Contents><Key>a/b.*</Contents>", "").with("server", "MinIO"));
       assertSays("note: bucket shadow: MinIO does not list", run(store, Job.Mode.COPY));
+      assertFinds("not verified: bucket shadow", run(store, Job.Mode.VERIFY));
+      assertSays("total: 1 equal", run(store, Job.Mode.VERIFY, "skip-hidden-keys"));
       store.on(
           request -> request.path().endsWith("/datausageinfo"),
           _ -> Reply.of(200, "{\"bucketsUsageInfo\":{\"shadow\":{\"objectsCount\":2}}}"));
@@ -616,6 +622,155 @@ final class ImportIT {
       assertSays("shadow/a/b: it is kept", run(store, Job.Mode.COPY, "delete", "skip-hidden-keys"));
       assertEquals("a/b", get("shadow", "a/b"));
       assertSays("total: 2 equal", run(store, Job.Mode.VERIFY));
+    }
+  }
+
+  private static String policy(String effect, String resource) {
+    return "{\"Version\":\"2012-10-17\",\"Statement\":[{\"Effect\":\"%s\",\"Principal\":\"*\",\"Action\":\"s3:GetObject\",\"Resource\":\"arn:aws:s3:::%s\"}]}"
+        .formatted(effect, resource);
+  }
+
+  private static void configure(S3Client s3, String bucket, int days, String versioning) {
+    s3.putBucketPolicy(put -> put.bucket(bucket).policy(policy("Deny", bucket + "/" + days)));
+    var rule =
+        LifecycleRule.builder()
+            .id("r")
+            .status("Enabled")
+            .filter(all -> all.prefix(""))
+            .expiration(after -> after.days(days))
+            .build();
+    s3.putBucketLifecycleConfiguration(
+        put -> put.bucket(bucket).lifecycleConfiguration(all -> all.rules(rule)));
+    s3.putBucketVersioning(
+        put -> put.bucket(bucket).versioningConfiguration(on -> on.status(versioning)));
+  }
+
+  private static void assertConfigured(String bucket, int days, String versioning) {
+    assertTrue(
+        fresh.getBucketPolicy(get -> get.bucket(bucket)).policy().contains(bucket + "/" + days));
+    var rules = fresh.getBucketLifecycleConfiguration(get -> get.bucket(bucket)).rules();
+    assertEquals(days, rules.getFirst().expiration().days());
+    assertEquals(versioning, fresh.getBucketVersioning(get -> get.bucket(bucket)).statusAsString());
+  }
+
+  @Test
+  void settingsFollowTheSourceUntilTheyAreChangedInTheTarget() {
+    var bucket = "configured";
+    old.createBucket(create -> create.bucket(bucket));
+    configure(old, bucket, 1, "Enabled");
+    assertSays("total:", run(bucket, Job.Mode.COPY));
+    configure(old, bucket, 2, "Suspended");
+    assertSays("total:", run(bucket, Job.Mode.COPY));
+    assertConfigured(bucket, 2, "Suspended");
+
+    configure(fresh, bucket, 3, "Enabled");
+    assertFinds("findings: 3", run(bucket, Job.Mode.DRY_RUN));
+    assertSays("total:", run(bucket, Job.Mode.DRY_RUN, "overwrite"));
+    assertFinds("findings: 3", run(bucket, Job.Mode.COPY));
+    assertConfigured(bucket, 3, "Enabled");
+    assertSays("total:", run(bucket, Job.Mode.COPY, "overwrite"));
+    assertConfigured(bucket, 2, "Suspended");
+
+    // Release 0.3.0 recorded no settings.
+    fresh.deleteBucketTagging(delete -> delete.bucket(bucket));
+    assertSays("total:", run(bucket, Job.Mode.COPY));
+  }
+
+  @Test
+  void settingsSpareObjectsOfClientsThatTheTagDoesNotShow() {
+    var bucket = "private";
+    old.createBucket(create -> create.bucket(bucket));
+    assertSays("total:", run(bucket, Job.Mode.COPY));
+    put(fresh, bucket, "secret", "x");
+    configure(old, bucket, 1, "Enabled");
+    old.deletePublicAccessBlock(delete -> delete.bucket(bucket));
+    old.putBucketPolicy(put -> put.bucket(bucket).policy(policy("Allow", bucket + "/*")));
+
+    var printed = run(bucket, Job.Mode.COPY);
+    assertFinds("policy: it would also govern", printed);
+    assertFinds("lifecycle: they would also expire", printed);
+    assertTrue(
+        fresh
+            .getPublicAccessBlock(get -> get.bucket(bucket))
+            .publicAccessBlockConfiguration()
+            .restrictPublicBuckets());
+  }
+
+  @Test
+  void quotaIsRaisedBeforeTheObjects() throws IOException {
+    try (var store = new StubStore("grown")) {
+      store.on(_ -> true, reply -> reply.with("server", "coffer"));
+      for (int size : List.of(10, 1 << 20)) {
+        var quota = "<QuotaConfiguration><Bytes>" + 2 * size + "</Bytes></QuotaConfiguration>";
+        store.on(request -> request.has("quota"), _ -> Reply.of(200, quota));
+        store.objects.put("k" + size, "x".repeat(size));
+        assertSays("total: 1 copied", run(store, Job.Mode.COPY));
+      }
+    }
+  }
+
+  @Test
+  void lockIsTightenedButNotGuessed() throws IOException {
+    try (var store = new StubStore("locks", "a", "z")) {
+      fresh.createBucket(create -> create.bucket("locks").objectLockEnabledForBucket(true));
+      var enabled = "<ObjectLockEnabled>Enabled</ObjectLockEnabled>";
+      store.on(
+          request -> request.has("object-lock"),
+          _ -> Reply.of(200, "<ObjectLockConfiguration>" + enabled + "</ObjectLockConfiguration>"));
+      assertSays("total: 2 copied", run(store, Job.Mode.COPY));
+      var later = Instant.now().plus(Duration.ofDays(1));
+      for (var retention :
+          List.of(
+              Map.entry("GOVERNANCE", Instant.EPOCH),
+              Map.entry("GOVERNANCE", later),
+              Map.entry("COMPLIANCE", later))) {
+        store.on(
+            request -> request.path().endsWith("/a"),
+            reply ->
+                reply
+                    .with(ObjectLock.MODE, retention.getKey())
+                    .with(ObjectLock.RETAIN_UNTIL, retention.getValue().toString()));
+        assertSays("total:", run(store, Job.Mode.COPY));
+        assertSays("total: 2 equal", run(store, Job.Mode.VERIFY));
+      }
+      store.on(
+          request -> request.path().endsWith("/z") && request.has("legal-hold"),
+          _ -> Reply.of(403, "no"));
+      assertFinds(
+          "locks/z: the source's credentials may not read", run(store, Job.Mode.COPY, "recheck"));
+    }
+  }
+
+  @Test
+  void storedBytesAreFoundWithoutALength() throws IOException {
+    try (var store = new StubStore("chunked", "plain", "zipped")) {
+      store.on(request -> request.query().isEmpty(), reply -> reply.streaming(reply.body()));
+      Predicate<StubStore.Request> takesGzip =
+          request -> request.header("Accept-encoding").contains("gzip");
+      store.on(takesGzip, reply -> reply.with("content-encoding", "gzip"));
+      store.on(
+          request ->
+              request.query().isEmpty()
+                  && takesGzip.test(request) == request.path().endsWith("/plain"),
+          reply -> reply.streaming(new byte[20]));
+      store.on(
+          request -> request.header("Authorization").contains("accept-encoding"),
+          _ -> Reply.of(403, "no"));
+      assertSays("total: 2 copied", run(store, Job.Mode.COPY));
+      assertSays("total: 2 equal", run(store, Job.Mode.VERIFY));
+    }
+  }
+
+  @Test
+  void lastingFaultsAreNamedAndTheRunGoesOn() throws IOException {
+    try (var store = new StubStore("faulty", "etag", "signature", "sound")) {
+      store.on(request -> request.path().endsWith("/etag"), reply -> reply.with("etag", "other"));
+      store.on(
+          request -> request.path().endsWith("/signature"),
+          _ -> Reply.of(403, "<Error><Code>SignatureDoesNotMatch</Code></Error>"));
+      assertFinds("total: 1 copied (5 B), 2 not carried over", run(store, Job.Mode.COPY));
+      store.on(request -> request.has("list-type"), page -> page.replacing("false", "true"));
+      assertFinds("bucket faulty: in the source, a page", run(store, Job.Mode.COPY));
     }
   }
 

@@ -99,8 +99,8 @@ final class ImportCommand implements Runnable {
   @Option(
       names = "--overwrite",
       description =
-          "settles conflicts in favor of the source: replaces tags, lifts legal holds, and takes"
-              + " versions of an unrecorded source for its own")
+          "settles conflicts in favor of the source: replaces tags and bucket settings, lifts legal"
+              + " holds, and takes versions of an unrecorded source for its own")
   private boolean overwrite;
 
   @Option(

@@ -2,6 +2,7 @@ package coffer.node.cli.importer;
 
 import coffer.node.cli.importer.bucket.BucketSettings;
 import coffer.node.cli.importer.bucket.Settings;
+import coffer.node.cli.importer.bucket.SettingsWriter;
 import coffer.node.cli.importer.bucket.TargetBucket;
 import coffer.node.cli.importer.hidden.HiddenKeySearch;
 import coffer.node.cli.importer.object.BucketPass;
@@ -133,6 +134,7 @@ record BucketImport(
       job.report().leftBehind(subject, conflict.get());
       return Optional.empty();
     }
+    origin.ifPresent(own -> inTarget.noteOtherSources(own, job.report()));
     // Release 0.3.0 recorded the source only for the bucket, and only that of the last run.
     boolean adopts =
         job.overwrites() || !merges && inTarget.sources().equals(origin.stream().toList());
@@ -151,16 +153,19 @@ record BucketImport(
 
   private Tally carryOut(Planned bucket) {
     var subject = "bucket " + bucket.settings().bucket();
-
     var settings = new BucketSettings(bucket.settings(), account, job.keys()::of, job.report());
     var titles = settings.titles();
     job.report().planned(subject + (titles.isEmpty() ? "" : " with " + String.join(", ", titles)));
-    if (job.mode() == Job.Mode.DRY_RUN) {
-      return pass(bucket, bucket.inTarget().exists());
-    }
-    var prepared = settings.writeEarly(bucket.inTarget(), origin());
-    var tally = pass(bucket, true);
-    settings.writeLate(job.target(), prepared, job.overwrites());
+    var writer =
+        new SettingsWriter(
+            bucket.inTarget(),
+            origin,
+            job.overwrites(),
+            job.mode() == Job.Mode.DRY_RUN,
+            job.report());
+    settings.writeEarly(writer);
+    var tally = pass(bucket, bucket.inTarget().exists());
+    settings.writeLate(writer);
     return tally;
   }
 

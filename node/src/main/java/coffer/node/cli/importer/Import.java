@@ -85,6 +85,7 @@ public final class Import {
       var search =
           new HiddenKeySearch(
               options.skipsHiddenKeys(),
+              verifies,
               workers,
               limits,
               report,

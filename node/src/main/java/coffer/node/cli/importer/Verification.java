@@ -70,6 +70,7 @@ record Verification(Side source, Side target, String origin, Comparison comparis
       comparison.report().differs("bucket " + name, "the target lacks it");
       return Optional.empty();
     }
+    inTarget.noteOtherSources(origin, comparison.report());
     // A source that the bucket does not know may be any of its sources under a new address.
     boolean isKnown = inTarget.sources().contains(origin);
     return Optional.of(

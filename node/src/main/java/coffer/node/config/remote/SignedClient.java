@@ -254,6 +254,8 @@ public final class SignedClient implements AutoCloseable {
             one ->
                 !one.getKey().startsWith("x-")
                     && !Ascii.only(one.getValue(), c -> c >= ' ' && c <= '~'));
+    // Google and some proxies rewrite it before the signature is checked.
+    toSign.remove("accept-encoding");
     toSign.put("host", hostHeader);
     var all = new HashMap<>(headers);
     all.putAll(signer.apply(toSign));

@@ -6,12 +6,9 @@ import coffer.http.s3.configuration.WebsiteConfiguration;
 import coffer.kms.stage.Reason;
 import coffer.node.cli.importer.policy.MinioPolicy;
 import coffer.node.cli.importer.report.Report;
-import coffer.node.cli.importer.side.Side;
-import coffer.node.cli.importer.side.SideFailure;
 import coffer.policy.PolicyDocument;
 import coffer.store.StoreException;
 import coffer.store.event.NotificationConfiguration;
-import coffer.store.object.TagSet;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlWriter;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -27,6 +24,8 @@ import java.util.function.Function;
 
 /** The settings of a bucket as the target gets them. Making them reports what is left out. */
 public final class BucketSettings {
+  static final String QUOTA_ROOT = "QuotaConfiguration";
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Settings source;
@@ -52,6 +51,7 @@ public final class BucketSettings {
     encryption = kmsDefault(source).map(rule -> encryption(rule, keys));
     tags = source.xml(Setting.TAGS).map(TargetBucket::tagsIn).orElseGet(LinkedHashMap::new);
     tags.keySet().removeIf(key -> key.startsWith("aws:") || key.equals(TargetBucket.SOURCE_TAG));
+    tags.remove(TargetBucket.SETTINGS_TAG);
     copy(Setting.CORS, CorsConfiguration::check);
     copy(Setting.WEBSITE, WebsiteConfiguration::check);
     copy(Setting.PUBLIC_ACCESS, document -> {});
@@ -121,14 +121,10 @@ public final class BucketSettings {
                   !late.containsKey(Setting.PUBLIC_ACCESS)
                       && PolicyDocument.parse(document).isPublic();
             });
-    if (unblocks) {
-      report.note(
-          subject(Setting.POLICY), "it is public, so the bucket has no public access block");
-    }
   }
 
   private Optional<byte[]> quota(byte[] document) {
-    var xml = XmlWriter.document("QuotaConfiguration");
+    var xml = XmlWriter.document(QUOTA_ROOT);
     try {
       if (source.ofMinio()) {
         var quota = JSON.readTree(document);
@@ -138,7 +134,7 @@ public final class BucketSettings {
         long bytes = Math.max(quota.path("size").asLong(), quota.path("quota").asLong());
         return bytes > 0 ? Optional.of(xml.text("Bytes", "" + bytes).bytes()) : Optional.empty();
       }
-      var quota = XmlElement.parse(document, "QuotaConfiguration");
+      var quota = XmlElement.parse(document, QUOTA_ROOT);
       xml.text("Bytes", quota.childText("Bytes")).text("Objects", quota.childText("Objects"));
       return quota.child("Bytes").or(() -> quota.child("Objects")).map(any -> xml.bytes());
     } catch (IOException | StoreException malformed) {
@@ -186,7 +182,7 @@ public final class BucketSettings {
   }
 
   private String subject(Setting setting) {
-    return "bucket " + source.bucket() + ": " + setting.title;
+    return setting.subjectIn(source.bucket());
   }
 
   private void leftBehind(Setting setting, String reason) {
@@ -210,96 +206,33 @@ public final class BucketSettings {
   }
 
   /** Writes what must be there before the objects. */
-  public TargetBucket writeEarly(TargetBucket bucket, Optional<String> origin) {
-    return bucket.prepare(source, origin, encryption);
+  public void writeEarly(SettingsWriter target) {
+    target.prepare(source, encryption);
+    var quota = late.get(Setting.QUOTA);
+    if (quota != null && target.isRaisedBy(quota)) {
+      target.merge(Setting.QUOTA, quota);
+      late.remove(Setting.QUOTA);
+    }
   }
 
-  /** Writes the rest. A setting that the target refuses is reported. */
-  public void writeLate(Side target, TargetBucket bucket, boolean overwrites) {
-    var path = "/" + source.bucket();
-    var all = new LinkedHashMap<>(bucket.tags());
-    all.putAll(tags);
-    if (!all.equals(bucket.tags())) {
-      write(Setting.TAGS, () -> target.put(path, Setting.TAGS.query(), new TagSet(all).xml()));
-    }
-    if (unblocks) {
-      write(
-          Setting.PUBLIC_ACCESS, () -> target.send("DELETE", path, Setting.PUBLIC_ACCESS.query()));
-    }
+  /** Writes the rest. */
+  public void writeLate(SettingsWriter target) {
+    target.addTags(tags);
+    target.mergeAccess(
+        Optional.ofNullable(late.get(Setting.POLICY)),
+        Optional.ofNullable(late.get(Setting.PUBLIC_ACCESS)),
+        unblocks);
     late.forEach(
-        (setting, xml) ->
-            danger(setting, bucket)
-                .filter(_ -> !overwrites)
-                .ifPresentOrElse(
-                    reason -> leftBehind(setting, reason + " (--overwrite copies the source's)"),
-                    () -> write(setting, () -> target.put(path, setting.query(), xml))));
-    notifications.ifPresent(carried -> writeNotifications(carried, target, bucket));
-    // One that the source has lost since the last run cannot be told from one of the operator.
+        (setting, document) -> {
+          if (setting != Setting.POLICY && setting != Setting.PUBLIC_ACCESS) {
+            target.merge(setting, document);
+          }
+        });
+    notifications.ifPresent(target::addNotifications);
     for (var setting : List.of(Setting.POLICY, Setting.LIFECYCLE, Setting.CORS, Setting.WEBSITE)) {
-      if (!late.containsKey(setting) && bucket.present(setting).document(setting).isPresent()) {
+      if (!late.containsKey(setting) && target.bucket().document(setting).isPresent()) {
         report.note(subject(setting), "the target keeps its own, and the source has none to copy");
       }
-    }
-  }
-
-  /** Why the source's setting could cost the target objects. */
-  private Optional<String> danger(Setting setting, TargetBucket bucket) {
-    if (setting == Setting.LIFECYCLE && bucket.isShared()) {
-      return Optional.of("they would also expire the objects of clients or other sources");
-    }
-    if (setting == Setting.LOCK
-        && !DefaultRetention.of(source).covers(DefaultRetention.of(bucket.present(setting)))) {
-      return Optional.of("the target keeps its longer or stricter default retention");
-    }
-    return Optional.empty();
-  }
-
-  private record DefaultRetention(boolean isCompliance, long days) {
-    static DefaultRetention of(Settings settings) {
-      return settings
-          .xml(Setting.LOCK)
-          .flatMap(lock -> lock.child("Rule"))
-          .flatMap(rule -> rule.child("DefaultRetention"))
-          .map(
-              rule ->
-                  new DefaultRetention(
-                      rule.childText("Mode").orElse("").equals("COMPLIANCE"),
-                      number(rule, "Days") + 365 * number(rule, "Years")))
-          .orElse(new DefaultRetention(false, 0));
-    }
-
-    private static long number(XmlElement rule, String name) {
-      return rule.childText(name)
-          .filter(text -> text.matches("[0-9]{1,9}"))
-          .map(Long::parseLong)
-          .orElse(0L);
-    }
-
-    boolean covers(DefaultRetention other) {
-      return days >= other.days && (isCompliance || !other.isCompliance);
-    }
-  }
-
-  /** Never over other rules, whose consumers would silently get no more events. */
-  private void writeNotifications(
-      NotificationConfiguration carried, Side target, TargetBucket bucket) {
-    var setting = Setting.NOTIFICATION;
-    var present = bucket.present(setting).xml(setting).map(NotificationConfiguration::of);
-    if (present.isEmpty()) {
-      write(setting, () -> target.put("/" + source.bucket(), setting.query(), carried.xml()));
-    } else if (!NotificationRules.same(present.get(), carried)) {
-      leftBehind(setting, "the target has other rules, and keeps them");
-    }
-  }
-
-  private void write(Setting setting, Runnable request) {
-    try {
-      request.run();
-    } catch (SideFailure failed) {
-      if (failed.isGeneral() || failed.remote().isPassing()) {
-        throw failed;
-      }
-      leftBehind(setting, Reason.of(failed));
     }
   }
 }

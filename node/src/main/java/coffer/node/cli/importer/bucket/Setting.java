@@ -37,6 +37,11 @@ enum Setting {
     this.root = root;
   }
 
+  /** How a finding names it. */
+  String subjectIn(String bucket) {
+    return "bucket " + bucket + ": " + title;
+  }
+
   Map<String, String> query() {
     return Map.of(subresource, "");
   }

@@ -5,9 +5,10 @@ import coffer.node.cli.importer.side.Listings;
 import coffer.node.cli.importer.side.Side;
 import coffer.node.cli.importer.side.SideFailure;
 import coffer.node.config.StartException;
+import coffer.node.config.remote.Answer;
+import coffer.node.config.remote.listing.Version;
 import coffer.store.object.TagSet;
 import coffer.store.text.XmlElement;
-import coffer.store.text.XmlWriter;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -16,27 +17,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A bucket in the target, before its objects are copied. A tag names the sources that it was filled
- * from, so that a run never mixes two stores, or deletes by the listing of another, by mistake.
+ * A bucket in the target. A tag names the sources that it was filled from, so that a run never
+ * mixes two stores, or deletes by the listing of another, by mistake.
  */
 public final class TargetBucket {
   static final String SOURCE_TAG = "coffer:imported-from";
 
-  /** Stands in that tag for the objects that the bucket had before its first import. */
+  /** Has {@code SUBRESOURCE=DIGEST} for each setting, as the last import left it. */
+  static final String SETTINGS_TAG = "coffer:imported-settings";
+
+  /** Stands among the sources for the objects that the bucket had before its first import. */
   private static final String CLIENTS = "@clients";
 
   private static final int TAG_CHARS_MAX = 256;
 
   private final Side target;
   private final String name;
-  private final Optional<Map<String, String>> tags;
+  private final boolean isNew;
+  private Optional<Map<String, String>> tags;
 
   private TargetBucket(Side target, String name, Optional<Map<String, String>> tags) {
     this.target = target;
     this.name = name;
     this.tags = tags;
+    isNew = tags.isEmpty();
   }
 
   /** Looks the bucket up; changes nothing. */
@@ -69,6 +77,10 @@ public final class TargetBucket {
   public static String origin(URI source) {
     return (source.getHost() + (source.getPort() < 0 ? "" : ":" + source.getPort()))
         .replaceAll("[\\[\\]%]", "");
+  }
+
+  String name() {
+    return name;
   }
 
   public boolean exists() {
@@ -117,14 +129,83 @@ public final class TargetBucket {
 
   /** The names in its tag. */
   public List<String> sources() {
-    return Optional.ofNullable(tags().get(SOURCE_TAG))
-        .map(names -> List.of(names.split(" ")))
+    return words(SOURCE_TAG);
+  }
+
+  private List<String> words(String tag) {
+    return Optional.ofNullable(tags().get(tag))
+        .map(text -> List.of(text.split(" ")))
         .orElse(List.of());
   }
 
-  /** Whether it was merged from several sources, or with objects of clients. */
-  boolean isShared() {
-    return sources().size() > 1;
+  /** A source that has moved looks like a second one. */
+  public void noteOtherSources(String origin, Report report) {
+    for (var other : sources()) {
+      if (!other.equals(origin) && !other.equals(CLIENTS)) {
+        report.note(
+            "bucket " + name,
+            "it was also filled from "
+                + other
+                + "; if that is this source, pass --source-name "
+                + other
+                + ", or its deletions are missed");
+      }
+    }
+  }
+
+  /**
+   * Whether clients or other sources have objects in it. May list all of it, since the tag misses
+   * later clients, and what release 0.3.0 merged.
+   */
+  boolean isShared(Optional<String> origin) {
+    if (isNew) {
+      return false;
+    }
+    if (sources().size() > 1) {
+      return true;
+    }
+    return Stream.generate(Listings.ofTarget(target, name)::next)
+        .takeWhile(Optional::isPresent)
+        .flatMap(key -> key.orElseThrow().versions().stream())
+        .anyMatch(version -> !version.isMarker() && isOfOthers(version, origin));
+  }
+
+  private static boolean isOfOthers(Version object, Optional<String> origin) {
+    return object.sourceId().isEmpty()
+        || object
+            .source()
+            .flatMap(from -> origin.filter(own -> !own.equals(from.name())))
+            .isPresent();
+  }
+
+  Optional<String> importedDigest(Setting setting) {
+    var prefix = setting.subresource + "=";
+    return words(SETTINGS_TAG).stream()
+        .filter(word -> word.startsWith(prefix))
+        .map(word -> word.substring(prefix.length()))
+        .findFirst();
+  }
+
+  /** Records the present setting as an import's, if there is room for the tag. */
+  void recordImported(Setting setting) {
+    if (tags().size() < TagSet.OF_BUCKET_MAX || tags().containsKey(SETTINGS_TAG)) {
+      var prefix = setting.subresource + "=";
+      var others = words(SETTINGS_TAG).stream().filter(word -> !word.startsWith(prefix));
+      var own = Stream.of(prefix + SettingMerge.digest(setting, document(setting)));
+      addTags(
+          Map.of(
+              SETTINGS_TAG, Stream.concat(others, own).sorted().collect(Collectors.joining(" "))));
+    }
+  }
+
+  void addTags(Map<String, String> added) {
+    if (!tags().entrySet().containsAll(added.entrySet())) {
+      // Others may have tagged it during a long run.
+      var all = new LinkedHashMap<>(find(target, name).tags());
+      all.putAll(added);
+      write(Setting.TAGS, Optional.of(new TagSet(all).xml()));
+      tags = Optional.of(all);
+    }
   }
 
   private String tagWith(String source) {
@@ -160,55 +241,39 @@ public final class TargetBucket {
             + (marked.isPresent() ? ", and --source-name names a source that has moved" : ""));
   }
 
-  /** Creates the bucket with what its objects need: versioning, Object Lock and encryption. */
-  public TargetBucket prepare(
-      Settings settings, Optional<String> origin, Optional<byte[]> encryption) {
-    var path = "/" + name;
+  /** Creates the bucket if need be, and records the source. */
+  void create(Optional<String> origin) {
     if (!exists()) {
       try {
-        target.send("PUT", path, Map.of());
+        target.send("PUT", "/" + name, Map.of());
       } catch (SideFailure failed) {
         if (!failed.remote().code().equals("BucketAlreadyOwnedByYou")) {
           throw failed;
         }
       }
     }
-    var marked = new LinkedHashMap<>(tags());
-    origin.ifPresent(value -> marked.put(SOURCE_TAG, tagWith(value)));
-    var prepared = new TargetBucket(target, name, Optional.of(marked));
-    if (!marked.equals(tags())) {
-      target.put(path, Setting.TAGS.query(), new TagSet(marked).xml());
-    }
-    var present = present(Setting.VERSIONING, Setting.LOCK, Setting.ENCRYPTION);
-    settings
-        .versioning()
-        .filter(status -> !present.isLocked() && !present.versioning().equals(Optional.of(status)))
-        // Once it is suspended, the writes of others would replace their objects.
-        .filter(
-            status -> status.equals("Enabled") || !prepared.isShared() || !present.isVersioned())
-        .ifPresent(status -> put(Setting.VERSIONING, "Status", status));
-    if (settings.isLocked() && !present.isLocked()) {
-      put(Setting.LOCK, "ObjectLockEnabled", "Enabled");
-    }
-    // A KMS key that the operator has chosen stays.
-    if (encryption.isPresent() && BucketSettings.kmsDefault(present).isEmpty()) {
-      target.put(path, Setting.ENCRYPTION.query(), encryption.get());
-    }
-    return prepared;
+    origin.ifPresent(source -> addTags(Map.of(SOURCE_TAG, tagWith(source))));
+    tags = Optional.of(tags());
   }
 
-  private void put(Setting setting, String element, String value) {
-    target.put(
-        "/" + name, setting.query(), XmlWriter.document(setting.root).text(element, value).bytes());
+  /** Sets a setting, or removes it. */
+  void write(Setting setting, Optional<byte[]> document) {
+    document.ifPresentOrElse(
+        bytes -> target.put("/" + name, setting.query(), bytes),
+        () -> target.send("DELETE", "/" + name, setting.query()));
+  }
+
+  Optional<byte[]> document(Setting setting) {
+    return exists()
+        ? target.find("GET", "/" + name, setting.query()).map(Answer::body)
+        : Optional.empty();
   }
 
   /** Those of the settings that the bucket has now. */
   Settings present(Setting... asked) {
     var documents = new EnumMap<Setting, byte[]>(Setting.class);
     for (var setting : asked) {
-      target
-          .find("GET", "/" + name, setting.query())
-          .ifPresent(found -> documents.put(setting, found.body()));
+      document(setting).ifPresent(found -> documents.put(setting, found));
     }
     return new Settings(name, documents, false);
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /** The files on MinIO's drives that describe keys, read through its admin API. */
@@ -23,6 +24,9 @@ final class DriveFiles {
    * with a backslash, which the second pattern finds on the first level.
    */
   private static final List<String> BELOW = List.of("/*?**", "/*");
+
+  /** A key has at most 1,024 bytes. */
+  private static final int LEVELS_MAX = 512;
 
   private final Side minio;
   private final List<String> drives = new ArrayList<>();
@@ -53,10 +57,36 @@ final class DriveFiles {
     BiConsumer<String, byte[]> files =
         (name, file) ->
             without(name, XlMeta.FILE).ifPresent(folder -> keys.accept(key(bucket, folder), file));
-    for (var depth : BELOW) {
-      if (!read(bucket, glob + depth + XlMeta.FILE, files)) {
-        throw minio.broken(new IOException("its answer is no archive"));
-      }
+    if (Globs.hasBackslash(glob)) {
+      descend(bucket, glob, files);
+    } else {
+      BELOW.forEach(depth -> readAll(bucket, glob + depth + XlMeta.FILE, files));
+    }
+  }
+
+  /**
+   * Reads level after level until one is empty, and so the data of hidden keys too. That of the
+   * listed key is on the second level.
+   */
+  private void descend(String bucket, String glob, BiConsumer<String, byte[]> files) {
+    readAll(bucket, glob + "/*" + XlMeta.FILE, files);
+    var hasEntries = new AtomicBoolean(true);
+    for (int level = 3; level <= LEVELS_MAX && hasEntries.getAndSet(false); level++) {
+      readAll(
+          bucket,
+          glob + "/*".repeat(level),
+          (name, file) -> {
+            if (drives.stream().anyMatch(drive -> name.startsWith(drive + bucket + "/"))) {
+              hasEntries.set(true);
+            }
+            files.accept(name, file);
+          });
+    }
+  }
+
+  private void readAll(String bucket, String pattern, BiConsumer<String, byte[]> files) {
+    if (!read(bucket, pattern, files)) {
+      throw minio.broken(new IOException("its answer is no archive"));
     }
   }
 

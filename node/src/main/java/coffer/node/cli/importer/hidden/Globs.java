@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * Turns the sorted keys of a bucket into patterns that match all of them, and no folder. A folder
- * without subfolders takes one pattern, and any other key one of its own.
+ * without subfolders takes one pattern, and any other key one of its own. No wildcard stands for a
+ * backslash, below which {@link DriveFiles} searches in another way.
  */
 final class Globs {
   /** MinIO collects all matches of a pattern before it answers. */
@@ -45,13 +46,18 @@ final class Globs {
 
   private void flush(Optional<String> after) {
     var folder = folder(siblings.getFirst());
-    if (Stream.concat(before.stream(), after.stream()).anyMatch(key -> key.startsWith(folder))) {
+    if (Stream.concat(before.stream(), after.stream()).anyMatch(key -> key.startsWith(folder))
+        || siblings.stream().anyMatch(key -> key.indexOf('\\', folder.length()) >= 0)) {
       siblings.forEach(key -> patterns.accept(literal(key)));
     } else {
       patterns.accept(literal(folder) + "*");
     }
     before = Optional.of(siblings.getLast());
     siblings.clear();
+  }
+
+  static boolean hasBackslash(String glob) {
+    return glob.contains(literal("\\"));
   }
 
   private static String folder(String key) {

@@ -20,10 +20,12 @@ import java.util.function.BiConsumer;
  * objects.
  *
  * @param isSkipped whether the user does without it
+ * @param isRequired whether it is a gap if MinIO refuses the search
  * @param gaps is given the subject and the reason of whatever may have been missed
  */
 public record HiddenKeySearch(
     boolean isSkipped,
+    boolean isRequired,
     Workers workers,
     Limits limits,
     Report report,
@@ -50,9 +52,13 @@ public record HiddenKeySearch(
     if (files.isPresent()) {
       return new DriveSearch(this, source, bucket, versioned).run(files.get(), listing);
     }
-    report.note(
-        subject,
-        RULE + ", and such keys can be found only with its admin API and the right admin:*");
+    var reason =
+        RULE + ", and such keys can be found only with its admin API and the right admin:*";
+    if (isRequired) {
+      gaps.accept(subject, reason + " (--skip-hidden-keys does without them)");
+    } else {
+      report.note(subject, reason);
+    }
     compareCount(source, bucket, listing);
     return HiddenKeys.UNKNOWN;
   }

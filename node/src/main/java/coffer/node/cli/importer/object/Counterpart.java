@@ -3,6 +3,7 @@ package coffer.node.cli.importer.object;
 import coffer.node.config.remote.copy.StateChange;
 import coffer.node.config.remote.listing.State;
 import coffer.node.config.remote.listing.Version;
+import coffer.store.lock.Retention;
 import coffer.store.object.ImportSource;
 import java.time.Instant;
 
@@ -56,7 +57,11 @@ record Counterpart(Job job, SourceBucket bucket, Version source, Version target)
       send(StateChange.legalHold(true));
     }
     if (!wanted.lock().retention().equals(present.lock().retention())) {
-      send(StateChange.retention(wanted.lock().retention()));
+      var change = StateChange.retention(wanted.lock().retention());
+      // Even a change to the stricter mode counts as a bypass.
+      boolean tightens =
+          hasMode(present, Retention.Mode.GOVERNANCE) && hasMode(wanted, Retention.Mode.COMPLIANCE);
+      send(tightens ? change.bypassingGovernance() : change);
     }
     if (!wanted.tags().equals(present.tags())) {
       send(StateChange.tags(wanted.tags()));
@@ -65,6 +70,10 @@ record Counterpart(Job job, SourceBucket bucket, Version source, Version target)
       send(StateChange.legalHold(false));
       job.report().note(source.nameIn(bucket.name()), "its legal hold was lifted");
     }
+  }
+
+  private static boolean hasMode(State state, Retention.Mode mode) {
+    return state.lock().retention().filter(retention -> retention.mode() == mode).isPresent();
   }
 
   private void send(StateChange change) {

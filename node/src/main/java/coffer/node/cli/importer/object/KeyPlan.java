@@ -29,7 +29,10 @@ record KeyPlan(List<Step> steps, List<Surplus> surplus) {
 
   record Present(Version source, Version target) implements Step {}
 
-  /** The target has another version {@code null}, which this run may not replace. */
+  /**
+   * The target has another version {@code null}, which this run may not replace, or an object that
+   * it may not hide.
+   */
   record Taken(Version source, Version target) implements Step {}
 
   record Surplus(Version target, Ownership.Writer writer) {}
@@ -59,7 +62,24 @@ record KeyPlan(List<Step> steps, List<Surplus> surplus) {
         steps.add(new Missing(version, Positions.id(order, tail)));
       }
     }
+    if (!source.isEmpty() && source.getLast().isMarker() && !target.isEmpty()) {
+      var current = target.getLast();
+      if (!current.isMarker()
+          && unmatched.containsValue(current)
+          && ownership.of(current) == Ownership.Writer.OTHER) {
+        steps.replaceAll(step -> sparing(current, step));
+      }
+    }
     return new KeyPlan(steps, surplus(unmatched.values(), ownership));
+  }
+
+  /**
+   * Not only the delete marker is held back: without it, a deleted version would become current.
+   */
+  private static Step sparing(Version current, Step step) {
+    return step instanceof Missing && !step.source().time().isBefore(current.time())
+        ? new Taken(step.source(), current)
+        : step;
   }
 
   /** If others have written to the key, its delete marker {@code null} may be theirs too. */

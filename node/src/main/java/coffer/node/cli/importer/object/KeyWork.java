@@ -97,7 +97,6 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
   }
 
   private Outcome compare(Counterpart both) {
-
     if (!both.needsRequests()) {
       return Outcome.UNCHANGED;
     }
@@ -135,9 +134,7 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
     if (job.mode() == Job.Mode.COPY) {
       delete(version);
     }
-    if (job.verbose() || version.isMarker() && version.isNull()) {
-      job.report().line("delete: " + subject(version));
-    }
+    job.report().deleted(subject(version), job.verbose() || version.isMarker() && version.isNull());
     return Outcome.DELETED;
   }
 
@@ -176,12 +173,10 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
       return work.get();
     } catch (SourceBucket.Overtaken changed) {
       return overtaken(version);
-    } catch (VersionCopy.Unfit | StoreException unfit) {
+    } catch (VersionCopy.Unfit | StoreException | Listings.Unreadable unfit) {
       return failed(version, Reason.of(unfit));
     } catch (SideFailure failure) {
-      if (failure.isGeneral()) {
-        throw failure;
-      }
+      failure.throwIfGeneral(source.name());
       return failure.side() == source.side()
           ? ofSource(version, failure)
           : ofTarget(version, failure);
@@ -196,7 +191,6 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
       // One damaged object must not stop every run.
       source.requireUp();
     }
-
     return failed(version, failure.needsCustomerKey() ? CopyHeaders.NEEDS_KEY : Reason.of(failure));
   }
 
@@ -213,12 +207,14 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
   }
 
   private Outcome overtaken(Version version) {
+    if (source.stillLists(version)) {
+      return failed(version, "the source lists it, but a read gets nothing or another ETag");
+    }
     job.report().note(subject(version), "it has changed or gone since it was listed");
     return Outcome.OVERTAKEN;
   }
 
   private Outcome failed(Version version, String reason) {
-
     job.report().leftBehind(subject(version), reason);
     return Outcome.LEFT_BEHIND;
   }

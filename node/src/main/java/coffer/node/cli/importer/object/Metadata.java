@@ -23,7 +23,6 @@ import java.util.regex.Pattern;
 
 /** The headers of an object in the source, and what Coffer makes of them. Pure functions. */
 final class Metadata {
-
   private static final Pattern CHECKSUM =
       Pattern.compile("x-amz-checksum-(crc32c?|crc64nvme|sha1|sha256)");
 
@@ -39,7 +38,6 @@ final class Metadata {
     Optional.ofNullable(headers.get(StorageClasses.HEADER))
         .filter(StorageClasses::isOfGeneralPurpose)
         .ifPresent(name -> all.put(StorageClasses.HEADER, name));
-
     return all;
   }
 

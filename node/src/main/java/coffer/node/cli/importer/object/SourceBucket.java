@@ -9,8 +9,10 @@ import coffer.node.config.remote.Download;
 import coffer.node.config.remote.listing.Listing;
 import coffer.node.config.remote.listing.State;
 import coffer.node.config.remote.listing.Version;
+import coffer.store.lock.ObjectLock;
 import coffer.store.object.TagSet;
 import coffer.store.text.XmlElement;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -86,14 +88,29 @@ public record SourceBucket(
   private Download asStored(Version version, Map<String, String> headers, long length) {
     var withGzip = new HashMap<>(headers);
     withGzip.put("accept-encoding", "gzip");
+    boolean mayBeGzip = false;
     for (var asked : List.of(headers, withGzip)) {
       var download = download(version, asked);
       if (lengthOf(download).equals(Optional.of("" + length))) {
         return download;
       }
+      mayBeGzip =
+          lengthOf(download).isEmpty() && download.headers().containsKey("content-encoding");
       download.close();
     }
-    return download(version, headers);
+    return download(
+        version, mayBeGzip && !sendsExactly(version, headers, length) ? withGzip : headers);
+  }
+
+  private boolean sendsExactly(Version version, Map<String, String> headers, long length) {
+    try (var download = download(version, headers)) {
+      download.body().skipNBytes(length);
+      return download.body().read() < 0;
+    } catch (EOFException shorter) {
+      return false;
+    } catch (IOException failed) {
+      throw side.broken(failed);
+    }
   }
 
   private static Optional<String> lengthOf(Download download) {
@@ -147,6 +164,12 @@ public record SourceBucket(
     if (listed.isPresent() && !asks) {
       return listed.get();
     }
+    if (locked && !headers.containsKey(ObjectLock.MODE)) {
+      requireReadable(version, "retention");
+    }
+    if (locked && !headers.containsKey(ObjectLock.LEGAL_HOLD)) {
+      requireReadable(version, "legal-hold");
+    }
     boolean hasTags = !count.orElse("0").equals("0");
     try {
       return State.of(hasTags || asks ? tags(version) : TagSet.NONE, headers);
@@ -155,6 +178,20 @@ public record SourceBucket(
         throw failed;
       }
       return State.of(TagSet.NONE, headers);
+    }
+  }
+
+  /** A header of a lock is also missing if the credentials may not read it for this key. */
+  private void requireReadable(Version version, String subresource) {
+    try {
+      side.get(path(version.key()), query(version.id(), subresource));
+    } catch (SideFailure failed) {
+      if (failed.isGeneral() || failed.remote().isPassing()) {
+        throw failed;
+      }
+      if (failed.status() == 403) {
+        throw new VersionCopy.Unfit("the source's credentials may not read its " + subresource);
+      }
     }
   }
 
@@ -228,8 +265,13 @@ public record SourceBucket(
     }
   }
 
+  boolean stillLists(Version version) {
+    return versionsOf(version.key()).stream()
+        .anyMatch(now -> now.id().equals(version.id()) && now.looksLike(version));
+  }
+
   private List<Version> versionsOf(String key) {
-    return Listings.plain(side, name, true, key).first(key).versions();
+    return Listings.plain(side, name, versioned, key).first(key).versions();
   }
 
   private boolean isBelowKey(String key) {

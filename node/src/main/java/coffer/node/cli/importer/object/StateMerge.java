@@ -41,6 +41,9 @@ record StateMerge(State result, List<String> conflicts) {
         && lock.retention().filter(wanted -> covers(wanted, inForce.get())).isEmpty()) {
       lock = lock.withRetention(inForce);
       conflicts.add("the target keeps a retention that is longer or stricter than the source's");
+    } else if (lock.retention().filter(wanted -> !wanted.until().isAfter(now)).isPresent()) {
+      // It protects nothing, and cannot be set.
+      lock = lock.withRetention(target.lock().retention());
     }
     return new StateMerge(
         new State(tags.size() > TagSet.OF_OBJECT_MAX ? target.tags() : new TagSet(tags), lock),

@@ -5,23 +5,24 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The findings of a run as lines of text, and their count. */
 public final class PrintedReport implements Report {
-  private static final int OTHERS_NAMED_MAX = 1000;
+  private static final int NAMED_MAX = 1000;
 
   private final PrintStream out;
-  private final String verb;
+  private final String mood;
   private final AtomicLong left = new AtomicLong();
   private final AtomicLong differences = new AtomicLong();
   private final AtomicLong unverified = new AtomicLong();
   private final AtomicLong others = new AtomicLong();
+  private final AtomicLong deletions = new AtomicLong();
 
   public PrintedReport(PrintStream out, boolean dryRun) {
     this.out = out;
-    this.verb = dryRun ? "would copy: " : "copy: ";
+    this.mood = dryRun ? "would " : "";
   }
 
   @Override
   public void planned(String what) {
-    line(verb + what);
+    line(mood + "copy: " + what);
   }
 
   @Override
@@ -50,11 +51,21 @@ public final class PrintedReport implements Report {
   /** A version of a client or of another source. A shared bucket may have millions. */
   public void onlyInTarget(String subject) {
     long count = others.incrementAndGet();
-    if (count <= OTHERS_NAMED_MAX) {
+    if (count <= NAMED_MAX) {
       note(
           subject,
           "only the target has it, from a client or another source"
-              + (count == OTHERS_NAMED_MAX ? "; further ones are only counted" : ""));
+              + (count == NAMED_MAX ? "; further ones are only counted" : ""));
+    }
+  }
+
+  /** A version that {@code --delete} removes. */
+  public void deleted(String subject, boolean isAlwaysNamed) {
+    long count = isAlwaysNamed ? 0 : deletions.incrementAndGet();
+    if (count <= NAMED_MAX) {
+      line(mood + "delete: " + subject);
+    } else if (count == NAMED_MAX + 1) {
+      line("Further deletions are only counted; --verbose names them all.");
     }
   }
 

@@ -21,8 +21,8 @@ public final class Listings {
 
   /** A listing that cannot be continued. Other buckets may be readable. */
   public static final class Unreadable extends RuntimeException {
-    private Unreadable(Side side) {
-      super(side + " sends a listing that is malformed or too long", null, false, false);
+    private Unreadable(String reason) {
+      super(reason, null, false, false);
     }
   }
 
@@ -82,8 +82,10 @@ public final class Listings {
             query.put("max-keys", keys);
             page = page.or(() -> page(side, bucket, root, query));
           }
-          return page.orElseThrow(() -> new Unreadable(side));
-        });
+          return page.orElseThrow(
+              () -> new Unreadable(side + " sends a listing that is malformed or too long"));
+        },
+        reason -> new Unreadable("in " + side + ", " + reason));
   }
 
   /** Empty if it is malformed or too long. */

@@ -41,6 +41,17 @@ public final class SideFailure extends RuntimeException {
     return OF_EVERYTHING.contains(remote.code());
   }
 
+  /**
+   * Fails if the rest of the bucket would. A store may dispute the signature of just one request.
+   */
+  public void throwIfGeneral(String bucket) {
+    if (remote.code().equals("SignatureDoesNotMatch")) {
+      side.get("/" + bucket, Listings.ONE_KEY);
+    } else if (isGeneral()) {
+      throw this;
+    }
+  }
+
   /** Whether the store does not have the operation. */
   public boolean isUnsupported() {
     return status() == 501 || status() == 405 || remote.code().equals("NotImplemented");

@@ -168,10 +168,10 @@ final class KeyComparison {
   private void guarded(String subject, Runnable requests) {
     try {
       requests.run();
+    } catch (Listings.Unreadable failed) {
+      unverified(subject, Reason.of(failed));
     } catch (SideFailure failed) {
-      if (failed.isGeneral()) {
-        throw failed;
-      }
+      failed.throwIfGeneral(source.name());
       if (failed.remote().isPassing()) {
         // Fails if it is the whole store that is down, and not one object that is damaged.
         var side = failed.side();

@@ -12,6 +12,7 @@ import coffer.store.StoreException;
 import coffer.store.lock.ObjectLock;
 import coffer.store.text.XmlElement;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -121,7 +122,7 @@ public final class PlainBucket {
                             (one, other) -> one + "," + other)));
   }
 
-  /** The mode and the date, or {@code none}. */
+  /** The mode and the date, or {@code none}, also if it has expired. */
   String retention(String key, String id, Map<String, String> headers) {
     var xml =
         locked
@@ -131,7 +132,9 @@ public final class PlainBucket {
     var until =
         xml.map(one -> text(one, "RetainUntilDate"))
             .orElse(headers.getOrDefault(ObjectLock.RETAIN_UNTIL, ""));
-    return mode.isEmpty() ? "none" : mode.toUpperCase(Locale.ROOT) + " until " + date(until);
+    return mode.isEmpty() || hasPassed(until)
+        ? "none"
+        : mode.toUpperCase(Locale.ROOT) + " until " + date(until);
   }
 
   boolean isHeld(String key, String id, Map<String, String> headers) {
@@ -175,6 +178,14 @@ public final class PlainBucket {
 
   private static String text(XmlElement parent, String child) {
     return parent.childText(child).orElse("");
+  }
+
+  private static boolean hasPassed(String date) {
+    try {
+      return OffsetDateTime.parse(date).toInstant().isBefore(Instant.now());
+    } catch (DateTimeException unreadable) {
+      return false;
+    }
   }
 
   private static String date(String text) {

@@ -6,11 +6,16 @@ import coffer.store.lock.ObjectLock;
 import coffer.store.lock.Retention;
 import coffer.store.object.TagSet;
 import coffer.store.text.XmlWriter;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** A request that changes the tags, the legal hold or the retention of a copied version. */
-public record StateChange(String subresource, byte[] document) {
+public record StateChange(String subresource, byte[] document, boolean bypassesGovernance) {
+  private StateChange(String subresource, byte[] document) {
+    this(subresource, document, false);
+  }
+
   public static StateChange tags(TagSet tags) {
     return new StateChange("tagging", tags.xml());
   }
@@ -31,8 +36,16 @@ public record StateChange(String subresource, byte[] document) {
     return new StateChange("retention", xml.bytes());
   }
 
+  public StateChange bypassingGovernance() {
+    return new StateChange(subresource, document, true);
+  }
+
   public Answer send(SignedClient client, String path, String versionId) {
     var query = Map.of(subresource, "", "versionId", versionId);
-    return client.send("PUT", path, query, CopyHeaders.ofDocument(document), document);
+    var headers = new HashMap<>(CopyHeaders.ofDocument(document));
+    if (bypassesGovernance) {
+      headers.put("x-amz-bypass-governance-retention", "true");
+    }
+    return client.send("PUT", path, query, headers, document);
   }
 }

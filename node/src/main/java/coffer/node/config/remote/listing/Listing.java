@@ -1,5 +1,6 @@
 package coffer.node.config.remote.listing;
 
+import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import coffer.store.text.XmlElement;
 import java.util.ArrayDeque;
@@ -19,6 +20,7 @@ public final class Listing {
   static final int VERSIONS_MAX = 100_000;
 
   private final Function<Map<String, String>, XmlElement> pages;
+  private final Function<String, RuntimeException> malformed;
   private final Deque<Version> read = new ArrayDeque<>();
   private final NavigableMap<String, History> unlisted = new TreeMap<>(Version.KEY_ORDER);
   private Map<String, String> next = Map.of();
@@ -40,7 +42,17 @@ public final class Listing {
    * @param pages the page for the parameters that continue a listing
    */
   public Listing(Function<Map<String, String>, XmlElement> pages) {
+    this(pages, StartException::new);
+  }
+
+  /**
+   * @param malformed makes the failure of a listing that cannot be continued, from its reason
+   */
+  public Listing(
+      Function<Map<String, String>, XmlElement> pages,
+      Function<String, RuntimeException> malformed) {
     this.pages = pages;
+    this.malformed = malformed;
   }
 
   /** The versions of the next key, if it is this one. */
@@ -73,15 +85,23 @@ public final class Listing {
 
   private Optional<String> nextListed() {
     while (read.isEmpty() && !ended) {
-      var page = ListingPage.of(pages.apply(next));
+      var page = parse(pages.apply(next));
       if (!next.isEmpty() && page.next().equals(next)) {
-        throw new StartException("a listing returns the same page again and again");
+        throw malformed.apply("a listing returns the same page again and again");
       }
       read.addAll(page.versions());
       next = page.next();
       ended = next.isEmpty();
     }
     return Optional.ofNullable(read.peek()).map(Version::key);
+  }
+
+  private ListingPage parse(XmlElement page) {
+    try {
+      return ListingPage.of(page);
+    } catch (StartException unreadable) {
+      throw malformed.apply(Reason.of(unreadable));
+    }
   }
 
   public Optional<History> next() {

@@ -31,6 +31,15 @@ final class GlobsTest {
   }
 
   @Test
+  void backslashShowsInThePatternOfItsKey() {
+    assertEquals(
+        List.of(false, true, true),
+        patterns(Stream.of("a/1?", "a/2\\", "b\\/1", "b\\/2")).stream()
+            .map(Globs::hasBackslash)
+            .toList());
+  }
+
+  @Test
   void largeFolderIsSearchedKeyByKey() {
     var keys = IntStream.rangeClosed(0, Globs.KEYS_MAX).mapToObj(number -> "f/" + number).toList();
     assertEquals(keys, patterns(keys.stream()));

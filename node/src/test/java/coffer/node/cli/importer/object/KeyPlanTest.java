@@ -114,6 +114,17 @@ final class KeyPlanTest {
   }
 
   @Test
+  void deletedKeyDoesNotHideTheObjectOfAClient() {
+    var source = List.of(ofSource("a", 4, "x"), ofSource("b", 6, "x"), ofSource("c", 7, ""));
+    assertEquals(
+        List.of(Missing.class, Taken.class, Taken.class),
+        kinds(plan(source, List.of(ofSource("null", 5, "y")))));
+    assertEquals(
+        List.of(Missing.class, Missing.class, Missing.class),
+        kinds(plan(source, List.of(ofSource("null", 8, "y")))));
+  }
+
+  @Test
   void replicaIsNotTakenForAnImportedVersion() {
     var id = "1".repeat(32);
     assertEquals(
