@@ -7,6 +7,7 @@ import coffer.store.event.TargetFailures;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  *
  * @param node the id of this node, by which a sender knows its own store
  * @param roleSupport completes if all nodes know rules with an IAM role
+ * @param caughtUp completes once this node has all changes that were acknowledged before
  */
 public record Replications(
     String node,
@@ -30,11 +32,22 @@ public record Replications(
     DestinationOwners owners,
     TargetFailures failures,
     Supplier<CompletionStage<Void>> roleSupport,
+    Supplier<CompletionStage<Void>> caughtUp,
     InstantSource clock) {
   /** A search has no time; an outage that holds it up is reported at least this often. */
   private static final Duration RECENT = Duration.ofMinutes(1);
 
-  public CompletionStage<RuleLag> lag(Bucket bucket, ReplicationRule rule) {
+  /** A node that is behind would say that nothing waits, right after a write. */
+  public CompletionStage<List<RuleLag>> lags(Bucket bucket, List<ReplicationRule> rules) {
+    var lags = new ArrayList<RuleLag>();
+    var read = caughtUp.get();
+    for (var rule : rules) {
+      read = read.thenCompose(_ -> lag(bucket, rule)).thenAccept(lags::add);
+    }
+    return read.thenApply(_ -> lags);
+  }
+
+  private CompletionStage<RuleLag> lag(Bucket bucket, ReplicationRule rule) {
     var outbox = rule.outbox(bucket.name());
     return outboxes
         .backlog(outbox)

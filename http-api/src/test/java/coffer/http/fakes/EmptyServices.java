@@ -91,6 +91,7 @@ public final class EmptyServices {
         new DestinationOwners(ring),
         new TargetFailures(ring, clock),
         () -> CompletableFuture.completedStage(null),
+        () -> CompletableFuture.completedStage(null),
         clock);
   }
 

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -294,6 +295,11 @@ public final class IndexNode implements AutoCloseable {
    */
   public CompletionStage<Void> caughtUp() {
     return RowCatchUp.of(rows, calls).thenRun(keyRing::caughtUp);
+  }
+
+  /** The same for the region alone. */
+  public CompletionStage<Void> regionCaughtUp() {
+    return RowCatchUp.of(Map.of(REGION, Objects.requireNonNull(rows.get(REGION))), calls);
   }
 
   /** This node's replicas: the region's, then its zone's. */

@@ -2,6 +2,7 @@ package coffer.node.cli.targets;
 
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
+import coffer.node.config.remote.RemoteFailure;
 import coffer.node.config.remote.SignedClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +72,14 @@ public final class ReplicationCommand implements Runnable {
             .filter(shown -> shown.lastOutage() != null && outages.add(shown.id()))
             .forEach(shown -> System.err.print(shown.text()));
         LockSupport.parkNanos(POLL.toNanos());
-        rules = ask(client, false);
+        try {
+          rules = ask(client, false);
+        } catch (RemoteFailure failed) {
+          // The wait outlasts an election.
+          if (failed.status() != 503) {
+            throw failed;
+          }
+        }
       }
       print(rules);
     }

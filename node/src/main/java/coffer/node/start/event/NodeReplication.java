@@ -63,6 +63,7 @@ public final class NodeReplication {
             new DestinationOwners(ring),
             failures,
             () -> index.require(FeatureCheck.REPLICATION_GUARDS),
+            index::regionCaughtUp,
             clock);
   }
 

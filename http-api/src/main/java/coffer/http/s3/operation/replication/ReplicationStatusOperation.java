@@ -37,16 +37,21 @@ public record ReplicationStatusOperation(
   }
 
   private CompletionStage<S3Response> answer(Bucket bucket, Optional<String> named) {
-    CompletionStage<XmlWriter> xml =
-        CompletableFuture.completedStage(XmlWriter.document("ReplicationStatus"));
-    for (var rule : rules(bucket, named)) {
-      if (resyncs) {
-        xml = xml.thenCompose(open -> replications.resync(bucket, rule).thenApply(done -> open));
+    var rules = rules(bucket, named);
+    CompletionStage<Void> begun = CompletableFuture.completedStage(null);
+    if (resyncs) {
+      for (var rule : rules) {
+        begun = begun.thenCompose(_ -> replications.resync(bucket, rule));
       }
-      xml =
-          xml.thenCompose(open -> replications.lag(bucket, rule).thenApply(of -> write(open, of)));
     }
-    return xml.thenApply(whole -> S3Response.xml(200, whole.bytes()));
+    return begun
+        .thenCompose(_ -> replications.lags(bucket, rules))
+        .thenApply(
+            lags -> {
+              var xml = XmlWriter.document("ReplicationStatus");
+              lags.forEach(lag -> write(xml, lag));
+              return S3Response.xml(200, xml.bytes());
+            });
   }
 
   private List<ReplicationRule> rules(Bucket bucket, Optional<String> named) {
@@ -67,7 +72,7 @@ public record ReplicationStatusOperation(
     return rules;
   }
 
-  private static XmlWriter write(XmlWriter xml, RuleLag lag) {
+  private static void write(XmlWriter xml, RuleLag lag) {
     var progress = lag.progress();
     xml.open("Rule")
         .text("ID", lag.rule().id())
@@ -101,6 +106,6 @@ public record ReplicationStatusOperation(
           .text("Differed", Long.toString(resync.sent()))
           .close();
     }
-    return xml.close();
+    xml.close();
   }
 }
