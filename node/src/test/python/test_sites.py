@@ -132,6 +132,15 @@ class Sites(unittest.TestCase):
         for version in ({}, {"VersionId": newer}):
             self.assertEqual("ON", self.minio.s3.head_object(Bucket=bucket, Key="k", **version)["ObjectLockLegalHoldStatus"])
 
+    def test_governance_is_shortened_but_not_removed(self):
+        name = {"Bucket": self.pair("governed", locked=True), "Key": "k"}
+        put("governed", ObjectLockMode="GOVERNANCE", ObjectLockRetainUntilDate="2090-01-01")
+        for retention in ({"Mode": "GOVERNANCE", "RetainUntilDate": "2080-01-01"}, {}):
+            settled("governed")
+            S3.put_object_retention(**name, Retention=retention, BypassGovernanceRetention=True)
+        self.assertEqual({"retention-kept": 1}, settled("governed")["LeftOut"])
+        self.assertEqual(2080, self.minio.s3.head_object(**name)["ObjectLockRetainUntilDate"].year)
+
     def test_waiting_fails_if_a_rule_leaves_out_kms(self):
         bucket = self.pair("keyed", markers=False)
         put(bucket, ServerSideEncryption="aws:kms")

@@ -199,7 +199,16 @@ final class PlainReceiver implements Receiver {
     var lock = ObjectLock.of(info.headers());
     lock.legalHold().map(StateChange::legalHold).ifPresent(send);
     if (lock.retention().isPresent() && !Comparison.hasEnded(lock)) {
-      send.accept(StateChange.retention(lock.retention()));
+      var change = StateChange.retention(lock.retention());
+      try {
+        send.accept(change);
+      } catch (RemoteFailure failed) {
+        if (!Refusal.is(failed)) {
+          throw failed;
+        }
+        // As at a Coffer, the rights of the site's key decide whether it can be shortened.
+        send.accept(change.bypassingGovernance());
+      }
     }
     requireEncrypted(replica.get());
     return true;
