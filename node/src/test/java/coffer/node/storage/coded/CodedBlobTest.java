@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +32,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CodedBlobTest {
   private static final int SEGMENT = Segments.STORED_BYTES;
   private static final long STRIPE = 5L * CHUNK;
+
+  /** The code follows the blob's id, whose random digits may look like it. */
+  private static final Predicate<String> OF_SHARD =
+      Pattern.compile("[0-9a-f]{32}0504").asPredicate();
 
   private final CodedCluster cluster = new CodedCluster(3, 1, 3).coded("5+4");
   private final CodedCluster.Node gateway = cluster.node(0);
@@ -132,7 +138,7 @@ final class CodedBlobTest {
         assertEquals(Map.of(), nodes.node(1).disk.blobs);
         nodes.paths.clear();
         upload = nodes.upload(nodes.node(0), length);
-        assertTrue(nodes.paths.stream().noneMatch(path -> path.contains("0504")), "no shards");
+        assertTrue(nodes.paths.stream().noneMatch(OF_SHARD), "no shards");
       }
       var blob = get(upload);
       nodes.assertIdle();
@@ -167,7 +173,7 @@ final class CodedBlobTest {
 
   @Test
   void nodeThatHangsDelaysOneUploadBriefly() {
-    cluster.node(2).hangs = path -> path.contains("0504");
+    cluster.node(2).hangs = OF_SHARD;
     var upload = cluster.upload(gateway, 2 * STRIPE);
     assertFalse(upload.isDone());
     cluster.pass(ShardLanes.FIRST_STRIPE_WAIT);
