@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
@@ -218,13 +219,15 @@ final class ChunkStore implements AutoCloseable {
   void delete(List<BlobId> blobs) {
     use(
         db -> {
+          var small = new ArrayList<BlobId>();
           for (var blob : blobs) {
             switch (blob.lane()) {
-              case PACKED -> packed.delete(db, blob);
+              case PACKED -> small.add(blob);
               case LARGE -> shelved.change(db, blob, () -> BlobTables.delete(db, blob));
               case FILE -> shelved.change(db, blob, () -> files.delete(blob));
             }
           }
+          packed.delete(db, small);
           return blobs;
         });
   }

@@ -1,6 +1,7 @@
 package coffer.node.storage.disk;
 
 import coffer.node.storage.BlobId;
+import java.util.List;
 
 /**
  * A packed blob that is being written. Its chunks are durable once the journal is synced past the
@@ -69,7 +70,7 @@ final class PackedBlob implements OpenBlob {
     store.use(
         db -> {
           if (begun) {
-            blobs.delete(db, blob.id());
+            blobs.delete(db, List.of(blob.id()));
           }
           return blob;
         });

@@ -234,15 +234,31 @@ final class PackedBlobs implements AutoCloseable {
         .toList();
   }
 
-  /** Not synced: the quarantine takes a blob whose deletion was lost in a crash. */
-  synchronized void delete(ChunkDatabase db, BlobId id) throws RocksDBException {
+  /**
+   * Not synced: the quarantine takes a blob whose deletion was lost in a crash. The bytes count at
+   * the end, since a compaction that began halfway would pass over tables that are about to empty.
+   */
+  void delete(ChunkDatabase db, List<BlobId> ids) throws RocksDBException {
+    long bytes = 0;
+    try {
+      for (var id : ids) {
+        bytes += deleteRow(db, id);
+      }
+    } finally {
+      synchronized (this) {
+        deletedBytes += bytes;
+      }
+    }
+  }
+
+  private synchronized long deleteRow(ChunkDatabase db, BlobId id) throws RocksDBException {
     var blob = journaled.get(id);
     if (blob != null) {
       journaled.remove(id);
       blob.deleted();
       deleted.add(blob);
     }
-    deletedBytes += PackedRows.delete(db, id);
+    return PackedRows.delete(db, id);
   }
 
   /** Gives rows from before the catalogue their entries. */
