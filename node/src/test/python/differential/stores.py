@@ -17,6 +17,7 @@ from botocore.auth import S3SigV4Auth
 from botocore.awsrequest import AWSRequest
 from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
+from botocore.handlers import add_expect_header
 from test_quotas import ENDPOINT, ROOT, manage, send
 
 COMMAND = Path(__file__).resolve().parents[5] / "deploy/bin/coffer"
@@ -26,6 +27,8 @@ class Store:
     def __init__(self, url, certificate=None, kms_key=None, keys=ROOT):
         self.url, self.certificate, self.kms_key, self.keys = url, certificate, kms_key, keys
         self.s3 = self.client("s3")
+        # After an empty PUT to MinIO that expects 100 Continue, boto3 loses the headers of the next answer.
+        self.s3.meta.events.unregister("before-call.s3", add_expect_header)
         self.s3.meta.events.register("before-sign.s3", hold_back_disposition)
         self.s3.meta.events.register("request-created.s3", add_disposition)
 

@@ -37,6 +37,7 @@ record ReplicationSteps(ConsoleBrowser browser, S3Client s3, URI endpoint) {
     browser.open("buckets");
     browser.open("buckets/" + BUCKET + "?tab=properties");
     browser.see("1 not sent: under SSE-KMS");
+    browser.button("Edit Replication").scrollIntoViewIfNeeded();
     browser.picture("replication");
     var stored = s3.getBucketReplication(get -> get.bucket(BUCKET)).replicationConfiguration();
     assertEquals("<b>&", stored.rules().getFirst().filter().prefix());

@@ -105,7 +105,7 @@ final class PlainReceiver implements Receiver {
     }
     return receipt
         .versionId()
-        .or(() -> missingId(info))
+        .or(() -> missingId(info, upload))
         .map(
             id ->
                 new Replica(
@@ -132,7 +132,7 @@ final class PlainReceiver implements Receiver {
   }
 
   /** A write without a version id has replaced the one before, and the next would replace it. */
-  private Optional<String> missingId(ObjectInfo version) {
+  private Optional<String> missingId(ObjectInfo version, Upload upload) {
     hasLostVersioning = true;
     requireVersioning();
     if (Comparison.isFolder(version)) {
@@ -147,6 +147,10 @@ final class PlainReceiver implements Receiver {
                     !version.parts().isEmpty()
                         && !there.isNull()
                         && there.size() == version.size());
+    if (latest.isEmpty() && upload.isFirstWithoutId()) {
+      // Versioning may have been enabled again since the write began.
+      throw Refusal.withoutVersioning(bucket.name());
+    }
     return Optional.of(
         latest
             .orElseThrow(

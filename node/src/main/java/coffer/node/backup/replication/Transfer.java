@@ -159,16 +159,16 @@ final class Transfer {
       return state.replicaAt(to);
     }
     version.requireKey();
-    var candidate = task.candidate().filter(this::isUnclaimed);
+    var candidate =
+        task.candidate()
+            .filter(there -> !(there.isNull() && state.isUnfinished()) && isUnclaimed(there));
     if (candidate.isPresent() && receiver instanceof PlainReceiver plain) {
       try {
         var adopted = new Candidate(plain.bucket(), candidate.get()).asReplicaOf(version);
         if (adopted.isPresent()) {
-          var recorded =
-              adopted.filter(
-                  _ -> !Comparison.isFolder(version.info()) || !candidate.get().isNull());
-          recorded.ifPresent(plain::requireEncrypted);
-          return recorded;
+          return Comparison.isFolder(version.info()) && candidate.get().isNull()
+              ? Optional.empty()
+              : adopt(plain, version.info(), adopted.get());
         }
       } catch (RemoteFailure unreadable) {
         if (unreadable.isPassing()) {
@@ -185,6 +185,16 @@ final class Transfer {
     var made = receiver.put(version, upload);
     isOnTop = receiver instanceof PlainReceiver;
     return made;
+  }
+
+  /** The id {@code null} is not recorded, since another version can get it. */
+  private Optional<Replica> adopt(PlainReceiver receiver, ObjectInfo version, Replica replica) {
+    receiver.requireEncrypted(replica);
+    if (!replica.versionId().equals(Version.NULL)) {
+      return Optional.of(replica);
+    }
+    count(version, Optional.empty(), replica);
+    return Optional.empty();
   }
 
   /** Where the listing lacked the replica of the latest version, the destination is asked. */

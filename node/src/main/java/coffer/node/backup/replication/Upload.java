@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Upload {
   private final AtomicLong arrived = new AtomicLong();
   private Optional<VersionUpload> begun = Optional.empty();
+  private int unversioned;
 
   /** How the destination checks the bodies. */
   enum Check {
@@ -52,6 +53,11 @@ final class Upload {
   /** The bytes of the parts that the destination had at the end of the last attempt. */
   long arrived() {
     return arrived.get();
+  }
+
+  /** Notes that a write has got no version id; true the first time. */
+  boolean isFirstWithoutId() {
+    return ++unversioned == 1;
   }
 
   /** Gives up the parts that were sent, if any. */

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A store that is no Coffer, with one key. The last write is its latest version. */
 final class PlainStore implements AutoCloseable {
@@ -39,6 +40,8 @@ final class PlainStore implements AutoCloseable {
   volatile boolean encrypts = true;
 
   volatile boolean hasVersioning = true;
+
+  final AtomicInteger writesWithoutId = new AtomicInteger();
 
   private final HttpServer server;
 
@@ -74,7 +77,12 @@ final class PlainStore implements AutoCloseable {
       if (encrypts && exchange.getRequestHeaders().containsKey(CopyHeaders.ENCRYPTION)) {
         exchange.getResponseHeaders().add(CopyHeaders.ENCRYPTION, "AES256");
       }
-      if (exchange.getRequestMethod().equals("GET")) {
+      if (query.contains("versions")) {
+        answer(
+            exchange,
+            200,
+            "<ListVersionsResult><IsTruncated>false</IsTruncated></ListVersionsResult>");
+      } else if (exchange.getRequestMethod().equals("GET")) {
         answer(
             exchange,
             200,
@@ -90,7 +98,7 @@ final class PlainStore implements AutoCloseable {
         answer(
             exchange, Integer.parseInt(error[0]), "<Error><Code>" + error[1] + "</Code></Error>");
       } else if (exchange.getRequestMethod().equals("PUT")) {
-        if (hasVersioning) {
+        if (hasVersioning && writesWithoutId.getAndDecrement() <= 0) {
           exchange.getResponseHeaders().add("x-amz-version-id", "" + versions.size());
         }
         versions.add(body);

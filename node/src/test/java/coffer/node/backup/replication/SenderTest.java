@@ -169,6 +169,18 @@ final class SenderTest implements Sender.Listener {
   }
 
   @Test
+  void writeWithoutAnIdFailsOnlyTheSecondTime() {
+    here.putFirst("1", "PENDING");
+    store.writesWithoutId.set(3);
+    send("1", "");
+    here.putFirst("2", "PENDING");
+    assertEquals(List.of("outage", "refused k", "1 DstBucketUnversioned"), heard);
+    heard.clear();
+    send("2", "");
+    assertEquals(List.of("outage", "2 COMPLETED"), heard);
+  }
+
+  @Test
   void ignoredRequestForEncryptionIsCounted() {
     store.encrypts = false;
     here.putFirst("1", "PENDING");
