@@ -234,11 +234,18 @@ final class PlainReceiver implements Receiver {
     return SiteBucket.list(prefix, after, this::page);
   }
 
-  /** With {@code metadata}, MinIO adds tags and locks, in a document that odd names can break. */
+  /**
+   * With {@code metadata}, MinIO adds tags and locks, in a document that can be malformed or too
+   * long.
+   */
   private XmlElement page(Map<String, String> query) {
     try {
       return bucket.page("ListVersionsResult", Map.of("versions", "", "metadata", "true"), query);
-    } catch (StartException malformed) {
+    } catch (StartException | RemoteFailure unreadable) {
+      if (unreadable instanceof RemoteFailure failed
+          && !failed.code().equals(RemoteFailure.TOO_LONG)) {
+        throw failed;
+      }
       return bucket.page("ListVersionsResult", Map.of("versions", ""), query);
     }
   }

@@ -41,6 +41,9 @@ final class PlainStore implements AutoCloseable {
 
   volatile boolean hasVersioning = true;
 
+  /** What a listing with metadata has more than one without. */
+  volatile int metadataBytes;
+
   final AtomicInteger writesWithoutId = new AtomicInteger();
 
   private final HttpServer server;
@@ -78,10 +81,11 @@ final class PlainStore implements AutoCloseable {
         exchange.getResponseHeaders().add(CopyHeaders.ENCRYPTION, "AES256");
       }
       if (query.contains("versions")) {
+        var padding = " ".repeat(query.contains("metadata") ? metadataBytes : 0);
         answer(
             exchange,
             200,
-            "<ListVersionsResult><IsTruncated>false</IsTruncated></ListVersionsResult>");
+            "<ListVersionsResult><IsTruncated>false</IsTruncated></ListVersionsResult>" + padding);
       } else if (exchange.getRequestMethod().equals("GET")) {
         answer(
             exchange,

@@ -181,6 +181,12 @@ final class SenderTest implements Sender.Listener {
   }
 
   @Test
+  void listingThatIsTooLongWithMetadataIsReadWithout() {
+    store.metadataBytes = 16 << 20;
+    assertEquals(List.of(), new PlainReceiver(new SiteBucket(link, "copy")).list("", "").of("k"));
+  }
+
+  @Test
   void ignoredRequestForEncryptionIsCounted() {
     store.encrypts = false;
     here.putFirst("1", "PENDING");
