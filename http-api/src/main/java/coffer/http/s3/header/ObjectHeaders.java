@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
  * See the AWS page "Working with object metadata".
  */
 public final class ObjectHeaders {
-  static final String METADATA_PREFIX = "x-amz-meta-";
+  public static final String METADATA_PREFIX = "x-amz-meta-";
 
   /**
    * Maximum total size in bytes of all user metadata: names without prefix, and values in UTF-8.
    */
-  static final int MAX_METADATA_BYTES = 2048;
+  public static final int MAX_METADATA_BYTES = 2048;
 
   public static final String DEFAULT_CONTENT_TYPE = "binary/octet-stream";
 

@@ -23,6 +23,7 @@ final class Sender {
 
   private final Route route;
   private final List<Destination> destinations;
+  private final List<String> named;
   private final SiteBudget.Share share;
   private final Listener listener;
 
@@ -45,6 +46,7 @@ final class Sender {
     this.route = route;
     this.listener = listener;
     destinations = route.destinations();
+    named = route.configuration().destinations();
     share = route.budget().share();
   }
 
@@ -78,7 +80,7 @@ final class Sender {
           || task.need() == Task.Need.HIDDEN && newerAndArrived(task, to, arrived).isPresent()) {
         continue;
       }
-      var transfer = new Transfer(route, listener, task, to);
+      var transfer = new Transfer(route, listener, task, to, named);
       var outcome = patiently(task.bytes(), transfer::attempt);
       outcome
           .filter(ended -> ended.failure().isEmpty())
@@ -102,7 +104,7 @@ final class Sender {
    */
   private void putOnTop(ListedVersion hidden, Destination to) {
     var task = Task.of(Task.Need.HIDDEN, hidden);
-    patiently(task.bytes(), new Transfer(route, listener, task, to)::attempt)
+    patiently(task.bytes(), new Transfer(route, listener, task, to, named)::attempt)
         .ifPresentOrElse(
             this::note,
             () ->

@@ -15,6 +15,7 @@ import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -31,11 +32,16 @@ final class Transfer {
   private final Sender.Listener listener;
   private final Task task;
   private final Destination to;
+  private final List<String> named;
   private final Upload upload = new Upload();
   private final FailureCount failures = new FailureCount();
   private boolean isOnTop;
 
-  Transfer(Route route, Sender.Listener listener, Task task, Destination to) {
+  /**
+   * @param named see {@link Outcome#named}
+   */
+  Transfer(Route route, Sender.Listener listener, Task task, Destination to, List<String> named) {
+    this.named = named;
     this.route = route;
     this.listener = listener;
     this.task = task;
@@ -83,8 +89,7 @@ final class Transfer {
                             time);
                         isOnTop = receiver instanceof PlainReceiver;
                       });
-              return Outcome.ofMarker(
-                  task.key(), task.versionId(), to, failure, route.configuration().destinations());
+              return Outcome.ofMarker(task.key(), task.versionId(), to, failure, named);
             });
   }
 
@@ -108,8 +113,7 @@ final class Transfer {
                       receiver -> send(receiver, version, state).ifPresent(made::add));
               var replica = made.stream().findAny().map(sent -> sent.withLockOf(info));
               replica.ifPresent(now -> count(info, state.replicaAt(to), now));
-              return Outcome.of(info, to, failure, route.configuration().destinations())
-                  .with(replica);
+              return Outcome.of(info, to, failure, named).with(replica);
             });
   }
 

@@ -24,13 +24,12 @@ public final class CopyHeaders {
   public static final String MD5 = "content-md5";
   public static final String ENCRYPTION = "x-amz-server-side-encryption";
   public static final String KMS_KEY = ENCRYPTION + "-aws-kms-key-id";
-  public static final String USER = "x-amz-meta-";
+  public static final String USER = ObjectHeaders.METADATA_PREFIX;
 
   /** Why a version under SSE-C is never copied. */
   public static final String NEEDS_KEY =
       "it is encrypted with SSE-C, and only its owner has the key";
 
-  private static final int METADATA_BYTES_MAX = 2048;
   private static final Set<String> SYSTEM =
       Set.of(
           "cache-control",
@@ -89,7 +88,9 @@ public final class CopyHeaders {
             .filter(one -> one.getKey().startsWith(USER))
             .mapToInt(one -> one.getKey().length() + one.getValue().length())
             .sum();
-    return bytes <= METADATA_BYTES_MAX ? ascii : encoded(headers, ODD_SPACE.asPredicate());
+    return bytes <= ObjectHeaders.MAX_METADATA_BYTES
+        ? ascii
+        : encoded(headers, ODD_SPACE.asPredicate());
   }
 
   private static Map<String, String> encoded(
