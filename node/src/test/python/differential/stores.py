@@ -5,7 +5,6 @@ import contextlib
 import functools
 import json
 import os
-import socket
 import subprocess
 import tempfile
 import time
@@ -21,6 +20,7 @@ from botocore.handlers import add_expect_header
 from test_quotas import ENDPOINT, ROOT, manage, send
 
 COMMAND = Path(__file__).resolve().parents[5] / "deploy/bin/coffer"
+MINIO_PORTS = os.environ["MINIO_PORTS"].split()
 
 
 class Store:
@@ -76,8 +76,7 @@ def coffer(url=ENDPOINT):
 def minio(encrypts):
     """One that encrypts has TLS, without which it refuses SSE-C."""
     with tempfile.TemporaryDirectory(prefix="coffer-minio-") as folder:
-        with socket.create_server(("127.0.0.1", 0)) as probe:
-            address = f"127.0.0.1:{probe.getsockname()[1]}"
+        address = f"127.0.0.1:{MINIO_PORTS.pop()}"
         variables = {"PATH": os.environ["PATH"], "HOME": folder, "MINIO_BROWSER": "off", "MINIO_UPDATE": "off",
                      "MINIO_ROOT_USER": ROOT.access_key, "MINIO_ROOT_PASSWORD": ROOT.secret_key}
         store = Store(f"https://{address}", Path(folder, "public.crt"), "first") if encrypts else Store(f"http://{address}")

@@ -17,8 +17,15 @@ final class DifferentialIT {
   void everyDifferenceIsReported() throws Exception {
     try (var first = StartedServer.embedded();
         var second = StartedServer.embedded()) {
-      var variables = Map.of("SECOND_URL", second.endpoint().toString(), "SEEDS", SEEDS);
       for (var script : List.of("test_sites.py", "test_differential.py")) {
+        var variables =
+            Map.of(
+                "SECOND_URL",
+                second.endpoint().toString(),
+                "SEEDS",
+                SEEDS,
+                "MINIO_PORTS",
+                FreePorts.one() + " " + FreePorts.one());
         var output = new PythonScript(script, variables, List.of()).run(first, first.endpoint(), 5);
         assertTrue(output.matches("(?s).*Ran [1-9].*"), output);
         System.out.print(output);

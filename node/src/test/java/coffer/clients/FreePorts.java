@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * connection takes one before its node listens, and in a block that this JVM reserves, so that
  * several JVMs can test at the same time.
  */
-final class FreePorts {
+public final class FreePorts {
   private static final int FIRST = 10_000;
   private static final int END = 32_000;
 
@@ -26,12 +26,12 @@ final class FreePorts {
 
   private FreePorts() {}
 
-  static int one() throws IOException {
+  public static int one() throws IOException {
     return inARow(1);
   }
 
   /** The first of several consecutive free ports; the ports {@value #ABOVE} above are free too. */
-  static synchronized int inARow(int count) throws IOException {
+  public static synchronized int inARow(int count) throws IOException {
     if (claim == null) {
       claim = claimed();
     }

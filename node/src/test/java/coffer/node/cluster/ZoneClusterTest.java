@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.clients.FreePorts;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.bucket.BucketActor;
 import coffer.node.bucket.BucketActor.Held;
@@ -80,7 +81,7 @@ final class ZoneClusterTest {
   @Test
   void idleBucketActorRestarts() throws Exception {
     var idle = Duration.ofSeconds(1);
-    var member = PeerNode.member("n1", ZoneNode.freePorts());
+    var member = PeerNode.member("n1", FreePorts.inARow(3));
     try (var one = new ZoneNode(authority, member, idle)) {
       one.joinZone(List.of(member));
       await(one.cluster::member);
@@ -195,7 +196,7 @@ final class ZoneClusterTest {
   void nodeOfOtherZoneCannotJoin() throws Exception {
     var elsewhere =
         new Member(
-            "n2", "zone1-az2", "127.0.0.1", ZoneNode.freePorts(), "r2", Member.State.ACTIVE, "");
+            "n2", "zone1-az2", "127.0.0.1", FreePorts.inARow(3), "r2", Member.State.ACTIVE, "");
     try (var one = new ZoneNode(authority, "n1");
         var two = new ZoneNode(authority, elsewhere)) {
       one.joinSelf();

@@ -1,5 +1,6 @@
 package coffer.node.cluster;
 
+import coffer.clients.FreePorts;
 import coffer.node.bucket.BucketActor;
 import coffer.node.index.ObjectIndex;
 import coffer.node.peer.HttpPeerCalls;
@@ -19,8 +20,6 @@ import coffer.store.bucket.BucketKind;
 import coffer.store.encryption.SseAlgorithm;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +45,7 @@ final class ZoneNode implements AutoCloseable {
   final AtomicInteger second = new AtomicInteger();
 
   ZoneNode(ClusterAuthority authority, String nodeId) throws IOException {
-    this(authority, PeerNode.member(nodeId, freePorts()));
+    this(authority, PeerNode.member(nodeId, FreePorts.inARow(3)));
   }
 
   ZoneNode(ClusterAuthority authority, Member member) throws IOException {
@@ -84,20 +83,6 @@ final class ZoneNode implements AutoCloseable {
   }
 
   private record Fixed(Member self, List<Member> all) implements Members {}
-
-  /** Finds two free ports with one between them. */
-  static int freePorts() throws IOException {
-    var loopback = InetAddress.ofLiteral("127.0.0.1");
-    while (true) {
-      try (var first = new ServerSocket(0, 1, loopback)) {
-        try (var third = new ServerSocket(first.getLocalPort() + 2, 1, loopback)) {
-          return third.getLocalPort() - 2;
-        } catch (IOException taken) {
-          // tries other ports
-        }
-      }
-    }
-  }
 
   /** Forms a cluster with only this node. */
   void joinSelf() {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.clients.FreePorts;
 import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.tls.NodeName;
@@ -176,11 +177,7 @@ final class PeerCallsTest {
 
   @Test
   void stoppedNodeIsUnreachable() throws IOException {
-    int port;
-    try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-      port = free.getLocalPort();
-    }
-    var gone = PeerNode.member("n3", port);
+    var gone = PeerNode.member("n3", FreePorts.one());
     assertTrue(one.calls().reachable(gone));
     assertEquals(Kind.UNREACHED, failure(gone, "/echo/", LONG).kind());
     assertFalse(one.calls().reachable(gone));

@@ -3,6 +3,7 @@ package coffer.node.cli.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.clients.FreePorts;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerNode;
 import coffer.node.peer.tls.ClusterAuthority;
@@ -104,10 +105,7 @@ final class PeerChecksTest {
 
   @Test
   void unreachableNodeIsNamedWithItsPort() throws Exception {
-    int port;
-    try (var socket = listening()) {
-      port = socket.getLocalPort();
-    }
+    int port = FreePorts.one();
     Member other = PeerNode.member("b", port);
     var authority = authority("ours").certificate();
     var found = PeerChecks.of(List.of(other), "a", PeerNode.CLUSTER, authority);

@@ -1,10 +1,9 @@
 package coffer.node.index.checkpoint;
 
+import coffer.clients.FreePorts;
 import coffer.node.index.log.raft.RatisServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,9 +33,7 @@ final class ReplicaProcess implements AutoCloseable {
     this.folder = folder;
     name = folder.getFileName().toString();
     raftId = RatisServer.peerId(folder.resolve("raft"));
-    try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      raftPort = free.getLocalPort();
-    }
+    raftPort = FreePorts.one();
     relayPort = link.relayTo(() -> port);
   }
 

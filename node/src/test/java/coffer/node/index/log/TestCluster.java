@@ -2,6 +2,7 @@ package coffer.node.index.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.clients.FreePorts;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.index.log.raft.RatisServer;
 import coffer.node.index.log.standalone.StandaloneLogs;
@@ -13,9 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -303,8 +302,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private static int freePort() {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+    try {
+      return FreePorts.one();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
