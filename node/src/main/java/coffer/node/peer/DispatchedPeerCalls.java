@@ -11,7 +11,8 @@ import java.util.function.IntFunction;
 
 /**
  * The calls to other nodes with continuations on an executor: each answer is handed over to its
- * threads at once, and callers' continuations run there.
+ * threads at once, and callers' continuations run there. Those of status and control calls do not
+ * queue behind requests there.
  */
 public final class DispatchedPeerCalls implements PeerCalls {
   private final PeerCalls calls;
@@ -33,6 +34,10 @@ public final class DispatchedPeerCalls implements PeerCalls {
   @Override
   public CompletionStage<byte[]> call(
       Member to, String path, byte[] body, Duration timeout, IntFunction<byte[]> array) {
+    var traffic = Traffic.of(path);
+    if (traffic == Traffic.STATUS || traffic == Traffic.CONTROL) {
+      return calls.call(to, path, body, timeout, array);
+    }
     var answer = new CompletableFuture<byte[]>();
     calls
         .call(to, path, body, timeout, array)
@@ -59,5 +64,10 @@ public final class DispatchedPeerCalls implements PeerCalls {
   @Override
   public boolean reachable(Member member) {
     return calls.reachable(member);
+  }
+
+  @Override
+  public Contact contact(Member member) {
+    return calls.contact(member);
   }
 }

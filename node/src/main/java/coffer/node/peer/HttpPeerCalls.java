@@ -2,14 +2,18 @@ package coffer.node.peer;
 
 import coffer.kms.stage.Timeouts;
 import coffer.node.peer.tls.NodeTls;
+import coffer.node.runtime.clock.AwakeTime;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
@@ -18,28 +22,47 @@ import java.util.function.IntFunction;
  * knows exactly whether a call was sent, never sends one twice, and closes the connection of a call
  * that timed out, so that an unresponsive node blocks nobody.
  *
+ * <p>Each kind of {@link Traffic} has its own connections. A node that owes an answer is probed
+ * until it gives one; see {@link Liveness}.
+ *
  * <p>It uses sockets, since the client of Pekko HTTP reports neither whether a request was sent nor
  * the certificate of a pooled connection.
  */
 public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
-  private static final long SWEEP_SECONDS = 10;
+  private static final Duration TICK = Duration.ofMillis(200);
+
+  /** Long enough for a handshake between busy nodes; later probes do not wait for it. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
   private record Address(String nodeId, String host, int port) {}
 
   private final NodeTls tls;
-  private final ConcurrentHashMap<Address, PeerPool> pools = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService sweeps;
+  private final ConcurrentHashMap<Address, PeerLink> links = new ConcurrentHashMap<>();
+  private final AwakeTime awake = new AwakeTime(System::nanoTime, TICK);
+  private final ScheduledExecutorService ticks =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("peer-watch").factory());
+
+  /**
+   * Virtual threads would queue behind those that encrypt chunks. The pools limit their number, and
+   * they end when they are idle.
+   */
+  private final Executor statusThreads =
+      new ThreadPoolExecutor(
+          0,
+          Integer.MAX_VALUE,
+          10,
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
+          Thread.ofPlatform().daemon().name("peer-status-call").factory());
 
   public HttpPeerCalls(NodeTls tls) {
     this.tls = tls;
-    this.sweeps =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("peer-sweeps").factory());
-    sweeps.scheduleWithFixedDelay(
-        new RepeatedTask("closing idle connections", this::sweep),
-        SWEEP_SECONDS,
-        SWEEP_SECONDS,
-        TimeUnit.SECONDS);
+    ticks.scheduleWithFixedDelay(
+        new RepeatedTask("watching the connections to other nodes", this::tick),
+        TICK.toMillis(),
+        TICK.toMillis(),
+        TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -54,22 +77,31 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     if (body.length > BODY_BYTES_MAX) {
       throw new IllegalArgumentException("body too long: " + body.length + " bytes");
     }
+    return call(link(to), path, body, timeout, array);
+  }
+
+  private CompletionStage<byte[]> call(
+      PeerLink link, String path, byte[] body, Duration timeout, IntFunction<byte[]> array) {
     var answer = new CompletableFuture<byte[]>();
-    var exchange = exchange(to, false, timeout);
+    var traffic = Traffic.of(path);
+    var exchange = exchange(link, traffic, timeout);
     Timeouts.SHARED.unless(
         answer,
         timeout.toNanos(),
         () -> exchange.expire().ifPresent(answer::completeExceptionally));
-    Thread.ofVirtual()
-        .name("peer-call")
-        .start(
-            () -> {
-              try {
-                answer.complete(exchange.call(path, body, array));
-              } catch (PeerException failed) {
-                answer.completeExceptionally(failed);
-              }
-            });
+    Runnable calling =
+        () -> {
+          try {
+            answer.complete(exchange.call(path, body, array));
+          } catch (PeerException failed) {
+            answer.completeExceptionally(failed);
+          }
+        };
+    if (traffic == Traffic.STATUS) {
+      statusThreads.execute(calling);
+    } else {
+      Thread.ofVirtual().name("peer-call").start(calling);
+    }
     return answer;
   }
 
@@ -81,7 +113,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   @Override
   public InputStream open(Member to, String path, Duration timeout) {
     requirePath(path);
-    var exchange = exchange(to, true, timeout);
+    var exchange = exchange(link(to), Traffic.STREAMS, timeout);
     var begun = new CompletableFuture<Void>();
     Timeouts.SHARED.unless(begun, timeout.toNanos(), exchange::expire);
     try {
@@ -91,15 +123,35 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     }
   }
 
-  private PeerExchange exchange(Member to, boolean stream, Duration timeout) {
-    var pool = pools.computeIfAbsent(address(to), address -> new PeerPool());
-    return new PeerExchange(tls, pool, to, stream, System.nanoTime() + timeout.toNanos());
+  private PeerLink link(Member to) {
+    return links.computeIfAbsent(address(to), _ -> new PeerLink(to)).wanted();
+  }
+
+  private PeerExchange exchange(PeerLink link, Traffic traffic, Duration timeout) {
+    // A node that has died breaks its connections, and refuses the probe.
+    Runnable broken =
+        () -> {
+          if (traffic != Traffic.STATUS && !link.pool(Traffic.STATUS).busy()) {
+            probe(link);
+          }
+        };
+    return new PeerExchange(tls, link, traffic, broken, System.nanoTime() + timeout.toNanos());
+  }
+
+  /** Its exchange tells the link of the outcome. */
+  private void probe(PeerLink link) {
+    var _ = call(link, Traffic.PING, new byte[0], PROBE_TIMEOUT, byte[]::new);
   }
 
   @Override
   public boolean reachable(Member member) {
-    var pool = pools.get(address(member));
-    return pool == null || pool.reachable();
+    return contact(member) == Contact.ANSWERING;
+  }
+
+  @Override
+  public Contact contact(Member member) {
+    var link = links.get(address(member));
+    return link == null ? Contact.ANSWERING : link.wanted().liveness().contact();
   }
 
   private static Address address(Member member) {
@@ -112,14 +164,17 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     }
   }
 
-  private void sweep() {
-    pools.forEach(
-        (address, pool) -> {
-          pool.sweep();
-          if (pool.unused() && pool.reachable()) {
-            pools.remove(address, pool);
-            // A caller may have looked the pool up before, and not started yet.
-            pool.retire();
+  private void tick() {
+    var passed = awake.tick();
+    links.forEach(
+        (address, link) -> {
+          boolean due = link.tick(passed);
+          if (link.abandoned()) {
+            links.remove(address, link);
+            // A caller may have looked the link up before, and not started yet.
+            link.retire();
+          } else if (due) {
+            probe(link);
           }
         });
   }
@@ -127,7 +182,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   /** Closes connections once they are idle. No calls may follow. */
   @Override
   public void close() {
-    sweeps.shutdownNow();
-    pools.values().forEach(PeerPool::retire);
+    ticks.shutdownNow();
+    links.values().forEach(PeerLink::retire);
   }
 }

@@ -64,6 +64,14 @@ public interface PeerCalls {
    */
   InputStream open(Member to, String path, Duration timeout) throws java.io.IOException;
 
-  /** False for a short time after a call could not reach the node; prefer others then. */
+  /**
+   * False once the node has refused a connection, or has answered nothing for two seconds, and
+   * until it answers again. Probes find that out, so callers need not try. Prefer others then.
+   */
   boolean reachable(Member member);
+
+  /** As {@link #reachable}, with the reason. */
+  default Contact contact(Member member) {
+    return reachable(member) ? Contact.ANSWERING : Contact.SILENT;
+  }
 }

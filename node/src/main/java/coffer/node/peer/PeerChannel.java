@@ -11,6 +11,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
@@ -56,9 +57,12 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     Admission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from);
 
     /** Reserves memory for a body, to be returned by {@link #release}; false when there is none. */
-    boolean reserve(long bytes);
+    boolean reserve(Traffic traffic, long bytes);
 
-    void release(long bytes);
+    void release(Traffic traffic, long bytes);
+
+    /** The loops to which a connection moves after such a call; empty if it stays. */
+    Optional<EventLoopGroup> loopsFor(Traffic traffic);
   }
 
   private enum State {
@@ -82,10 +86,12 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   private long since = System.nanoTime();
   private boolean lasting = true;
   private boolean draining;
+  private boolean moved;
 
   // State of the current call.
   private Admission admission = new Turned(HttpResponseStatus.BAD_REQUEST, "", false);
   private String path = "";
+  private Traffic traffic = Traffic.BACKGROUND;
   private byte[] body = NO_BYTES;
   private int filled;
 
@@ -101,6 +107,10 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
+    startChecks(context);
+  }
+
+  private void startChecks(ChannelHandlerContext context) {
     long pause = waitNanosMax / CHECKS;
     checks =
         context
@@ -149,6 +159,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     }
     since = System.nanoTime();
     path = head.uri();
+    traffic = Traffic.of(path);
     long length =
         HttpUtil.isTransferEncodingChunked(head) ? -1 : HttpUtil.getContentLength(head, 0L);
     admission = admitted(context, head, length);
@@ -184,7 +195,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
       if (length < 0 || length > taken.bytesMax()) {
         return new Turned(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "", false);
       }
-      if (!calls.reserve(length)) {
+      if (!calls.reserve(traffic, length)) {
         return new Turned(
             HttpResponseStatus.SERVICE_UNAVAILABLE, "too many calls at once", taken.lasting());
       }
@@ -219,6 +230,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     state = State.HANDLING;
     since = System.nanoTime();
     var whole = body;
+    var kind = traffic;
     body = NO_BYTES;
     CompletionStage<Answer> stage;
     try {
@@ -228,17 +240,17 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     }
     stage.whenComplete(
         (answer, failure) -> {
-          calls.release(whole.length);
-          if (context.executor().inEventLoop()) {
-            answer(context, answer, failure);
-          } else {
-            context.executor().execute(() -> answer(context, answer, failure));
-          }
+          calls.release(kind, whole.length);
+          answer(context, answer, failure);
         });
   }
 
   private void answer(
       ChannelHandlerContext context, @Nullable Answer answer, @Nullable Throwable failure) {
+    if (!context.executor().inEventLoop()) {
+      context.executor().execute(() -> answer(context, answer, failure));
+      return;
+    }
     if (state != State.HANDLING) {
       return;
     }
@@ -272,7 +284,43 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     answering(answer);
     var written = context.writeAndFlush(answer);
     over(written);
+    if (!moved && state == State.IDLE && written.isSuccess()) {
+      calls.loopsFor(traffic).ifPresent(loops -> move(context, loops));
+    }
     return written;
+  }
+
+  /** Hands an idle connection over to another event loop; it reads nothing in between. */
+  private void move(ChannelHandlerContext context, EventLoopGroup loops) {
+    var channel = context.channel();
+    channel.config().setAutoRead(false);
+    // Later, since the handlers before this one may be reading still.
+    context
+        .executor()
+        .execute(
+            () -> {
+              if (moved) {
+                return;
+              }
+              if (state != State.IDLE) {
+                channel.config().setAutoRead(true);
+                return;
+              }
+              moved = true;
+              stopChecks();
+              channel
+                  .deregister()
+                  .addListener(_ -> loops.register(channel).addListener(_ -> resume(context)));
+            });
+  }
+
+  private void resume(ChannelHandlerContext context) {
+    if (context.channel().isRegistered() && context.channel().isOpen()) {
+      startChecks(context);
+      context.channel().config().setAutoRead(true);
+    } else {
+      close(context);
+    }
   }
 
   private void answering(HttpResponse head) {
@@ -353,6 +401,11 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   private void drain(ChannelHandlerContext context) {
+    if (!context.executor().inEventLoop()) {
+      // It has moved meanwhile.
+      drain(context.channel());
+      return;
+    }
     draining = true;
     lasting = false;
     if (state == State.IDLE) {
@@ -367,10 +420,14 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
 
   private void ended() {
     if (state == State.READING) {
-      calls.release(body.length);
+      calls.release(traffic, body.length);
     }
     state = State.CLOSED;
     body = NO_BYTES;
+    stopChecks();
+  }
+
+  private void stopChecks() {
     var running = checks;
     if (running != null) {
       running.cancel(false);

@@ -21,7 +21,10 @@ final class PeerChannelInitializer extends ChannelInitializer<SocketChannel> {
 
   static final int HEADERS_MAX = 16;
 
-  private static final int CONNECTIONS_MAX = 1_024;
+  /** Beyond so many connections, only those for status and control calls stay open when idle. */
+  static final int CONNECTIONS_KEPT_MAX = 3_072;
+
+  private static final int CONNECTIONS_MAX = 4_096;
   private static final int LINE_CHARS_MAX = 4 * 1024;
   private static final int HEAD_CHARS_MAX = 8 * 1024;
   private static final int CONTENT_BYTES_MAX = 64 * 1024;

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,7 @@ final class PeerConnection {
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     var address = new InetSocketAddress(to.host(), to.port());
     if (address.isUnresolved()) {
-      throw new IOException("unknown host");
+      throw new UnknownHostException("unknown host");
     }
     channel.socket().connect(address, timeoutMillis);
     records = new RecordSocket(channel.socket(), channel);

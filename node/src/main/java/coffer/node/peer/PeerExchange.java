@@ -5,6 +5,10 @@ import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.tls.NodeTls;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +27,8 @@ final class PeerExchange {
   private final NodeTls tls;
   private final PeerPool pool;
   private final Member to;
-  private final boolean stream;
+  private final Liveness liveness;
+  private final Runnable broken;
   private final long deadline;
   private boolean entered;
 
@@ -34,14 +39,15 @@ final class PeerExchange {
   private boolean over;
 
   /**
-   * @param stream whether the answer may have any length
+   * @param broken runs if the connection fails, for another reason than time
    * @param deadline by {@link System#nanoTime}
    */
-  PeerExchange(NodeTls tls, PeerPool pool, Member to, boolean stream, long deadline) {
+  PeerExchange(NodeTls tls, PeerLink link, Traffic traffic, Runnable broken, long deadline) {
     this.tls = tls;
-    this.pool = pool;
-    this.to = to;
-    this.stream = stream;
+    this.pool = link.pool(traffic);
+    this.to = link.to();
+    this.liveness = link.liveness();
+    this.broken = broken;
     this.deadline = deadline;
   }
 
@@ -84,8 +90,9 @@ final class PeerExchange {
 
   private PeerConnection begin(String method, String path, byte[] body)
       throws IOException, InterruptedException {
-    pool.enter(stream, deadline - System.nanoTime());
+    pool.enter(deadline - System.nanoTime());
     entered = true;
+    liveness.awaitAnswer();
     var taken = pool.take();
     synchronized (this) {
       connection = taken.connection();
@@ -106,6 +113,7 @@ final class PeerExchange {
   /** Reads the head of an answer with status 200; fails for any other. */
   private AnswerHead head(PeerConnection answering) throws IOException {
     var head = answering.readHead();
+    liveness.answered();
     if (head.status() == 200) {
       return head;
     }
@@ -133,7 +141,6 @@ final class PeerExchange {
       proceed();
       over = true;
     }
-    pool.answered();
     leave(used, lasting);
   }
 
@@ -143,11 +150,12 @@ final class PeerExchange {
     } else {
       used.abort();
     }
-    pool.leave(stream);
+    pool.leave();
   }
 
   private PeerException failed(Exception cause) {
     boolean mayHaveArrived;
+    boolean late;
     synchronized (this) {
       if (over) {
         // The answer has arrived, and the connection was returned.
@@ -155,16 +163,36 @@ final class PeerExchange {
       }
       over = true;
       abort();
+      late = expired || cause instanceof SocketTimeoutException;
       mayHaveArrived = sent && !(cause instanceof SSLHandshakeException);
     }
     if (entered) {
-      pool.leave(stream);
-      pool.failed();
+      pool.leave();
+      if (!late) {
+        report(cause, mayHaveArrived);
+      }
     }
     if (cause instanceof PeerException known) {
       return known;
     }
     return mayHaveArrived ? unknown(cause) : new PeerException(Kind.UNREACHED, 0, describe(cause));
+  }
+
+  /** A busy node may drop a connection, even in the handshake, but its machine refuses none. */
+  private void report(Exception cause, boolean mayHaveArrived) {
+    if (!mayHaveArrived && isRefusal(cause)) {
+      liveness.refused();
+    } else if (cause instanceof IOException) {
+      liveness.awaitAnswer();
+      broken.run();
+    }
+  }
+
+  private static boolean isRefusal(Exception cause) {
+    return cause instanceof ConnectException
+        || cause instanceof NoRouteToHostException
+        || cause instanceof UnknownHostException
+        || cause instanceof PeerException;
   }
 
   private PeerException unknown(Exception cause) {
@@ -192,7 +220,6 @@ final class PeerExchange {
       abort();
       kind = sent ? Kind.UNKNOWN : Kind.UNREACHED;
     }
-    pool.failed();
     return Optional.of(
         new PeerException(kind, 0, "node " + to.nodeId() + " did not answer in time"));
   }

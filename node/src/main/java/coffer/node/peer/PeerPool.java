@@ -8,37 +8,33 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The pool of connections to one node: at most {@link #CALLS} calls and {@link #STREAMS} streams at
- * a time, and a limited number of waiting callers. Safe for use by several threads.
+ * The pool of connections to one node for one kind of {@link Traffic}, with a limited number of
+ * waiting callers. Safe for use by several threads.
  */
 final class PeerPool {
-  static final int CALLS = 32;
-  static final int STREAMS = 32;
-  static final int WAITING_MAX = 512;
-
   /** Shorter than the server's limit for idle connections. */
   private static final long IDLE_SECONDS_MAX = 20;
 
   /** Limits how long a connection can outlive its certificates. */
   private static final long AGE_SECONDS_MAX = 600;
 
-  private static final long UNREACHABLE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
+  private final Traffic traffic;
   private final ConcurrentLinkedDeque<PeerConnection> idle = new ConcurrentLinkedDeque<>();
-  private final Semaphore calls = new Semaphore(CALLS);
-  private final Semaphore streams = new Semaphore(STREAMS);
+  private final Semaphore places;
   private final AtomicInteger waiting = new AtomicInteger();
-  private volatile long failedAt;
-  private volatile boolean failed;
   private volatile boolean retired;
 
+  PeerPool(Traffic traffic) {
+    this.traffic = traffic;
+    places = new Semaphore(traffic.connectionsMax());
+  }
+
   /** Reserves a place for an exchange, to be returned by {@link #leave}. */
-  void enter(boolean stream, long nanos) throws InterruptedException {
-    var places = stream ? streams : calls;
+  void enter(long nanos) throws InterruptedException {
     if (places.tryAcquire()) {
       return;
     }
-    if (waiting.incrementAndGet() > WAITING_MAX) {
+    if (waiting.incrementAndGet() > traffic.waitingMax()) {
       waiting.decrementAndGet();
       throw new PeerException(Kind.UNREACHED, 0, "too many calls are waiting for the node");
     }
@@ -52,8 +48,8 @@ final class PeerPool {
     }
   }
 
-  void leave(boolean stream) {
-    (stream ? streams : calls).release();
+  void leave() {
+    places.release();
   }
 
   /** Takes an idle connection, or creates an unconnected one. */
@@ -90,23 +86,6 @@ final class PeerPool {
     return connection.usable(IDLE_SECONDS_MAX, AGE_SECONDS_MAX);
   }
 
-  boolean reachable() {
-    return !failed || System.nanoTime() - failedAt > UNREACHABLE_NANOS;
-  }
-
-  /** Records that the node was unreachable or silent; idle connections may be dead as well. */
-  void failed() {
-    failedAt = System.nanoTime();
-    failed = true;
-    closeIdle();
-  }
-
-  void answered() {
-    if (failed) {
-      failed = false;
-    }
-  }
-
   /** Closes connections that were idle for too long. */
   void sweep() {
     for (var connection : idle) {
@@ -116,14 +95,12 @@ final class PeerPool {
     }
   }
 
-  boolean unused() {
-    return idle.isEmpty()
-        && calls.availablePermits() == CALLS
-        && streams.availablePermits() == STREAMS
-        && waiting.get() == 0;
+  /** Whether an exchange is in progress. */
+  boolean busy() {
+    return places.availablePermits() < traffic.connectionsMax();
   }
 
-  private void closeIdle() {
+  void closeIdle() {
     for (var found = idle.pollFirst(); found != null; found = idle.pollFirst()) {
       found.abort();
     }

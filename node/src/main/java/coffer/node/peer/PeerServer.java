@@ -2,6 +2,7 @@ package coffer.node.peer;
 
 import coffer.node.peer.Admission.Accepted;
 import coffer.node.peer.Admission.Turned;
+import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
 import io.netty.bootstrap.ServerBootstrap;
@@ -11,12 +12,10 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,8 +24,9 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -39,7 +39,7 @@ import java.util.function.Predicate;
 public final class PeerServer implements AutoCloseable {
   private static final Duration DRAIN = Duration.ofSeconds(2);
 
-  /** Limit of the bodies of all current calls. */
+  /** Limit of the bodies of all current calls with chunks, and again of those of other calls. */
   private static final long BODIES_BYTES_MAX =
       Math.min(512L << 20, Runtime.getRuntime().maxMemory() / 4);
 
@@ -55,21 +55,20 @@ public final class PeerServer implements AutoCloseable {
           Comparator.comparingInt(String::length).reversed().thenComparing(path -> path));
   private final ConcurrentSkipListMap<String, UnauthenticatedHandler> forStrangers =
       new ConcurrentSkipListMap<>();
-  private final AtomicLong bodies = new AtomicLong();
+  private final AtomicLong chunkBodies = new AtomicLong();
+  private final AtomicLong otherBodies = new AtomicLong();
+  private final Map<String, AtomicLong> callsByNode = new ConcurrentHashMap<>();
   private final AtomicBoolean closed = new AtomicBoolean();
-  private final EventLoopGroup loops;
+  private final ServerThreads threads = new ServerThreads();
   private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final Channel listening;
 
   private PeerServer(NodeTls tls, String host, int port, Duration waitMax) throws IOException {
     this.tls = tls;
-    this.loops =
-        new NioEventLoopGroup(
-            Math.max(2, Runtime.getRuntime().availableProcessors()),
-            new DefaultThreadFactory("peer-server", true));
+    register(Traffic.PING, _ -> CompletableFuture.completedStage(new Answer.Whole(new byte[0])));
     var bound =
         new ServerBootstrap()
-            .group(loops)
+            .group(threads.common())
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, PeerChannelInitializer.BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
@@ -82,7 +81,7 @@ public final class PeerServer implements AutoCloseable {
             .bind(host, port)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+      threads.close(Duration.ZERO);
       throw new IOException(bound.cause());
     }
     this.listening = bound.channel();
@@ -122,6 +121,12 @@ public final class PeerServer implements AutoCloseable {
     fenced = nodeIds;
   }
 
+  /** Number of calls that have arrived from a node; while it grows, the node runs. */
+  public long callsFrom(String nodeId) {
+    var calls = callsByNode.get(nodeId);
+    return calls == null ? 0 : calls.get();
+  }
+
   /** Whether a call failed because the called node has shut out this one. */
   public static boolean saysFenced(Throwable failure) {
     return failure instanceof PeerException refused
@@ -151,6 +156,7 @@ public final class PeerServer implements AutoCloseable {
       if (fenced.test(known.get().node())) {
         return new Turned(HttpResponseStatus.FORBIDDEN, FENCED, true);
       }
+      callsByNode.computeIfAbsent(known.get().node(), _ -> new AtomicLong()).incrementAndGet();
       for (Map.Entry<String, PeerHandler> entry : handlers.entrySet()) {
         if (path.startsWith(entry.getKey())) {
           var handler = entry.getValue();
@@ -160,24 +166,39 @@ public final class PeerServer implements AutoCloseable {
               handler::arrayFor,
               handler::sent,
               PeerCalls.BODY_BYTES_MAX,
-              true);
+              isKept(path));
         }
       }
       return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, "no handler for this path", true);
     }
 
+    private boolean isKept(String path) {
+      return connections.size() <= PeerChannelInitializer.CONNECTIONS_KEPT_MAX
+          || Traffic.of(path) == Traffic.STATUS
+          || Traffic.of(path) == Traffic.CONTROL;
+    }
+
     @Override
-    public boolean reserve(long bytes) {
-      if (bodies.addAndGet(bytes) > BODIES_BYTES_MAX) {
-        bodies.addAndGet(-bytes);
+    public boolean reserve(Traffic traffic, long bytes) {
+      if (bytes > 0 && bodies(traffic).addAndGet(bytes) > BODIES_BYTES_MAX) {
+        release(traffic, bytes);
         return false;
       }
       return true;
     }
 
     @Override
-    public void release(long bytes) {
-      bodies.addAndGet(-bytes);
+    public void release(Traffic traffic, long bytes) {
+      bodies(traffic).addAndGet(-bytes);
+    }
+
+    private AtomicLong bodies(Traffic traffic) {
+      return traffic == Traffic.CHUNKS ? chunkBodies : otherBodies;
+    }
+
+    @Override
+    public Optional<EventLoopGroup> loopsFor(Traffic traffic) {
+      return threads.reservedFor(traffic);
     }
   }
 
@@ -193,6 +214,6 @@ public final class PeerServer implements AutoCloseable {
     }
     connections.newCloseFuture().awaitUninterruptibly(DRAIN.toMillis());
     connections.close().awaitUninterruptibly(DRAIN.toMillis());
-    loops.shutdownGracefully(0, DRAIN.toMillis(), TimeUnit.MILLISECONDS).awaitUninterruptibly();
+    threads.close(DRAIN);
   }
 }

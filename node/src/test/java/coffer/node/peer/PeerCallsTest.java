@@ -20,12 +20,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -188,7 +191,88 @@ final class PeerCallsTest {
     try (var silent = new ServerSocket(0, 100, InetAddress.ofLiteral("127.0.0.1"))) {
       var hung = PeerNode.member("n3", silent.getLocalPort());
       assertEquals(Kind.UNREACHED, failure(hung, "/echo/", SHORT).kind());
+      assertTrue(one.calls().reachable(hung), "one miss is no evidence");
+      awaitContact(hung, Contact.SILENT);
       assertFalse(one.calls().reachable(hung));
+    }
+  }
+
+  @Test
+  void probesFindNodeThatIsBack() throws IOException {
+    var back = PeerNode.member("n2", FreePorts.one());
+    failure(back, "/echo/", LONG);
+    assertEquals(Contact.REFUSING, one.calls().contact(back));
+    try (var _ = PeerServer.bind(two.tls(), "127.0.0.1", back.port())) {
+      awaitContact(back, Contact.ANSWERING);
+    }
+  }
+
+  private void awaitContact(Member member, Contact expected) {
+    long deadline = System.nanoTime() + 3 * LONG.toNanos();
+    while (one.calls().contact(member) != expected && System.nanoTime() < deadline) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+    }
+    assertEquals(expected, one.calls().contact(member));
+  }
+
+  @Test
+  void noKindOfCallWaitsForChunks() throws InterruptedException {
+    var received = new CountDownLatch(Traffic.CHUNKS.connectionsMax());
+    var end = new CompletableFuture<Answer>();
+    two.server()
+        .register(
+            "/chunks/",
+            call -> {
+              received.countDown();
+              return end;
+            });
+    var held =
+        Stream.generate(() -> one.calls().call(two.member(), "/chunks/", new byte[1], LONG))
+            .limit(2L * Traffic.CHUNKS.connectionsMax())
+            .toList();
+    assertTrue(received.await(LONG.toSeconds(), TimeUnit.SECONDS));
+    for (var path : List.of("/status", "/greet", "/index/region", "/copies/share")) {
+      assertEquals(Kind.REFUSED, failure(path, LONG).kind(), path);
+    }
+    assertEquals(Kind.UNREACHED, failure("/chunks/", SHORT).kind());
+    assertTrue(one.calls().reachable(two.member()));
+    end.complete(new Answer.Whole(new byte[7]));
+    assertTrue(held.stream().allMatch(call -> call.toCompletableFuture().join().length == 7));
+  }
+
+  @Test
+  void statusAndIndexCallsLeaveTheThreadsOfChunks() {
+    two.server()
+        .register(
+            "/",
+            call ->
+                CompletableFuture.completedFuture(
+                    new Answer.Whole(
+                        Thread.currentThread().getName().getBytes(StandardCharsets.UTF_8))));
+    Map.of("/status", "peer-status", "/index/", "peer-index", "/chunks/", "peer-server")
+        .forEach(
+            (path, expected) -> {
+              var thread = "";
+              for (int count = 0; count < 50; count++) {
+                thread = new String(call(path, new byte[20_000], LONG), StandardCharsets.UTF_8);
+              }
+              assertTrue(thread.startsWith(expected), path + " on " + thread);
+            });
+    assertTrue(two.server().callsFrom("n1") >= 150);
+    assertEquals(0, two.server().callsFrom("n3"));
+  }
+
+  @Test
+  void timeoutLeavesOtherConnectionsOpen() {
+    two.server().register("/never", call -> new CompletableFuture<>());
+    try (var relay = CountingRelay.to(two.server().port())) {
+      var member = PeerNode.member("n2", relay.port());
+      connectAll(member, "/together");
+      assertEquals(Kind.UNKNOWN, failure(member, "/never", SHORT).kind());
+      int before = relay.connections();
+      connectAll(member, "/again");
+      // One replaces that of the late call; probes may have opened some.
+      assertTrue(relay.connections() - before <= 1 + Traffic.STATUS.connectionsMax());
     }
   }
 
@@ -203,9 +287,9 @@ final class PeerCallsTest {
               return new CompletableFuture<>();
             });
     for (int round = 0; round < 2; round++) {
-      connectAll("/together-" + round);
+      connectAll(two.member(), "/together-" + round);
       var late = new ArrayList<CompletableFuture<byte[]>>();
-      for (int count = 0; count < PeerPool.CALLS; count++) {
+      for (int count = 0; count < Traffic.BACKGROUND.connectionsMax(); count++) {
         late.add(
             one.calls()
                 .call(two.member(), "/never", new byte[10], Duration.ofSeconds(1))
@@ -215,34 +299,33 @@ final class PeerCallsTest {
         assertEquals(Kind.UNKNOWN, kindOf(call));
       }
     }
-    assertEquals(2 * PeerPool.CALLS, calls.get());
-    assertFalse(one.calls().reachable(two.member()));
+    assertEquals(2 * Traffic.BACKGROUND.connectionsMax(), calls.get());
+    assertTrue(one.calls().reachable(two.member()), "it answers probes");
     assertArrayEquals(new byte[5], call("/echo/", new byte[5], LONG));
-    assertTrue(one.calls().reachable(two.member()));
   }
 
   /** Opens as many connections as are allowed, with calls that are answered once all arrived. */
-  private void connectAll(String path) {
+  private void connectAll(Member to, String path) {
     var all = new CompletableFuture<Answer>();
     var arrived = new AtomicInteger();
     two.server()
         .register(
             path,
             call -> {
-              if (arrived.incrementAndGet() == PeerPool.CALLS) {
+              if (arrived.incrementAndGet() == Traffic.BACKGROUND.connectionsMax()) {
                 all.complete(new Answer.Whole(new byte[0]));
               }
               return all;
             });
-    Stream.generate(() -> one.calls().call(two.member(), path, new byte[0], LONG))
-        .limit(PeerPool.CALLS)
+    Stream.generate(() -> one.calls().call(to, path, new byte[0], LONG))
+        .limit(Traffic.BACKGROUND.connectionsMax())
         .toList()
         .forEach(call -> call.toCompletableFuture().join());
   }
 
   @Test
   void waitingCallsAreLimited() throws InterruptedException {
-    var received = new CountDownLatch(PeerPool.CALLS);
+    var received = new CountDownLatch(Traffic.BACKGROUND.connectionsMax());
     var end = new CompletableFuture<Answer>();
     two.server()
         .register(
@@ -252,13 +335,13 @@ final class PeerCallsTest {
               return end;
             });
     var held = new ArrayList<CompletableFuture<byte[]>>();
-    for (int count = 0; count < PeerPool.CALLS; count++) {
+    for (int count = 0; count < Traffic.BACKGROUND.connectionsMax(); count++) {
       held.add(one.calls().call(two.member(), "/held", new byte[0], LONG).toCompletableFuture());
     }
     assertTrue(received.await(LONG.toSeconds(), TimeUnit.SECONDS));
     // These time out while all others still occupy their connections.
     var waiting = new ArrayList<CompletableFuture<byte[]>>();
-    for (int count = 0; count < PeerPool.WAITING_MAX + 100; count++) {
+    for (int count = 0; count < Traffic.BACKGROUND.waitingMax() + 100; count++) {
       waiting.add(
           one.calls()
               .call(two.member(), "/held", new byte[0], Duration.ofMillis(500))
@@ -362,7 +445,7 @@ final class PeerCallsTest {
                             body.write(new byte[10_000]);
                           }
                         })));
-    for (int count = 0; count < 2 * PeerPool.STREAMS; count++) {
+    for (int count = 0; count < 2 * Traffic.STREAMS.connectionsMax(); count++) {
       try (var answer = one.calls().open(two.member(), "/endless", LONG)) {
         assertEquals(5_000, answer.readNBytes(5_000).length);
       }

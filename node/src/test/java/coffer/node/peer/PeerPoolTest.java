@@ -6,40 +6,31 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.PeerException.Kind;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 final class PeerPoolTest {
-  private final PeerPool pool = new PeerPool();
-
-  @Test
-  void returnedConnectionIsReused() throws IOException {
-    pool.giveBack(PeerConnection.unconnected());
-    assertFalse(pool.unused());
-    pool.retire();
-    assertTrue(pool.unused());
-  }
+  private final PeerPool pool = new PeerPool(Traffic.BACKGROUND);
 
   @Test
   void retiredPoolClosesReturnedConnections() throws Exception {
-    pool.enter(false, 0);
+    pool.enter(0);
     var connection = pool.take().connection();
     pool.retire();
     pool.giveBack(connection);
-    pool.leave(false);
-    assertTrue(pool.unused());
+    pool.leave();
+    assertFalse(pool.busy());
     assertFalse(pool.take().connected());
   }
 
   @Test
   void callWithoutConnectionInTimeIsNotSent() throws Exception {
-    for (int call = 0; call < PeerPool.CALLS; call++) {
-      pool.enter(false, 0);
+    for (int call = 0; call < Traffic.BACKGROUND.connectionsMax(); call++) {
+      pool.enter(0);
     }
-    var refused = assertThrows(PeerException.class, () -> pool.enter(false, 1));
+    var refused = assertThrows(PeerException.class, () -> pool.enter(1));
     assertEquals(Kind.UNREACHED, refused.kind());
-    pool.enter(true, 0);
-    pool.leave(false);
-    pool.enter(false, 0);
+    assertTrue(pool.busy());
+    pool.leave();
+    pool.enter(0);
   }
 }

@@ -1,0 +1,68 @@
+package coffer.node.peer;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/** The connections to one node, and what they show of it. Safe for use by several threads. */
+final class PeerLink {
+  /** After so long a silence the node's machine may have restarted, and forgotten them. */
+  private static final Duration CONNECTIONS_STALE = Duration.ofSeconds(10);
+
+  /** A node that nobody asks for any more has left or moved, and is no longer probed. */
+  private static final Duration UNWANTED_MAX = Duration.ofSeconds(30);
+
+  private final Member to;
+  private final Liveness liveness = new Liveness();
+  private final List<PeerPool> pools = Arrays.stream(Traffic.values()).map(PeerPool::new).toList();
+  private volatile boolean wanted = true;
+
+  /** For the thread that ticks. */
+  private Duration unwanted = Duration.ZERO;
+
+  PeerLink(Member to) {
+    this.to = to;
+  }
+
+  Member to() {
+    return to;
+  }
+
+  PeerPool pool(Traffic traffic) {
+    return pools.get(traffic.ordinal());
+  }
+
+  Liveness liveness() {
+    return liveness;
+  }
+
+  /** Keeps the link from being {@link #abandoned}. */
+  PeerLink wanted() {
+    if (!wanted) {
+      wanted = true;
+    }
+    return this;
+  }
+
+  /** As {@link Liveness#tick}; also closes the idle connections that are of no more use. */
+  boolean tick(Duration awake) {
+    unwanted = wanted ? Duration.ZERO : unwanted.plus(awake);
+    wanted = false;
+    // A stream is in progress for as long as its reader likes.
+    boolean busy = pools.stream().anyMatch(pool -> pool != pool(Traffic.STREAMS) && pool.busy());
+    boolean probe = liveness.tick(awake, busy);
+    boolean stale = liveness.silence().compareTo(CONNECTIONS_STALE) >= 0;
+    pools.forEach(stale ? PeerPool::closeIdle : PeerPool::sweep);
+    return probe;
+  }
+
+  boolean abandoned() {
+    return unwanted.compareTo(UNWANTED_MAX) >= 0
+        && pools.stream().noneMatch(pool -> pool != pool(Traffic.STATUS) && pool.busy());
+  }
+
+  /** See {@link PeerPool#retire}. */
+  void retire() {
+    pools.forEach(PeerPool::retire);
+  }
+}

@@ -1,0 +1,74 @@
+package coffer.node.peer;
+
+import java.util.List;
+
+/**
+ * The kinds of calls between nodes. Each has its own connections to each node, so that no kind
+ * waits for another. The path tells the kind, since earlier releases send nothing else.
+ */
+public enum Traffic {
+  /** The questions by which a node is judged. */
+  STATUS(8, 16, "/status", Traffic.PING),
+  /** Rare and short calls that keep the cluster together. */
+  CONTROL(
+      8,
+      512,
+      "/greet",
+      "/zone",
+      "/features/",
+      "/term/",
+      "/history/",
+      "/fenced",
+      "/layout/",
+      "/membership/",
+      "/recover/",
+      "/root-key",
+      "/pace/"),
+  INDEX(32, 512, "/index/"),
+  CHUNKS(32, 512, "/chunks/"),
+  /** Calls that may wait for a message. */
+  QUEUES(32, 512, "/queues/"),
+  /** All other calls, such as those of repair and census. */
+  BACKGROUND(32, 512),
+  /** Answers of any length, whatever their path. */
+  STREAMS(32, 512);
+
+  /** The path of a probe. Earlier releases refuse it, which is an answer too. */
+  static final String PING = "/ping";
+
+  private static final List<Traffic> ALL = List.of(values());
+
+  private final int connectionsMax;
+  private final int waitingMax;
+
+  @SuppressWarnings("ImmutableEnumChecker") // by List.of
+  private final List<String> prefixes;
+
+  Traffic(int connectionsMax, int waitingMax, String... prefixes) {
+    this.connectionsMax = connectionsMax;
+    this.waitingMax = waitingMax;
+    this.prefixes = List.of(prefixes);
+  }
+
+  /** The kind of a call with this path. */
+  public static Traffic of(String path) {
+    for (var kind : ALL) {
+      for (var prefix : kind.prefixes) {
+        if (path.startsWith(prefix)) {
+          return kind;
+        }
+      }
+    }
+    return BACKGROUND;
+  }
+
+  /** Limit of the calls to one node at a time. */
+  int connectionsMax() {
+    return connectionsMax;
+  }
+
+  /** Limit of the calls that wait for a connection to one node. */
+  int waitingMax() {
+    return waitingMax;
+  }
+}
