@@ -4,6 +4,7 @@ import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.admission.Admission;
 import coffer.http.auth.admission.Meter;
+import coffer.http.server.load.LoadControl;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
 import coffer.store.bucket.Buckets;
@@ -13,9 +14,21 @@ import java.util.function.Function;
 /**
  * The part of admission that concerns buckets and bodies: the buckets of a suspended account are
  * closed to all, unsigned requests count for the bucket's owner, and bodies keep to their limits.
+ * Only then does a request wait for the node, so that a limited account holds no place meanwhile.
  */
-record AdmittedCalls(Admission admission, Buckets buckets) {
+record AdmittedCalls(Admission admission, Buckets buckets, LoadControl load) {
   CompletionStage<S3Response> handle(
+      S3Call call, Function<S3Call, CompletionStage<S3Response>> operation) {
+    return withinLimits(
+        call,
+        paced ->
+            load.handle(
+                paced.request(),
+                paced.caller().principal().account(),
+                (admitted, turn) -> operation.apply(paced.with(admitted, turn))));
+  }
+
+  private CompletionStage<S3Response> withinLimits(
       S3Call call, Function<S3Call, CompletionStage<S3Response>> operation) {
     if (admission.isOpen()) {
       return operation.apply(call);

@@ -31,6 +31,7 @@ import coffer.http.s3.routing.S3Operations;
 import coffer.http.s3.website.ErrorPage;
 import coffer.http.s3.website.WebsitePage;
 import coffer.http.s3.website.Websites;
+import coffer.http.server.load.LoadControl;
 import coffer.http.sqs.SqsEndpoint;
 import coffer.http.wire.Headers;
 import coffer.http.wire.S3Request;
@@ -103,7 +104,8 @@ public final class Gateway {
       Notifications notifications,
       Queues queues,
       AccessPoints points,
-      Optional<FileSystems> fileSystems) {}
+      Optional<FileSystems> fileSystems,
+      LoadControl load) {}
 
   /**
    * The operator's settings.
@@ -143,7 +145,7 @@ public final class Gateway {
                 verifier,
                 parts.settings().kmsRequiresSigV4())
             .with(shared.admission());
-    this.admitted = new AdmittedCalls(shared.admission(), parts.buckets());
+    this.admitted = new AdmittedCalls(shared.admission(), parts.buckets(), parts.load());
     this.environment =
         environment(parts, verifier, parts.buckets(), parts.objects(), parts.uploads());
     this.files =
@@ -323,7 +325,7 @@ public final class Gateway {
     Route route;
     try {
       call = withoutEmptyAcl(authentication.authenticate(request));
-      request.connection().admit(!(call.caller() instanceof Caller.Anonymous));
+      dependencies.load().admit(request.connection(), !(call.caller() instanceof Caller.Anonymous));
       var service = call.service();
       route = files.find(call.request()).orElseGet(() -> router.route(call.request(), service));
     } catch (RuntimeException failure) {

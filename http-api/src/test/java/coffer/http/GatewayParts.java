@@ -7,6 +7,7 @@ import coffer.http.auth.admission.Admission;
 import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.Samples;
+import coffer.http.server.load.LoadControl;
 import coffer.metrics.Metrics;
 import coffer.store.bucket.Buckets;
 import coffer.store.identity.ConfiguredIdentities;
@@ -66,6 +67,7 @@ record GatewayParts(
             EmptyServices.notifications(buckets, clock),
             EmptyServices.queues(),
             EmptyServices.points(),
-            Optional.empty()));
+            Optional.empty(),
+            new LoadControl(new LoadControl.Resources(2, 1 << 29, 1024), Runnable::run)));
   }
 }

@@ -5,6 +5,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.RequestFacts;
 import coffer.http.wire.S3Request;
+import coffer.http.wire.Turn;
 import coffer.http.wire.sse.CustomerKeyHeaders;
 import coffer.policy.Principal;
 import coffer.store.bucket.Bucket;
@@ -27,13 +28,15 @@ import java.util.function.Consumer;
  * @param found receives each bucket that is looked up for the call
  * @param barredFromKms whether the call lacks the Signature Version 4 that this store requires for
  *     objects under KMS keys
+ * @param turn is awaited before the bytes of an object are read
  */
 public record S3Call(
     S3Request request,
     Caller caller,
     PayloadSigning payload,
     Consumer<Bucket> found,
-    boolean barredFromKms) {
+    boolean barredFromKms,
+    Turn turn) {
   private static final Set<String> SERVICES = Set.of("s3", "s3express");
   private static final Consumer<Bucket> NOBODY = bucket -> {};
 
@@ -43,6 +46,15 @@ public record S3Call(
 
   public S3Call(S3Request request, Caller caller, PayloadSigning payload, Consumer<Bucket> found) {
     this(request, caller, payload, found, false);
+  }
+
+  public S3Call(
+      S3Request request,
+      Caller caller,
+      PayloadSigning payload,
+      Consumer<Bucket> found,
+      boolean barredFromKms) {
+    this(request, caller, payload, found, barredFromKms, Turn.AT_ONCE);
   }
 
   /** A call that the store makes to itself for a principal. */
@@ -65,12 +77,17 @@ public record S3Call(
 
   /** The same call with another request, whose buckets still reach the listener. */
   public S3Call with(S3Request other) {
-    return new S3Call(other, caller, payload, found, barredFromKms);
+    return new S3Call(other, caller, payload, found, barredFromKms, turn);
   }
 
   /** The same call with another listener for buckets. */
   public S3Call with(Consumer<Bucket> listener) {
-    return new S3Call(request, caller, payload, listener, barredFromKms);
+    return new S3Call(request, caller, payload, listener, barredFromKms, turn);
+  }
+
+  /** The same call, once it is admitted. */
+  public S3Call with(S3Request admitted, Turn next) {
+    return new S3Call(admitted, caller, payload, found, barredFromKms, next);
   }
 
   /**

@@ -1,5 +1,6 @@
 package coffer.http.server;
 
+import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Response;
 import coffer.store.event.Origin;
@@ -11,6 +12,9 @@ import java.util.TreeMap;
  * "Error Responses".
  */
 public final class ErrorResponse {
+  /** Short, since an overloaded node has made the request wait already. */
+  private static final String RETRY_AFTER_SECONDS = "1";
+
   private ErrorResponse() {}
 
   /**
@@ -24,6 +28,9 @@ public final class ErrorResponse {
     int status = refused.error().status();
     var headers = new TreeMap<>(refused.details());
     headers.keySet().removeIf(name -> !isHeader(name));
+    if (refused.error() == S3Error.SlowDown) {
+      headers.put("Retry-After", RETRY_AFTER_SECONDS);
+    }
     if (head || status == 304) {
       return S3Response.empty(status).withAll(headers);
     }

@@ -1,5 +1,6 @@
 package coffer.http.server;
 
+import coffer.http.server.load.LoadControl;
 import coffer.http.server.socket.Acceptor;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -67,6 +68,15 @@ public final class HttpServer {
   /** The bytes that the servers of an actor system have received and sent. */
   public static Traffic traffic(ClassicActorSystemProvider system) {
     return LimitedHttp.of(system.classicSystem()).traffic();
+  }
+
+  /** Creates the admission control for the servers of an actor system. */
+  public static LoadControl loadControl(ClassicActorSystemProvider system) {
+    var process = Runtime.getRuntime();
+    return new LoadControl(
+        new LoadControl.Resources(
+            process.availableProcessors(), process.maxMemory(), ConnectionLimit.ofThisProcess()),
+        system.classicSystem().getDispatcher());
   }
 
   /**

@@ -1,7 +1,10 @@
 package coffer.http.wire;
 
+import coffer.kms.stage.Timeouts;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -14,6 +17,9 @@ import org.apache.pekko.util.ByteString;
  */
 public record S3Response(
     int status, Map<String, String> headers, Content content, Audited audited) {
+
+  /** The content of a response whose client has left is never run. */
+  private static final Duration BEGIN_MAX = Duration.ofSeconds(2);
 
   public S3Response(int status, Map<String, String> headers, Content content) {
     this(status, headers, content, Audited.NOTHING);
@@ -78,6 +84,26 @@ public record S3Response(
   /** Returns a copy with different content. */
   public S3Response with(Content other) {
     return new S3Response(status, headers, other, audited);
+  }
+
+  /** Returns a copy that runs an action, once, when its content has been sent or never will be. */
+  public S3Response whenSent(Runnable action) {
+    if (!(content instanceof Streamed(var length, var bytes)) || length == 0) {
+      action.run();
+      return this;
+    }
+    var begun = new CompletableFuture<NotUsed>();
+    var ended = new CompletableFuture<Void>();
+    ended.thenRun(action);
+    Timeouts.SHARED.unless(begun, BEGIN_MAX.toNanos(), () -> ended.complete(null));
+    Source<ByteString, NotUsed> watched =
+        bytes.watchTermination(
+            (nothing, end) -> {
+              begun.complete(nothing);
+              end.whenComplete((done, failure) -> ended.complete(null));
+              return nothing;
+            });
+    return with(new Streamed(length, watched));
   }
 
   public S3Response withAll(Map<String, String> added) {

@@ -44,9 +44,9 @@ final class StreamBufferBudget {
     this.waitMax = waitMax;
   }
 
-  /** A quarter of the heap, since collectors may need twice the size of such arrays. */
+  /** What admission control allows to large and medium transfers, and a little for small ones. */
   static StreamBufferBudget ofHeap() {
-    return new StreamBufferBudget(Runtime.getRuntime().maxMemory() / 4, WAIT_MAX);
+    return new StreamBufferBudget(Runtime.getRuntime().maxMemory() / 3, WAIT_MAX);
   }
 
   /** Reserves memory without waiting, if it is available and nobody else waits for it. */

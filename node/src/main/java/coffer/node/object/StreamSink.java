@@ -334,6 +334,12 @@ final class StreamSink
 
     private void onStored() {
       inFlight--;
+      // A slow client keeps no more than the node has admitted it with.
+      long spare = reserved - wanted();
+      if (inFlight == 0 && spare > 0) {
+        reserved -= spare;
+        memory.release(spare);
+      }
       pullIfRoom();
     }
 

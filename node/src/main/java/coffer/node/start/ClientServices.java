@@ -101,6 +101,7 @@ final class ClientServices {
     settings.clients().certificate().ifPresent(this::watch);
     var quarantine = base.others().map(ClusterServices::quarantine).orElseGet(this::ownQuarantine);
     var events = new NodeEvents(base, stopWith);
+    var load = HttpServer.loadControl(base.system());
     var health = new BacklogHealth(health(folder, quarantine, mirrors), events::backlogs);
     var keys =
         new KeyServices(
@@ -145,6 +146,7 @@ final class ClientServices {
     BucketMetrics.register(metrics, index.usages(), settings.zone(), settings.metricsBuckets());
     var quotas = index.index().quotas();
     QuotaMetrics.register(metrics, quotas::states, quotas::refusals, settings.metricsBuckets());
+    load.register(metrics);
     var opened = new OpenedKeys();
     NodeMetrics.register(metrics, opened);
     var kmsActor =
@@ -205,7 +207,8 @@ final class ClientServices {
                 notifications,
                 queues.queues(),
                 new AccessPoints(index.keyRing(), index::requireAccessPoints),
-                fileSystems()));
+                fileSystems(),
+                load));
     replication.start(
         buckets,
         objects,

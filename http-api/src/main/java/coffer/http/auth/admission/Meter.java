@@ -66,7 +66,7 @@ public final class Meter {
     }
     return RequestScope.keep(turn)
         .thenCompose(taken -> operation.apply(paced(request)))
-        .thenApply(response -> Transfer.watched(paced(response), ended))
+        .thenApply(response -> paced(response).whenSent(() -> ended.complete(true)))
         .whenComplete(
             (response, failure) -> {
               if (failure != null) {

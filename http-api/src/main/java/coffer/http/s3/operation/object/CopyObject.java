@@ -161,8 +161,9 @@ public final class CopyObject implements S3Operation {
     var info = source.info();
     var rule = EtagRules.of(bucket, how);
     var algorithm = asked.or(() -> info.checksum().map(Checksum::algorithm));
-    return source
-        .read(0, info.size(), SourceRead.requester(call))
+    return call.turn()
+        .copy(info.size())
+        .thenCompose(admitted -> source.read(0, info.size(), SourceRead.requester(call)))
         .thenApply(admission.meter(call.caller().principal())::paced)
         .thenCompose(
             plaintext -> {

@@ -45,9 +45,10 @@ public final class GetObject implements S3Operation {
   private CompletionStage<S3Response> send(S3Call call, Found<Handle> found, SelectedBytes slice) {
     ResponseHeaders.requireSigned(call);
     var headers = read.headers(call, found.bucket(), found.object().info(), slice);
-    return found
-        .object()
-        .read(slice.from(), slice.length(), call.requester(found.bucket()))
+    var requester = call.requester(found.bucket());
+    return call.turn()
+        .download(slice.length())
+        .thenCompose(admitted -> found.object().read(slice.from(), slice.length(), requester))
         .thenApply(
             plaintext ->
                 new S3Response(slice.status(), headers, content(slice.length(), plaintext)));

@@ -105,6 +105,7 @@ public final class UploadPartCopy implements S3Operation {
     var slice = slice(call.request().headers(), source.info());
     return encryption
         .authorizeParts(bucket, upload, call.caller())
+        .thenCompose(allowed -> call.turn().copy(slice.length()))
         .thenCompose(_ -> source.read(slice.from(), slice.length(), SourceRead.requester(call)))
         .thenApply(admission.meter(call.caller().principal())::paced)
         .thenCompose(

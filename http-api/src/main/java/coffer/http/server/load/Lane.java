@@ -1,0 +1,249 @@
+package coffer.http.server.load;
+
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+
+/**
+ * The requests of one kind: those in progress, limited by latency and by memory, and the fair queue
+ * of the others. Thread-safe; no request runs under its lock.
+ */
+final class Lane {
+  /** The AWS SDK for Java waits 30 s for an answer, and the request still has to be served. */
+  static final long WAIT_NANOS_MAX = Duration.ofSeconds(20).toNanos();
+
+  static final Duration PERIOD = Duration.ofMillis(250);
+
+  /** Shorter waits are part of ordinary bursts. */
+  private static final long NOTABLE_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** Long transfers may hold all places for minutes. Then one more is admitted at this interval. */
+  private static final long STANDSTILL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** That ends at so many times the target latency. */
+  private static final int STANDSTILL_SLOWDOWN_MAX = 5;
+
+  /**
+   * @param name in metrics
+   * @param floor see {@link LatencyLimit}
+   * @param bytesMax the memory for all requests in progress
+   */
+  record Limits(String name, int floor, long bytesMax, int waitingMax) {}
+
+  /**
+   * @param threads run requests that have waited
+   * @param afterPeriod runs a task {@link #PERIOD} later
+   */
+  record Scheduler(LongSupplier nanoTime, Executor threads, Executor afterPeriod) {}
+
+  /** The receiver of signs of overload. Called under the lane's lock. */
+  interface Pressure {
+    /**
+     * A request has waited long, or is refused.
+     *
+     * @param memory whether memory is short, rather than the latency too high
+     */
+    void report(boolean memory, boolean refused);
+  }
+
+  /** The figures for metrics. */
+  record State(int limit, int running, int waiting, long refused) {}
+
+  private final Limits limits;
+  private final Scheduler scheduler;
+  private final Pressure pressure;
+  private final LatencyLimit limit;
+  private final Share all = new Share();
+
+  /** The requests in progress that wait for their clients. */
+  private final AtomicInteger withClients = new AtomicInteger();
+
+  private long bytes;
+  private long entered;
+  private long refused;
+  private long admittedAt;
+  private boolean ticking;
+  private long latencyNanos;
+
+  // The current period.
+  private long periodBegan;
+  private int peak;
+  private long spentNanos;
+  private long steps;
+
+  Lane(Limits limits, Scheduler scheduler, Pressure pressure) {
+    this.limits = limits;
+    this.scheduler = scheduler;
+    this.pressure = pressure;
+    limit = new LatencyLimit(limits.floor);
+    periodBegan = scheduler.nanoTime.getAsLong();
+  }
+
+  String name() {
+    return limits.name;
+  }
+
+  /**
+   * Admits or queues a request. Once it is admitted, {@link #leave} must follow.
+   *
+   * @param memory the bytes that it holds while it is in progress
+   */
+  Entry enter(Applicant applicant, long memory) {
+    var answers = new ArrayList<Runnable>();
+    Entry entry;
+    synchronized (this) {
+      var share = all.part(applicant.account()).part(applicant.bucket());
+      entry = new Entry(applicant, memory, share, entered++, new CompletableFuture<>());
+      long now = scheduler.nanoTime.getAsLong();
+      if (all.waiting() == 0 && hasPlace(entry) && fits(entry)) {
+        start(entry, now);
+        entry.admitted().complete(null);
+        return entry;
+      }
+      share.enqueue(entry);
+      admit(now, answers);
+      if (all.waiting() > limits.waitingMax) {
+        refuse(all.surplus(), "too many requests are waiting", answers);
+      }
+      keepTicking();
+    }
+    answers.forEach(this::dispatch);
+    return entry;
+  }
+
+  void leave(Entry entry) {
+    var answers = new ArrayList<Runnable>();
+    synchronized (this) {
+      long now = scheduler.nanoTime.getAsLong();
+      entry.share().finish();
+      bytes -= entry.bytes();
+      adjust(now);
+      admit(now, answers);
+    }
+    answers.forEach(this::dispatch);
+  }
+
+  /** Records the time that the store, not the client, took for so many steps of a request. */
+  synchronized void measured(long nanos, long count) {
+    spentNanos += nanos;
+    steps += count;
+  }
+
+  /** Counts a request that begins (1) or ceases (-1) to wait for its client. */
+  void withClient(int change) {
+    withClients.addAndGet(change);
+  }
+
+  /** A bucket whose zone is down fills the lane with requests that hang. Others still get one. */
+  private boolean hasPlace(Entry entry) {
+    return all.running() < limit.value() * (entry.share().running() == 0 ? 2 : 1);
+  }
+
+  private boolean fits(Entry entry) {
+    return bytes == 0 || bytes + entry.bytes() <= limits.bytesMax;
+  }
+
+  private boolean standsStill(Entry entry, long now) {
+    return now - admittedAt >= STANDSTILL_NANOS
+        && now - entry.applicant().arrivedAt() >= STANDSTILL_NANOS
+        && latencyNanos < STANDSTILL_SLOWDOWN_MAX * limit.targetNanos();
+  }
+
+  private void admit(long now, List<Runnable> answers) {
+    while (all.waiting() > 0) {
+      var next = all.next();
+      if (!fits(next) || !(hasPlace(next) || standsStill(next, now))) {
+        return;
+      }
+      start(next, now);
+      answers.add(() -> next.admitted().complete(null));
+    }
+  }
+
+  private void start(Entry entry, long now) {
+    entry.share().start(entry);
+    bytes += entry.bytes();
+    admittedAt = now;
+    peak = Math.max(peak, all.running());
+  }
+
+  private void refuse(Entry entry, String why, List<Runnable> answers) {
+    pressure.report(!fits(entry), true);
+    refused++;
+    drop(entry, "This node is overloaded: " + why + ".", answers);
+  }
+
+  private static void drop(Entry entry, String why, List<Runnable> answers) {
+    entry.share().remove(entry);
+    var slowDown = new S3Exception(S3Error.SlowDown, S3Error.SlowDown.message() + " " + why);
+    answers.add(() -> entry.admitted().completeExceptionally(slowDown));
+  }
+
+  /** Ends the period if it is over. One without a step goes on, unless only clients are slow. */
+  private void adjust(long now) {
+    if (now - periodBegan < PERIOD.toNanos() || (steps == 0 && !onlyClientsAreSlow())) {
+      return;
+    }
+    latencyNanos = steps == 0 ? 0 : spentNanos / steps;
+    limit.update(latencyNanos, peak);
+    periodBegan = now;
+    peak = all.running();
+    spentNanos = 0;
+    steps = 0;
+  }
+
+  private boolean onlyClientsAreSlow() {
+    return all.running() > 0 && withClients.get() >= all.running();
+  }
+
+  private void keepTicking() {
+    if (!ticking && all.waiting() > 0) {
+      ticking = true;
+      scheduler.afterPeriod.execute(this::tick);
+    }
+  }
+
+  private void tick() {
+    var answers = new ArrayList<Runnable>();
+    synchronized (this) {
+      long now = scheduler.nanoTime.getAsLong();
+      var waiting = new ArrayList<Entry>();
+      all.collect(waiting);
+      for (var entry : waiting) {
+        long waited = now - entry.applicant().arrivedAt();
+        if (entry.applicant().connection().isClosed()) {
+          drop(entry, "The client has left.", answers);
+        } else if (waited >= WAIT_NANOS_MAX) {
+          refuse(entry, "the request has waited too long", answers);
+        } else if (waited >= NOTABLE_WAIT_NANOS) {
+          pressure.report(!fits(all.next()), false);
+        }
+      }
+      adjust(now);
+      admit(now, answers);
+      ticking = false;
+      keepTicking();
+    }
+    answers.forEach(this::dispatch);
+  }
+
+  /** On another task, since requests that end at once would otherwise nest without limit. */
+  private void dispatch(Runnable answer) {
+    try {
+      scheduler.threads.execute(answer);
+    } catch (RejectedExecutionException stopping) {
+      answer.run();
+    }
+  }
+
+  synchronized State state() {
+    return new State(limit.value(), all.running(), all.waiting(), refused);
+  }
+}

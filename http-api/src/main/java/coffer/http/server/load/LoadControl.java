@@ -1,0 +1,139 @@
+package coffer.http.server.load;
+
+import coffer.http.error.S3Exception;
+import coffer.http.wire.Connection;
+import coffer.http.wire.S3Request;
+import coffer.http.wire.S3Response;
+import coffer.http.wire.Turn;
+import coffer.metrics.Metrics;
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * The admission control of a node's S3 requests. It lets only as many run as finish quickly and fit
+ * into memory. The others wait in fair queues, with their bodies unread, and fail with SlowDown if
+ * a queue is full or their turn does not come. It never ends a request that it has admitted.
+ */
+public final class LoadControl {
+  private final LongSupplier nanoTime;
+  private final OverloadWatch watch;
+  private final Lanes lanes;
+
+  /**
+   * The size of a node.
+   *
+   * @param connections the most that clients can have open
+   */
+  public record Resources(int cores, long heapBytes, int connections) {}
+
+  /**
+   * @param threads run requests that have waited
+   */
+  public LoadControl(Resources node, Executor threads) {
+    this(
+        node,
+        new Lane.Scheduler(
+            System::nanoTime,
+            threads,
+            CompletableFuture.delayedExecutor(Lane.PERIOD.toMillis(), TimeUnit.MILLISECONDS)),
+        () -> ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getCpuLoad());
+  }
+
+  LoadControl(Resources node, Lane.Scheduler scheduler, DoubleSupplier cpuLoad) {
+    nanoTime = scheduler.nanoTime();
+    watch = new OverloadWatch(nanoTime, cpuLoad);
+    lanes = Lanes.of(node, scheduler, watch);
+  }
+
+  /**
+   * Runs an operation when it is the request's turn, or fails with SlowDown.
+   *
+   * @param account of the caller; accounts get equal shares
+   */
+  public CompletionStage<S3Response> handle(
+      S3Request request,
+      String account,
+      BiFunction<S3Request, Turn, CompletionStage<S3Response>> operation) {
+    var ticket = new Ticket(lanes, Applicant.of(request, account, nanoTime.getAsLong()), nanoTime);
+    return ticket
+        .begin(request)
+        .thenCompose(admitted -> operation.apply(ticket.timed(request), ticket))
+        .thenApply(ticket::ending)
+        .whenComplete(
+            (response, failure) -> {
+              if (failure != null) {
+                ticket.leave(false);
+              }
+            });
+  }
+
+  /** As {@link Connection#admit}; a refusal is a sign of overload. */
+  public void admit(Connection connection, boolean signed) {
+    try {
+      connection.admit(signed);
+    } catch (S3Exception refused) {
+      watch.report(Overload.Cause.CONNECTIONS, true);
+      throw refused;
+    }
+  }
+
+  /** Empty unless a request has waited long or was refused in the last seconds. */
+  public Optional<Overload> overload() {
+    return watch.overload(lanes.all().stream().mapToInt(lane -> lane.state().waiting()).sum());
+  }
+
+  public void register(Metrics metrics) {
+    metrics.gauge(
+        "coffer_overloaded",
+        "1 for what limits this node while requests wait long or are refused.",
+        "cause",
+        this::causes);
+    metrics.gauge(
+        "coffer_admission_limit",
+        "Requests that the measured latency allows in progress.",
+        "lane",
+        () -> byLane(Lane.State::limit));
+    metrics.gauge(
+        "coffer_admission_running",
+        "Requests in progress.",
+        "lane",
+        () -> byLane(Lane.State::running));
+    metrics.gauge(
+        "coffer_admission_waiting",
+        "Requests that wait for admission.",
+        "lane",
+        () -> byLane(Lane.State::waiting));
+    metrics.counter(
+        "coffer_admission_refused_total",
+        "Requests refused because the queue was full, or because they waited too long.",
+        "lane",
+        () -> byLane(Lane.State::refused));
+  }
+
+  private Map<String, Long> causes() {
+    var now = overload().map(Overload::cause);
+    return Arrays.stream(Overload.Cause.values())
+        .collect(
+            Collectors.toMap(
+                cause -> cause.name().toLowerCase(Locale.ROOT),
+                cause -> now.equals(Optional.of(cause)) ? 1L : 0L));
+  }
+
+  private Map<String, Long> byLane(ToLongFunction<Lane.State> figure) {
+    return lanes.all().stream()
+        .collect(Collectors.toMap(Lane::name, lane -> figure.applyAsLong(lane.state())));
+  }
+}

@@ -1,0 +1,29 @@
+package coffer.http.wire;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The admission of a request whose head does not tell how many bytes it moves. Its operation calls
+ * one of these methods, once, before it reads any. The stages complete when the node has room for
+ * the transfer, or fail with SlowDown.
+ */
+public interface Turn {
+  /** For calls that are not subject to admission. */
+  Turn AT_ONCE =
+      new Turn() {
+        @Override
+        public CompletionStage<Void> download(long length) {
+          return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
+        public CompletionStage<Void> copy(long length) {
+          return CompletableFuture.completedFuture(null);
+        }
+      };
+
+  CompletionStage<Void> download(long length);
+
+  CompletionStage<Void> copy(long length);
+}

@@ -1,0 +1,336 @@
+package coffer.http.server.load;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
+import coffer.http.error.S3Exception;
+import coffer.http.fakes.Samples;
+import coffer.http.server.ErrorResponse;
+import coffer.http.wire.Entity;
+import coffer.http.wire.S3Request;
+import coffer.http.wire.S3Response;
+import coffer.http.wire.Turn;
+import coffer.metrics.Metrics;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LoadControlTest {
+  private static final long LARGE = 8 << 20;
+  private static final int LARGE_FLOOR = 4;
+  private static final int CONNECTIONS = 100;
+  private static final ActorSystem SYSTEM = ActorSystem.create("load");
+  private static final Materializer STREAMS = Materializer.matFromSystem(SYSTEM);
+
+  private final Deque<Runnable> ticks = new ArrayDeque<>();
+  private volatile long now;
+  private double cpuLoad = 1;
+  private LoadControl load = withHeap(1 << 30);
+
+  @AfterAll
+  static void stop() {
+    SYSTEM.terminate();
+  }
+
+  private LoadControl withHeap(long bytes) {
+    return new LoadControl(
+        new LoadControl.Resources(2, bytes, CONNECTIONS),
+        new Lane.Scheduler(() -> now, Runnable::run, ticks::add),
+        () -> cpuLoad);
+  }
+
+  /** A request whose operation ends when the test says so. */
+  private final class Call {
+    private final CompletableFuture<S3Response> result = new CompletableFuture<>();
+    private final CompletableFuture<S3Response> response;
+    private S3Request admitted;
+    private Turn turn;
+
+    Call(String account, S3Request request) {
+      response =
+          load.handle(
+                  request,
+                  account,
+                  (timed, next) -> {
+                    admitted = timed;
+                    turn = next;
+                    return result;
+                  })
+              .toCompletableFuture();
+    }
+
+    boolean started() {
+      return admitted != null;
+    }
+
+    void finish() {
+      result.complete(S3Response.empty(200));
+    }
+
+    S3Exception refusal() {
+      assertTrue(response.isCompletedExceptionally());
+      return S3Errors.forClient(response.exceptionNow());
+    }
+  }
+
+  private Call put(String account, String bucket, long length, Map<String, String> headers) {
+    var known = OptionalLong.of(length);
+    var body = new Entity.Streamed(known, Source.never(), STREAMS);
+    return new Call(
+        account, Samples.request("PUT", "/" + bucket + "/k", headers).with(known, body));
+  }
+
+  private List<Call> puts(String account, int count) {
+    return IntStream.range(0, count).mapToObj(_ -> put(account, "b", LARGE, Map.of())).toList();
+  }
+
+  private Call get(String bucket) {
+    return new Call("a", Samples.request("GET", "/" + bucket + "/k", Map.of()));
+  }
+
+  private static long started(List<Call> calls) {
+    return calls.stream().filter(Call::started).count();
+  }
+
+  private void pass(Duration time) {
+    for (long period = 0; period < time.dividedBy(Lane.PERIOD); period++) {
+      now += Lane.PERIOD.toNanos();
+      var due = List.copyOf(ticks);
+      ticks.clear();
+      due.forEach(Runnable::run);
+    }
+  }
+
+  /** One upload that takes so long that the lane admits no more than its floor. */
+  private void slowUpload() {
+    var slow = puts("a", 1).getFirst();
+    pass(Duration.ofSeconds(10));
+    slow.finish();
+  }
+
+  @Test
+  void requestsBeyondTheLimitWaitAndStartInOrder() {
+    var calls = puts("a", 10);
+    assertEquals(LARGE_FLOOR, started(calls));
+    calls.getFirst().finish();
+    calls.get(1).result.completeExceptionally(new S3Exception(S3Error.AccessDenied));
+    assertTrue(calls.subList(0, 6).stream().allMatch(Call::started));
+    assertTrue(calls.subList(6, 10).stream().noneMatch(Call::started));
+    assertEquals(Optional.empty(), load.overload());
+  }
+
+  @Test
+  void smallRequestsDoNotWaitBehindLargeOnes() {
+    puts("a", 40);
+    assertTrue(
+        List.of(get("b"), put("a", "b", 4096, Map.of()), put("a", "b", 1 << 20, Map.of())).stream()
+            .allMatch(Call::started));
+  }
+
+  @Test
+  void downloadsAndCopiesWaitWithUploadsOnceTheirSizeIsKnown() {
+    var uploads = puts("a", LARGE_FLOOR);
+    assertTrue(get("b").turn.download(4096).toCompletableFuture().isDone());
+    var download = get("b").turn.download(LARGE).toCompletableFuture();
+    var copy = put("a", "b", 0, Map.of()).turn.copy(LARGE).toCompletableFuture();
+    assertFalse(download.isDone());
+    uploads.getFirst().finish();
+    assertTrue(download.isDone());
+    assertFalse(copy.isDone());
+  }
+
+  @Test
+  void aDownloadKeepsItsPlaceUntilItsLastByte() throws Exception {
+    puts("a", LARGE_FLOOR - 1);
+    var download = get("b");
+    download.turn.download(LARGE);
+    var end = new CompletableFuture<ByteString>();
+    var content = new S3Response.Streamed(LARGE, Source.completionStage(end));
+    download.result.complete(S3Response.empty(200).with(content));
+    ((S3Response.Streamed) download.response.get().content())
+        .bytes()
+        .runWith(Sink.ignore(), STREAMS);
+    var next = get("b").turn.download(LARGE).toCompletableFuture();
+    assertFalse(next.isDone());
+    end.complete(ByteString.fromString("last"));
+    next.get(30, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void anAccountWithFewRequestsGetsItsHalf() {
+    var many = puts("many", 30);
+    var few = puts("few", 5);
+    many.subList(0, 3).forEach(Call::finish);
+    assertEquals(2, started(few));
+    assertEquals(3 + 2, started(many));
+  }
+
+  @Test
+  void aBucketThatHangsDoesNotBlockAnother() {
+    var hung = IntStream.range(0, 50).mapToObj(_ -> get("down")).toList();
+    assertEquals(32, started(hung));
+    assertTrue(get("up").started());
+  }
+
+  @Test
+  void aFullQueueRefusesWhoeverHasMostInIt() {
+    var many = puts("many", LARGE_FLOOR + CONNECTIONS / 2);
+    var few = puts("few", 3);
+    assertTrue(few.stream().noneMatch(call -> call.response.isDone()));
+    assertEquals(2, many.stream().filter(call -> call.response.isDone()).count());
+    assertTrue(many.getLast().refusal().getMessage().contains("too many requests are waiting"));
+    assertFalse(many.getLast().started());
+  }
+
+  @Test
+  void aRequestThatWaitsTooLongGetsSlowDownWithRetryAfterAndAdmittedOnesGoOn() {
+    slowUpload();
+    var calls = puts("a", LARGE_FLOOR + 1);
+    pass(Duration.ofSeconds(19));
+    assertFalse(calls.getLast().response.isDone());
+    pass(Duration.ofSeconds(1));
+    var refusal = calls.getLast().refusal();
+    assertEquals(S3Error.SlowDown, refusal.error());
+    assertTrue(ErrorResponse.of(refusal, false, "/b/k", "1").headers().containsKey("Retry-After"));
+    calls.getFirst().finish();
+    assertEquals(200, calls.getFirst().response.join().status());
+  }
+
+  @Test
+  void aRetryGoesAheadOfFirstAttempts() {
+    var calls = puts("a", 10);
+    var retry = put("a", "b", LARGE, Map.of("amz-sdk-request", "attempt=2; max=3"));
+    calls.getFirst().finish();
+    assertTrue(retry.started());
+    assertEquals(LARGE_FLOOR, started(calls));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "attempt=1; max=3|0",
+        "ttl=20260101T000000Z; attempt=3; max=5|2",
+        "attempt=99999999999999999999|9",
+        "attempt=|0",
+        "attempt=-4|0",
+        "other|0"
+      })
+  void readsTheAttempt(String header, int retries) {
+    assertEquals(retries, Applicant.retries(header));
+  }
+
+  @Test
+  void longTransfersDoNotShutOthersOut() {
+    var calls = puts("a", 20);
+    pass(Duration.ofSeconds(5));
+    assertEquals(LARGE_FLOOR + 5, started(calls));
+  }
+
+  @Test
+  void stalledClientsAreNoLoadAndOnlyMemoryLimitsThem() throws Exception {
+    load = withHeap(128 << 20);
+    var calls = puts("a", 40);
+    var reading = new ArrayList<Call>();
+    for (int period = 0; period < 6; period++) {
+      for (var call : calls) {
+        if (call.started() && !reading.contains(call)) {
+          reading.add(call);
+          pull(call);
+        }
+      }
+      pass(Lane.PERIOD);
+    }
+    assertEquals(30, started(calls));
+    assertEquals(Optional.of(new Overload(Overload.Cause.MEMORY, 10, 0)), load.overload());
+  }
+
+  /** Returns once the body has been asked for its first bytes. */
+  private static void pull(Call call) throws Exception {
+    var waiting = new CompletableFuture<Void>();
+    call.admitted
+        .entity()
+        .bytes()
+        .keepAlive(Duration.ofMillis(1), ByteString::emptyByteString)
+        .runWith(Sink.foreach(_ -> waiting.complete(null)), STREAMS);
+    waiting.get(30, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void reportsAnOverloadWithItsCauseUntilItHasEnded() {
+    var metrics = new Metrics();
+    load.register(metrics);
+    slowUpload();
+    var calls = puts("a", 10);
+    pass(Duration.ofSeconds(3));
+    assertEquals(Optional.of(new Overload(Overload.Cause.CPU, 6, 0)), load.overload());
+    cpuLoad = 0.2;
+    pass(Duration.ofSeconds(17));
+    assertEquals(Optional.of(new Overload(Overload.Cause.STORAGE, 0, 6)), load.overload());
+    assertTrue(metrics.render().contains("coffer_overloaded{cause=\"storage\"} 1"));
+    assertTrue(metrics.render().contains("coffer_overloaded{cause=\"cpu\"} 0"));
+    assertTrue(metrics.render().contains("coffer_admission_refused_total{lane=\"large\"} 6"));
+    calls.forEach(Call::finish);
+    pass(Duration.ofSeconds(5));
+    assertEquals(Optional.empty(), load.overload());
+    assertTrue(metrics.render().contains("coffer_admission_running{lane=\"large\"} 0"));
+  }
+
+  @Test
+  void manyThreadsLoseNoPlace() throws Exception {
+    var real = new LoadControl(new LoadControl.Resources(2, 1 << 30, 4096), SYSTEM.getDispatcher());
+    var served = new AtomicInteger();
+    var all =
+        IntStream.range(0, 4000)
+            .parallel()
+            .mapToObj(
+                at ->
+                    real.handle(
+                            Samples.request("GET", "/b" + at % 7 + "/k", Map.of()),
+                            "a" + at % 3,
+                            (_, turn) ->
+                                turn.download(at % 2 == 0 ? 1 : LARGE)
+                                    .thenApplyAsync(_ -> S3Response.empty(200)))
+                        .thenRun(served::incrementAndGet)
+                        .toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new);
+    CompletableFuture.allOf(all).get(60, TimeUnit.SECONDS);
+    var metrics = new Metrics();
+    real.register(metrics);
+    assertEquals(4000, served.get());
+    assertEquals(
+        4,
+        metrics
+            .render()
+            .lines()
+            .filter(line -> line.startsWith("coffer_admission_running{"))
+            .count());
+    assertTrue(
+        metrics
+            .render()
+            .lines()
+            .filter(line -> line.startsWith("coffer_admission_running{"))
+            .allMatch(line -> line.matches(".* 0(\\.0)?")));
+  }
+}
