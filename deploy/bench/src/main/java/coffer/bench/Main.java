@@ -49,6 +49,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       GrowthCommand.class,
       ExpiryCommand.class,
       TenantsCommand.class,
+      OverloadCommand.class,
       EventsCommand.class,
       RowsCommand.class
     },

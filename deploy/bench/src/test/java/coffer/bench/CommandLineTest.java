@@ -44,6 +44,11 @@ final class CommandLineTest {
             "--work ceiling --scale --nodes 4",
             "--work put limits",
             "limits --fast",
+            "overload --nodes 2",
+            "overload --state hot",
+            "overload --times 0",
+            "overload --size 8MB",
+            "overload --vs nowhere",
             "cipher fast",
             "jmh -zz",
             "put")) {

@@ -24,7 +24,7 @@ public final class NumberRange {
    *
    * @throws IllegalArgumentException for invalid numbers and those out of range
    */
-  static List<Integer> list(String option, String text, int max) {
+  public static List<Integer> list(String option, String text, int max) {
     return Arrays.stream(text.split(",", -1)).map(word -> parse(option, word, max)).toList();
   }
 

@@ -273,7 +273,7 @@ public final class Client implements AutoCloseable {
     var head = requests.head(new Request(method, path, query, headers, body.length(), hash));
     var answer = connection.exchange(head, body, method.equals("HEAD"), content);
     if (answer.status() >= 300) {
-      throw new IOException(method + " " + path + ": " + answer.error());
+      throw new ErrorResponseException(method + " " + path, answer);
     }
     return answer;
   }

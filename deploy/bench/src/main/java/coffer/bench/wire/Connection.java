@@ -1,6 +1,7 @@
 package coffer.bench.wire;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Locale;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,9 @@ final class Connection implements AutoCloseable {
    * The head of a response.
    *
    * @param error status and content if the status is 300 or more; otherwise empty
+   * @param retryAfter zero without that header
    */
-  record Response(int status, String etag, String error) {}
+  record Response(int status, String etag, String error, Duration retryAfter) {}
 
   private record Open(Transport wire, ResponseReader in) {}
 
@@ -97,12 +99,16 @@ final class Connection implements AutoCloseable {
     boolean chunked = false;
     boolean closing = false;
     var etag = "";
+    var retryAfter = Duration.ZERO;
     for (var header = in.line(); !header.isEmpty(); header = in.line()) {
       int colon = header.indexOf(':');
       var value = header.substring(colon + 1).strip();
       switch (header.substring(0, Math.max(colon, 0)).toLowerCase(Locale.ROOT)) {
         case "content-length" -> length = Long.parseLong(value);
         case "etag" -> etag = value;
+        case "retry-after" ->
+            retryAfter =
+                Duration.ofSeconds(value.matches("[0-9]{1,9}") ? Long.parseLong(value) : 0);
         case "transfer-encoding" -> chunked = true;
         case "connection" -> closing = value.equalsIgnoreCase("close");
         default -> {}
@@ -126,7 +132,7 @@ final class Connection implements AutoCloseable {
     if (closing) {
       close();
     }
-    return new Response(status, etag, status >= 300 ? status + " " + error : "");
+    return new Response(status, etag, status >= 300 ? status + " " + error : "", retryAfter);
   }
 
   private static long chunkSize(ResponseReader in) throws IOException {

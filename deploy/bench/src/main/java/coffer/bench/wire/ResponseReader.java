@@ -10,14 +10,17 @@ public final class ResponseReader {
   private static final int LINE_BYTES_MAX = 64 * 1024;
   private static final int BUFFER_BYTES = 256 * 1024;
 
+  /** Thousands of connections with small responses must fit into memory. */
+  private static final int FIRST_BUFFER_BYTES = 16 * 1024;
+
   private final Transport wire;
 
   /** Received and unread bytes are between position and limit. */
-  private final ByteBuffer read;
+  private ByteBuffer read;
 
   public ResponseReader(Transport wire) {
     this.wire = wire;
-    this.read = wire.buffer(BUFFER_BYTES).limit(0);
+    this.read = wire.buffer(FIRST_BUFFER_BYTES).limit(0);
   }
 
   /**
@@ -56,6 +59,9 @@ public final class ResponseReader {
    * @throws EOFException if the connection ends before
    */
   public void content(long length, ContentSink content) throws IOException {
+    if (length > FIRST_BUFFER_BYTES && read.capacity() == FIRST_BUFFER_BYTES) {
+      read = wire.buffer(BUFFER_BYTES).put(read).flip();
+    }
     for (long left = length; left > 0; ) {
       if (!read.hasRemaining()) {
         more("response");
@@ -68,7 +74,11 @@ public final class ResponseReader {
   }
 
   private void more(String inside) throws IOException {
-    read.compact();
+    if (read.limit() == FIRST_BUFFER_BYTES && read.capacity() == FIRST_BUFFER_BYTES) {
+      read = wire.buffer(BUFFER_BYTES).put(read);
+    } else {
+      read.compact();
+    }
     int n = wire.read(read);
     read.flip();
     if (n < 0) {

@@ -60,12 +60,17 @@ public final class TcpTransport implements Transport {
   @Override
   public void write(ByteBuffer... pieces) throws IOException {
     var last = pieces[pieces.length - 1];
-    while (last.hasRemaining()) {
-      channel.write(pieces);
+    try {
+      while (last.hasRemaining()) {
+        waitingSince = Math.max(1, System.nanoTime());
+        channel.write(pieces);
+      }
+    } finally {
+      waitingSince = NOT_WAITING;
     }
   }
 
-  /** Whether a read has been waiting for this time. */
+  /** Whether a read or write has been waiting for this time. */
   boolean silentFor(long nanos) {
     long since = waitingSince;
     return since != NOT_WAITING && System.nanoTime() - since > nanos;

@@ -12,7 +12,7 @@ final class TlsTransport implements Transport {
   private static final int WRITE_BYTES = 256 * 1024;
 
   private final SSLSocket socket;
-  private final byte[] scratch = new byte[WRITE_BYTES];
+  private byte[] scratch = new byte[0];
 
   private TlsTransport(SSLSocket socket) {
     this.socket = socket;
@@ -47,6 +47,13 @@ final class TlsTransport implements Transport {
 
   @Override
   public void write(ByteBuffer... pieces) throws IOException {
+    long bytes = 0;
+    for (var piece : pieces) {
+      bytes += piece.remaining();
+    }
+    if (scratch.length < Math.min(bytes, WRITE_BYTES)) {
+      scratch = new byte[(int) Math.min(2 * bytes, WRITE_BYTES)];
+    }
     int used = 0;
     for (var piece : pieces) {
       while (piece.hasRemaining()) {

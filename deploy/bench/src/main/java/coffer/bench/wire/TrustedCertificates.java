@@ -8,6 +8,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /** The trusted certificates for TLS. */
@@ -25,6 +26,16 @@ public final class TrustedCertificates {
    * @throws IllegalArgumentException if it has none
    */
   public static SSLSocketFactory inFile(Path pem) {
+    try {
+      var context = SSLContext.getInstance("TLS");
+      context.init(null, managers(pem), null);
+      return context.getSocketFactory();
+    } catch (GeneralSecurityException missing) {
+      throw new IllegalStateException(missing);
+    }
+  }
+
+  static TrustManager[] managers(Path pem) {
     try (var in = Files.newInputStream(pem)) {
       var store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -34,9 +45,7 @@ public final class TrustedCertificates {
       }
       var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       managers.init(store);
-      var context = SSLContext.getInstance("TLS");
-      context.init(null, managers.getTrustManagers(), null);
-      return context.getSocketFactory();
+      return managers.getTrustManagers();
     } catch (IOException | GeneralSecurityException unusable) {
       throw new IllegalArgumentException("no certificates in " + pem, unusable);
     }

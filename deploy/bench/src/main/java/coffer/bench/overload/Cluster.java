@@ -1,0 +1,256 @@
+package coffer.bench.overload;
+
+import coffer.bench.wire.Client;
+import coffer.bench.wire.Credentials;
+import coffer.bench.wire.Encryption;
+import coffer.bench.wire.Endpoint;
+import coffer.bench.wire.SdkClient;
+import coffer.bench.wire.Target;
+import coffer.bench.wire.TrustedCertificates;
+import coffer.bench.work.ByteSize;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+
+/** The processes of a new store with one bucket, in a folder that is removed with them. */
+final class Cluster implements AutoCloseable {
+  private static final Duration START_MAX = Duration.ofMinutes(3);
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final int PAGE_MILLIS_MAX = 30_000;
+  private static final int PORTS_PER_NODE = 4;
+
+  /** The response to a GET without a signature. */
+  record Page(int status, String text) {}
+
+  /** A test of a page's text. */
+  @FunctionalInterface
+  interface Expectation {
+    boolean isMet(String text) throws IOException;
+  }
+
+  private final Credentials root = Credentials.of("benchaccesskey01", UUID.randomUUID() + "", "");
+  private final List<Process> processes = new CopyOnWriteArrayList<>();
+  private final Thread onExit = new Thread(this::remove);
+  private final Setup setup;
+  private final Store store;
+  private final int size;
+  private final int firstPort;
+  private final Path folder;
+  private final long freeBytesBefore;
+  private SSLSocketFactory tls = TrustedCertificates.ofJvm();
+
+  private Cluster(Setup setup, Store store, int size) throws IOException {
+    this.setup = setup;
+    this.store = store;
+    this.size = size;
+    this.firstPort = freePorts(setup.host(), size * PORTS_PER_NODE);
+    this.freeBytesBefore = Files.getFileStore(setup.parent()).getUsableSpace();
+    this.folder = Files.createTempDirectory(setup.parent(), "coffer-overload").toAbsolutePath();
+  }
+
+  static Cluster start(Setup setup, Store store, int size)
+      throws IOException, InterruptedException {
+    var cluster = new Cluster(setup, store, size);
+    Runtime.getRuntime().addShutdownHook(cluster.onExit);
+    try {
+      if (setup.tls()) {
+        cluster.certificate().issue(setup.host());
+        cluster.tls = TrustedCertificates.inFile(cluster.certificate().chain());
+      }
+      store.start(cluster);
+      try (var client = cluster.client(0)) {
+        client.createBucket();
+      }
+      return cluster;
+    } catch (IOException | InterruptedException | RuntimeException failed) {
+      cluster.close();
+      throw failed;
+    }
+  }
+
+  /** Returns the first of some free ports below the ephemeral range, which connections take. */
+  private static int freePorts(String host, int count) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      int first = ThreadLocalRandom.current().nextInt(10_000, 20_000);
+      try {
+        for (int port = first; port < first + count; port++) {
+          new ServerSocket(port, 1, InetAddress.getByName(host)).close();
+        }
+        return first;
+      } catch (IOException taken) {
+        if (attempt == 100) {
+          throw taken;
+        }
+      }
+    }
+  }
+
+  Setup setup() {
+    return setup;
+  }
+
+  Store store() {
+    return store;
+  }
+
+  int size() {
+    return size;
+  }
+
+  Credentials root() {
+    return root;
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  Certificate certificate() {
+    return new Certificate(folder.resolve("tls"));
+  }
+
+  List<Path> drives(int node) {
+    return IntStream.range(0, Setup.DRIVES)
+        .mapToObj(drive -> folder.resolve("node" + node + "-drive" + drive))
+        .toList();
+  }
+
+  Path log(int node) {
+    return folder.resolve("node" + node + ".log");
+  }
+
+  Path pauseLog(int node) {
+    return folder.resolve("node" + node + "-pauses.log");
+  }
+
+  Endpoint endpoint(int node) {
+    return new Endpoint(setup.tls(), setup.host(), firstPort + node * PORTS_PER_NODE);
+  }
+
+  int clusterPort(int node) {
+    return endpoint(node).port() + 1;
+  }
+
+  List<Process> processes() {
+    return List.copyOf(processes);
+  }
+
+  private Target target() {
+    var endpoints = IntStream.range(0, size).mapToObj(this::endpoint).toList();
+    var kms = new Encryption.Kms("");
+    return new Target(store.name(), endpoints, "bench", "us-east-1", root, kms, !setup.tls());
+  }
+
+  /** Returns a new client of the node that the number selects. */
+  Client client(int number) {
+    return new Client(target(), number, tls);
+  }
+
+  /** Returns a new client for each node. */
+  List<Client> clients() {
+    return IntStream.range(0, size).mapToObj(this::client).toList();
+  }
+
+  SdkClient sdkClient(int number, Consumer<String> failedAttempts) {
+    var trusted = Optional.of(certificate().chain()).filter(any -> setup.tls());
+    return new SdkClient(target(), number, trusted, failedAttempts);
+  }
+
+  /** Starts the process of the next node. */
+  void launch(List<String> words, Map<String, String> environment) throws IOException {
+    var command = new ProcessBuilder(words).redirectErrorStream(true);
+    command.environment().putAll(environment);
+    processes.add(command.redirectOutput(log(processes.size()).toFile()).start());
+  }
+
+  /** Runs a command to its end, and returns what it has printed. */
+  static String output(ProcessBuilder command) throws IOException, InterruptedException {
+    var process = command.redirectErrorStream(true).start();
+    var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(command.command().getFirst() + " failed: " + printed);
+    }
+    return printed;
+  }
+
+  /** Requests a page over a new connection, as a load balancer does. */
+  Page page(int node, String path) throws IOException {
+    var url = URI.create(endpoint(node) + path).toURL();
+    var connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+    if (connection instanceof HttpsURLConnection secure) {
+      secure.setSSLSocketFactory(tls);
+    }
+    connection.setConnectTimeout(PAGE_MILLIS_MAX);
+    connection.setReadTimeout(PAGE_MILLIS_MAX);
+    connection.setRequestProperty("Connection", "close");
+    int status = connection.getResponseCode();
+    try (var in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+      return new Page(
+          status, in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8));
+    }
+  }
+
+  /** Waits until a node answers with 200 and the expected text. */
+  void await(int node, String path, Expectation expected) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + START_MAX.toNanos();
+    String last;
+    do {
+      try {
+        var page = page(node, path);
+        if (page.status == 200 && expected.isMet(page.text)) {
+          return;
+        }
+        last = page.toString();
+      } catch (IOException notYet) {
+        last = notYet.toString();
+      }
+    } while (!processes.get(node).waitFor(POLL) && System.nanoTime() - deadline < 0);
+    throw new IOException(
+        "%s did not start: %s%n%s".formatted(store.name(), last, Files.readString(log(node))));
+  }
+
+  /** Fails if the store has taken more of the disk than it may. */
+  void checkSpace() throws IOException {
+    long free = Files.getFileStore(folder).getUsableSpace();
+    if (freeBytesBefore - free > setup.spaceBytes()) {
+      throw new IOException(
+          store.name() + " has used more than --space " + ByteSize.text(setup.spaceBytes()));
+    }
+  }
+
+  private void remove() {
+    processes.forEach(Process::destroyForcibly);
+    processes.forEach(process -> process.onExit().join());
+    try (var files = Files.walk(folder)) {
+      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    } catch (IOException failed) {
+      System.err.println("bench: cannot remove " + folder + ": " + failed);
+    }
+  }
+
+  @Override
+  public void close() {
+    Runtime.getRuntime().removeShutdownHook(onExit);
+    remove();
+  }
+}

@@ -1,0 +1,136 @@
+package coffer.bench.overload;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A built checkout of Coffer. Each node of a cluster is in a zone of its own.
+ *
+ * @param launcher its {@code deploy/bin/coffer}
+ */
+public record Coffer(String name, Path launcher) implements Store {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** By default, overwritten objects keep their space for ten minutes. */
+  private static final String SETTINGS =
+      "lifecycle { garbage-interval = 5s, garbage-grace = 10s }\n";
+
+  @Override
+  public void start(Cluster cluster) throws IOException, InterruptedException {
+    var settings = Files.writeString(cluster.folder().resolve("coffer.conf"), SETTINGS);
+    var join = new ArrayList<String>();
+    var printed = cluster.size() == 1 ? "" : init(cluster);
+    for (int node = 0; node < cluster.size(); node++) {
+      var words = command("serve", cluster, node);
+      words.add("--config=" + settings);
+      cluster.drives(node).stream().skip(1).forEach(drive -> words.add("--drive=" + drive));
+      words.addAll(join);
+      cluster.launch(words, environment(cluster, node));
+      if (node == 0 && cluster.size() > 1) {
+        cluster.await(node, readyPath(), page -> true);
+        join.add("--join=" + cluster.endpoint(0).host() + ":" + cluster.clusterPort(0));
+        join.add("--cluster-id=" + value(printed, "cluster"));
+        join.add("--token=" + value(printed, "token"));
+      }
+    }
+    for (int node = 0; node < cluster.size(); node++) {
+      cluster.await(node, readyPath(), page -> true);
+    }
+    for (int node = 0; node < cluster.size(); node++) {
+      cluster.await(node, statusPath(), page -> isComplete(page, cluster.size()));
+    }
+  }
+
+  private static boolean isComplete(String page, int nodes) throws IOException {
+    var status = JSON.readTree(page);
+    return status.path("healthy").asBoolean()
+        && (nodes == 1 || status.path("layout").findValuesAsText("code").contains("5+4"));
+  }
+
+  private String init(Cluster cluster) throws IOException, InterruptedException {
+    var command = new ProcessBuilder(command("init", cluster, 0));
+    command.environment().putAll(environment(cluster, 0));
+    return Cluster.output(command);
+  }
+
+  private static String value(String printed, String name) throws IOException {
+    return printed
+        .lines()
+        .filter(line -> line.startsWith(name + " "))
+        .map(line -> line.substring(name.length()).strip())
+        .findFirst()
+        .orElseThrow(() -> new IOException("coffer init printed no " + name));
+  }
+
+  private List<String> command(String name, Cluster cluster, int node) {
+    var endpoint = cluster.endpoint(node);
+    var words = new ArrayList<>(List.of(launcher.toString(), name));
+    words.add("--data=" + cluster.drives(node).getFirst());
+    words.add("--host=" + endpoint.host());
+    words.add("--port=" + endpoint.port());
+    words.add("--zone=zone" + (node + 1) + "-az1");
+    if (cluster.size() > 1) {
+      words.add("--cluster-host=" + endpoint.host());
+      words.add("--cluster-port=" + cluster.clusterPort(node));
+    }
+    if (endpoint.tls()) {
+      words.add("--tls-certificate-file=" + cluster.certificate().chain());
+      words.add("--tls-key-file=" + cluster.certificate().key());
+    }
+    return words;
+  }
+
+  private static Map<String, String> environment(Cluster cluster, int node) {
+    var pauses = "-Xlog:safepoint:file=%s::filecount=0".formatted(cluster.pauseLog(node));
+    return Map.of(
+        "COFFER_BUILD",
+        "never",
+        "COFFER_ROOT_ACCESS_KEY_ID",
+        cluster.root().accessKeyId(),
+        "COFFER_ROOT_SECRET_ACCESS_KEY",
+        cluster.root().secret(),
+        "COFFER_MEMORY",
+        cluster.setup().budgetMib() + "MiB",
+        "COFFER_JAVA_OPTS",
+        System.getenv().getOrDefault("COFFER_JAVA_OPTS", "") + " " + pauses);
+  }
+
+  @Override
+  public String readyPath() {
+    return "/-/ready";
+  }
+
+  @Override
+  public String statusPath() {
+    return "/-/status";
+  }
+
+  @Override
+  public Optional<Set<String>> conditions(String status) throws IOException {
+    var conditions = JSON.readTree(status).path("conditions");
+    if (!conditions.isArray()) {
+      throw new IOException("not a status: " + status);
+    }
+    return Optional.of(
+        conditions.valueStream().map(one -> one.path("name").asText()).collect(Collectors.toSet()));
+  }
+
+  @Override
+  public Records records(Cluster cluster) throws IOException {
+    var files = new ArrayList<NodeRecords.NodeFiles>();
+    for (int node = 0; node < cluster.size(); node++) {
+      files.add(
+          new NodeRecords.NodeFiles(
+              cluster.drives(node).getFirst(), cluster.log(node), cluster.pauseLog(node)));
+    }
+    return new NodeRecords(files);
+  }
+}

@@ -1,0 +1,30 @@
+package coffer.bench.overload;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A product that is measured: how it is started, and what it tells about itself. */
+public sealed interface Store permits Coffer, Minio {
+  String name();
+
+  /** Starts the processes, and waits until they serve. */
+  void start(Cluster cluster) throws IOException, InterruptedException;
+
+  String readyPath();
+
+  String statusPath();
+
+  /** Returns the names of the conditions in a status; empty if the product has none. */
+  Optional<Set<String>> conditions(String status) throws IOException;
+
+  /** Returns a reader of what the nodes record in their files from now on. */
+  Records records(Cluster cluster) throws IOException;
+
+  /** What the nodes have recorded since some moment. */
+  @FunctionalInterface
+  interface Records {
+    Map<Figure, Double> read() throws IOException;
+  }
+}
