@@ -50,8 +50,11 @@ final class ClusterHealthIT {
 
       cluster.kill(2, 1);
       HealthPages.await(pages::ready, status -> status == 503);
-      var alone = pages.await(status -> Long.valueOf(5).equals(status.blobs().degraded()));
-      assertEquals(1L, HealthPages.conditions(alone).get("QUORUM_LOST"));
+      var alone =
+          pages.await(
+              status ->
+                  HealthPages.conditions(status).containsKey("QUORUM_LOST")
+                      && Long.valueOf(5).equals(status.blobs().degraded()));
       assertEquals(5, alone.underReplicated());
       assertEquals(Optional.of(10L), pages.metric("coffer_runs_missing"));
       var checked = Coffer.run("status", "--check", "--url", cluster.url(1, 1).toString());

@@ -21,6 +21,7 @@ import coffer.node.cluster.health.BacklogHealth;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.health.PaceMetrics;
 import coffer.node.cluster.health.StandaloneHealth;
+import coffer.node.cluster.status.OverloadReport;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -103,6 +104,10 @@ final class ClientServices {
     var events = new NodeEvents(base, stopWith);
     var load = HttpServer.loadControl(base.system());
     var health = new BacklogHealth(health(folder, quarantine, mirrors), events::backlogs);
+    health.watchOverload(
+        () ->
+            load.overload()
+                .map(now -> new OverloadReport(now.cause().text(), now.waiting(), now.refused())));
     var keys =
         new KeyServices(
             settings,

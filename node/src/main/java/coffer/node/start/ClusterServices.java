@@ -132,7 +132,6 @@ final class ClusterServices implements AutoCloseable {
     var status =
         new ClusterStatusSource(
             members,
-            peering.calls(),
             index::replicas,
             repaired,
             time::reading,

@@ -42,8 +42,9 @@ record Remainder(boolean unplanned, long left, long lost, long stranded) {
             ? leaving.unmovedRuns()
             : alive(status).mapToLong(ClusterStatus.Node::unmovedRuns).sum();
     boolean unknown =
-        status.conditions().stream()
-            .anyMatch(condition -> condition.name().equals(ConditionKind.BLOBS_UNKNOWN.name()));
+        status.nodes().stream().anyMatch(ClusterStatus.Node::slow)
+            || status.conditions().stream()
+                .anyMatch(condition -> condition.name().equals(ConditionKind.BLOBS_UNKNOWN.name()));
     long voting = status.groups().stream().filter(group -> group.voters().contains(nodeId)).count();
     return new Remainder(
         unplanned,

@@ -118,7 +118,9 @@ class DecommissioningTest {
         false,
         new DiskRoom(1, 1),
         List.of(),
-        List.of());
+        List.of(),
+        false,
+        null);
   }
 
   private static Member member(String id, String zone) {

@@ -29,13 +29,15 @@ final class Agreements {
 
   private final Scope scope;
   private final CensusTaker.Duty duty;
+  private final Patience patience;
   private final Verdict verdict;
   private final List<Member> answering;
   private final List<Member> hashTargets;
   private final boolean enoughSlots;
   private final Map<Member, Agreement> byNode = new HashMap<>();
 
-  Agreements(Scope scope, CensusTaker.Duty duty) {
+  Agreements(Scope scope, CensusTaker.Duty duty, Patience patience) {
+    this.patience = patience;
     this.scope = scope;
     this.duty = duty;
     verdict = new Verdict(duty.map(), scope);
@@ -93,7 +95,7 @@ final class Agreements {
     asked.forEach(node -> answers.put(node, nodes.agreement(node, question).toCompletableFuture()));
     for (var answer : answers.entrySet()) {
       try {
-        byNode.merge(answer.getKey(), answer.getValue().get(), Agreement::or);
+        byNode.merge(answer.getKey(), patience.await(answer.getValue()), Agreement::or);
       } catch (ExecutionException failed) {
         LOG.debug(
             "node {} is asked for each blob: {}", answer.getKey().nodeId(), Reason.of(failed));

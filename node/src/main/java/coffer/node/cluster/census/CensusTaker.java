@@ -5,6 +5,7 @@ import coffer.node.index.GroupRows;
 import coffer.node.peer.placement.ClusterMap;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,6 +23,9 @@ public final class CensusTaker implements AutoCloseable {
   /** Damage does not go away by itself, and each attempt would count it again. */
   private static final Duration AFTER_DAMAGE = Duration.ofHours(1);
 
+  /** For how long the last count holds while a node that is not down spoils the next ones. */
+  private static final Duration OUTLASTS_FAILURES = Duration.ofMinutes(1);
+
   private static final Duration CLOSING = Duration.ofSeconds(2);
 
   private final GroupRows rows;
@@ -36,6 +40,9 @@ public final class CensusTaker implements AutoCloseable {
   private final Thread thread;
   private volatile Optional<Duty> duty = Optional.empty();
   private volatile Optional<Counted> last = Optional.empty();
+
+  /** The end of the first of the counts that have failed in a row; guarded by this. */
+  private OptionalLong failingSince = OptionalLong.empty();
 
   /** The order to count. */
   public record Duty(ClusterMap map, Census.Basis basis) {}
@@ -65,6 +72,11 @@ public final class CensusTaker implements AutoCloseable {
 
   public void start() {
     thread.start();
+  }
+
+  /** The basis of the present duty, if there is one. */
+  public Optional<Census.Basis> basis() {
+    return duty.map(Duty::basis);
   }
 
   /** Sets the duty; a count on another basis is dropped. */
@@ -138,13 +150,22 @@ public final class CensusTaker implements AutoCloseable {
       last = Optional.empty();
       return rows.damage() == GroupRows.Damage.LASTING ? AFTER_DAMAGE : CensusPauses.MIN;
     }
+    var result = census.filter(_ -> listener.isWanted());
     synchronized (this) {
-      last =
-          census
-              .filter(_ -> listener.isWanted())
-              .map(counted -> new Counted(counted, doubtsBefore));
+      if (result.isPresent() && listener.isWanted()) {
+        last = Optional.of(new Counted(result.get(), doubtsBefore));
+        failingSince = OptionalLong.empty();
+      } else if (!listener.isWanted() || hasFailedTooLong()) {
+        last = Optional.empty();
+      }
     }
-    return pauses.after(Duration.ofNanos(System.nanoTime() - start), latest());
+    return pauses.after(Duration.ofNanos(System.nanoTime() - start), result.flatMap(_ -> latest()));
+  }
+
+  private boolean hasFailedTooLong() {
+    long now = System.nanoTime();
+    failingSince = OptionalLong.of(failingSince.orElse(now));
+    return now - failingSince.getAsLong() >= OUTLASTS_FAILURES.toNanos();
   }
 
   /** Empty if the basis has changed meanwhile, or a node has failed to answer. */

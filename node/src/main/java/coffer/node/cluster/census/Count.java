@@ -34,6 +34,7 @@ final class Count {
   private final KnownMoves known;
   private final Listener listener;
   private final Scope scope;
+  private final Patience patience;
   private final Agreements agreements;
   private final Verdict verdict;
 
@@ -67,7 +68,8 @@ final class Count {
     this.known = known;
     this.listener = listener;
     scope = Scope.parse(rows.group());
-    agreements = new Agreements(scope, duty);
+    patience = Patience.whileWanted(listener::isWanted);
+    agreements = new Agreements(scope, duty, patience);
     verdict = new Verdict(duty.map(), scope);
   }
 
@@ -79,9 +81,13 @@ final class Count {
     } catch (IncompleteListException building) {
       told.clear();
       walked.clear();
-      ended = walk(rows.blobs(), new Holders(nodes, scope, duty.map(), silent()), walked, 0);
+      ended = walk(rows.blobs(), holders(Holders.Told.NOTHING), walked, 0);
     }
     return ended && listener.isWanted() ? Optional.of(census(1, false)) : Optional.empty();
+  }
+
+  private Holders holders(Holders.Told agreed) {
+    return new Holders(nodes, scope, duty.map(), silent(), agreed, patience);
   }
 
   private List<String> silent() {
@@ -109,7 +115,7 @@ final class Count {
       bulk.or(() -> known.of(partition, agreements.mark(partition)))
           .ifPresentOrElse(tally -> told.put(partition, tally), () -> open.add(partition));
     }
-    var holders = new Holders(nodes, scope, duty.map(), silent(), agreements::told);
+    var holders = holders(agreements::told);
     long toWalk = open.stream().mapToLong(partition -> all.get(partition).count()).sum();
     if (!walk(rows.blobsAmong(named), holders, told, 0)
         || !walk(rows.blobsIn(open), holders, walked, toWalk)) {

@@ -29,7 +29,6 @@ public final class Holders {
   /** Limit of the blobs of one question. */
   public static final int BLOBS_MAX = 1024;
 
-  private static final int ATTEMPTS = 3;
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   private final NodeCopies nodes;
@@ -40,10 +39,13 @@ public final class Holders {
   private final Set<String> silent;
   private final Set<String> withAbsentDrives = new HashSet<>();
   private final Told told;
+  private final Patience patience;
 
   /** What the nodes need not be asked; see {@link Agreements#told}. */
   @FunctionalInterface
   interface Told {
+    Told NOTHING = (_, _, _) -> Optional.empty();
+
     Optional<List<Slot>> of(Member node, String blobId, List<Slot> slots);
   }
 
@@ -51,10 +53,17 @@ public final class Holders {
    * @param silent ids of the nodes that are known not to answer
    */
   public Holders(NodeCopies nodes, Scope scope, ClusterMap map, Collection<String> silent) {
-    this(nodes, scope, map, silent, (_, _, _) -> Optional.empty());
+    this(nodes, scope, map, silent, Told.NOTHING, Patience.SHORT);
   }
 
-  Holders(NodeCopies nodes, Scope scope, ClusterMap map, Collection<String> silent, Told told) {
+  Holders(
+      NodeCopies nodes,
+      Scope scope,
+      ClusterMap map,
+      Collection<String> silent,
+      Told told,
+      Patience patience) {
+    this.patience = patience;
     this.told = told;
     this.nodes = nodes;
     this.scope = scope;
@@ -194,15 +203,17 @@ public final class Holders {
       throws InterruptedException {
     for (int attempt = 1; !silent.contains(node.nodeId()); attempt++) {
       try {
-        return Optional.of(question.get().toCompletableFuture().get());
+        return Optional.of(patience.await(question.get()));
       } catch (ExecutionException failed) {
         boolean timedOut =
             failed.getCause() instanceof PeerException peer
                 && peer.kind() == PeerException.Kind.UNKNOWN;
-        if (timedOut || attempt == ATTEMPTS) {
+        if ((timedOut && !patience.outlastsTimeouts())
+            || attempt == patience.attempts()
+            || !patience.wanted().getAsBoolean()) {
           silent.add(node.nodeId());
         } else {
-          Thread.sleep(PAUSE);
+          Thread.sleep(PAUSE.multipliedBy(attempt));
         }
       }
     }

@@ -6,6 +6,7 @@ import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.StoreCheck;
 import coffer.node.cluster.status.Background;
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.OverloadReport;
 import coffer.node.cluster.status.TargetBacklog;
 import coffer.node.storage.SuspectChunks;
 import java.util.List;
@@ -63,6 +64,11 @@ public record BacklogHealth(NodeHealth others, Supplier<List<TargetBacklog>> bac
   @Override
   public Optional<ClusterStatus> recent() {
     return others.recent().map(status -> status.with(backlogs.get()));
+  }
+
+  @Override
+  public void watchOverload(Supplier<Optional<OverloadReport>> source) {
+    others.watchOverload(source);
   }
 
   @Override

@@ -16,14 +16,16 @@ import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.NodeStatus;
+import coffer.node.cluster.status.OverloadReport;
+import coffer.node.cluster.status.OwnReport;
 import coffer.node.cluster.status.Reachability;
 import coffer.node.cluster.status.Readiness;
 import coffer.node.cluster.status.RecentReports;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.Safeguards;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.IndexNode;
+import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.placement.Scope;
@@ -37,7 +39,11 @@ import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.replica.ChunkCalls;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,8 +55,11 @@ import java.util.function.Supplier;
  * silent, one node of each group counts what is left of the blobs.
  */
 public final class ClusterHealth implements NodeHealth {
-  private static final Duration CALL_PAUSE = Duration.ofSeconds(3);
+  private static final Duration RECOUNT = Duration.ofSeconds(3);
   private static final Duration TICK = Duration.ofMillis(500);
+
+  /** Several of Raft's heartbeats. */
+  private static final Duration RAFT_HEARD = Duration.ofSeconds(1);
 
   private final Parts parts;
   private final ClusterCopies copies;
@@ -63,9 +72,17 @@ public final class ClusterHealth implements NodeHealth {
   private final RepairEstimate estimate = new RepairEstimate();
   private volatile Optional<Activity> repair = Optional.empty();
   private final Readiness readiness = new Readiness(System::nanoTime);
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-health").daemon().factory());
+  private volatile Supplier<Optional<OverloadReport>> overload = Optional::empty;
+  private final OwnReport own;
+
+  /** By node id, the number of its calls at the last tick; for the thread that watches. */
+  private final Map<String, Long> callsSeen = new HashMap<>();
+
+  /** May wait for the index and for locks, unlike the one that watches the other nodes. */
+  private final ScheduledExecutorService thread = thread("coffer-health");
+
+  private final ScheduledExecutorService reporting = thread("coffer-report");
+  private final ScheduledExecutorService watching = thread("coffer-reachability");
 
   /**
    * The parts of the node that its health is taken from.
@@ -90,19 +107,18 @@ public final class ClusterHealth implements NodeHealth {
     this.parts = parts;
     var index = parts.index();
     var members = index.view();
-    var own = new OwnCopies(parts.disk(), parts.healing().copies(), new OwnShare(index));
-    copies = new ClusterCopies(own, members, parts.calls(), parts.chunks());
-    local = new LocalHealth(parts.settings(), index, own, copies, parts.quarantine(), CALL_PAUSE);
+    var held = new OwnCopies(parts.disk(), parts.healing().copies(), new OwnShare(index));
+    copies = new ClusterCopies(held, members, parts.calls(), parts.chunks());
+    local = new LocalHealth(parts.settings(), index, held, copies, parts.quarantine(), RECOUNT);
     var peers = new StoreCheck.Peers(parts.calls(), index::caughtUp);
     check = new StoreCheck(local.groups(), copies, members, Optional.of(peers), Optional.empty());
-    recent = new RecentReports(members, index::known);
+    recent = new RecentReports(members, index::known, System::nanoTime);
     reachability =
         new Reachability(
             members,
             parts.calls(),
-            ClusterStatusSource.PATH,
-            this::answered,
-            node -> recent.heard(node, Optional.empty()));
+            report -> parts.time().observe(report.id(), report.clock()),
+            System::nanoTime);
     work =
         new BackgroundWork(
             new BackgroundWork.Parts(
@@ -110,32 +126,40 @@ public final class ClusterHealth implements NodeHealth {
                 index,
                 local.groups(),
                 parts.disk(),
-                own.known(),
+                held.known(),
                 parts.pacing(),
                 parts.time().dates()));
     pace = new ClusterPace(parts.pacing(), members, parts.calls());
-    parts
-        .source()
-        .include(local::findings, this::background, () -> LevelStatus.of(index.level().levels()));
+    own = new OwnReport(this::report, reporting, System::nanoTime);
   }
 
-  private void answered(String node, byte[] answer) {
-    var report = StatusPage.parse(answer, NodeStatus.class);
-    parts.time().observe(node, report.clock());
-    recent.heard(node, Optional.of(report));
+  private static ScheduledExecutorService thread(String name) {
+    return Executors.newSingleThreadScheduledExecutor(
+        Thread.ofPlatform().name(name).daemon().factory());
+  }
+
+  private NodeStatus report() {
+    return parts
+        .source()
+        .own(
+            local.findings(),
+            background(),
+            LevelStatus.of(parts.index().level().levels()),
+            reachability.unheard(),
+            overload.get());
   }
 
   /** Starts watching, and answering other nodes. */
   public void start(PeerServer server) {
     server.register(ClusterCopies.PATH, copies);
     server.register(StoreCheck.PATH, check);
-    server.register(ClusterStatusSource.PATH, parts.source());
+    server.register(ClusterStatusSource.PATH, own);
     server.register(ClusterPace.PATH, pace);
     parts.pacing().watchPeers(pace);
     local.takers().forEach(CensusTaker::start);
     startScrubs();
-    repeat("calling the other nodes", reachability::check, CALL_PAUSE);
-    repeat("watching the health", this::tick, TICK);
+    repeat(watching, "calling the other nodes", () -> watch(server), Reachability.TICK);
+    repeat(thread, "watching the health", this::tick, TICK);
   }
 
   private void startScrubs() {
@@ -144,39 +168,66 @@ public final class ClusterHealth implements NodeHealth {
     parts.healing().scrubbedBy(work::scrubbed);
   }
 
-  private void repeat(String name, Runnable work, Duration pause) {
+  private static void repeat(
+      ScheduledExecutorService on, String name, Runnable work, Duration pause) {
     long millis = pause.toMillis();
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask(name, work), millis, millis, TimeUnit.MILLISECONDS);
+    on.scheduleWithFixedDelay(new RepeatedTask(name, work), millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  private void watch(PeerServer server) {
+    var _ = own.fresh();
+    reachability.tick(node -> hasCalled(node, server) || answersRaft(node), own.last());
+    // Here, so that a node does not turn unready while the other thread waits.
+    readiness.ready(serves(own.last()));
+  }
+
+  private boolean hasCalled(Member node, PeerServer server) {
+    long calls = server.callsFrom(node.nodeId());
+    return calls > Objects.requireNonNullElse(callsSeen.put(node.nodeId(), calls), 0L);
+  }
+
+  private boolean answersRaft(Member node) {
+    return !parts.calls().reachable(node)
+        && parts.index().replicas().stream()
+            .map(replica -> replica.log().silences().getOrDefault(node.raftPeer(), RAFT_HEARD))
+            .anyMatch(silence -> silence.compareTo(RAFT_HEARD) < 0);
+  }
+
+  private boolean serves(NodeStatus self) {
+    var heard = reachability.heard();
+    return Readiness.serves(self.id(), reports(self, heard), heard.unjudged());
+  }
+
+  private Reports reports(NodeStatus self, Reachability.Heard heard) {
+    var byNode = new HashMap<>(heard.byNode());
+    byNode.put(self.id(), self);
+    return recent.of(byNode, own.isStale() ? heard.recency().withSlow(self.id()) : heard.recency());
   }
 
   private void tick() {
-    var own = parts.source().own();
-    var reports = recent.with(own);
-    var unasked = recent.unasked();
-    boolean serves = Readiness.serves(own.id(), reports, unasked);
-    if (readiness.ready(serves) && !serves) {
-      // Learn of a new leader before the grace ends.
-      reachability.check();
-    }
+    var self = own.last();
+    var heard = reachability.heard();
+    var reports = reports(self, heard);
     for (var taker : local.takers()) {
       taker.assign(
-          unasked.isEmpty()
-              ? CensusDuties.of(own.id(), Scope.parse(taker.group()), reports)
+          heard.unjudged().isEmpty()
+              ? CensusDuties.of(self.id(), Scope.parse(taker.group()), reports, taker.basis())
               : Optional.empty());
     }
     repair = estimate.next(parts.healing(), parts.pacing());
     local.refresh();
   }
 
-  /** Number of other nodes that answered the last call. */
+  /** Number of other nodes that are not down. */
   public int reached() {
     return reachability.reached();
   }
 
   @Override
   public CompletionStage<ClusterStatus> status() {
-    return parts.source().reports().thenApply(reports -> status(recent.replacedBy(reports)));
+    return CompletableFuture.allOf(reachability.askAll(), own.fresh().toCompletableFuture())
+        .completeOnTimeout(null, Reachability.WAIT.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(_ -> status(reports(own.last(), reachability.heard())));
   }
 
   private ClusterStatus status(Reports reports) {
@@ -189,24 +240,29 @@ public final class ClusterHealth implements NodeHealth {
 
   @Override
   public Optional<ClusterStatus> recent() {
-    return recent.unasked().isEmpty()
-        ? Optional.of(status(recent.with(parts.source().own())))
+    var heard = reachability.heard();
+    return heard.unjudged().isEmpty()
+        ? Optional.of(status(reports(own.last(), heard)))
         : Optional.empty();
   }
 
   @Override
+  public void watchOverload(Supplier<Optional<OverloadReport>> source) {
+    overload = source;
+  }
+
+  @Override
   public boolean ready() {
-    if (readiness.ready(false)) {
+    if (readiness.ready(false) || readiness.ready(serves(own.last()))) {
       return true;
     }
-    // A leader may have been elected since the last tick.
-    var own = parts.source().own();
-    return readiness.ready(Readiness.serves(own.id(), recent.with(own), recent.unasked()));
+    // A leader may have been elected since the last report.
+    return readiness.ready(serves(report()));
   }
 
   @Override
   public long missingCopies() {
-    return parts.source().own().missingRuns()
+    return own.last().missingRuns()
         + local.censuses().stream().mapToLong(Census::onSilentNodes).sum();
   }
 
@@ -237,7 +293,9 @@ public final class ClusterHealth implements NodeHealth {
 
   @Override
   public void close() {
+    watching.shutdownNow();
     thread.shutdownNow();
+    reporting.shutdownNow();
     work.close();
     local.close();
   }

@@ -5,17 +5,22 @@ import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.StoreCheck;
 import coffer.node.cluster.status.Background;
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.OverloadReport;
 import coffer.node.storage.SuspectChunks;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The health of a store as one of its nodes sees it. No method but {@link #close} blocks. */
 public interface NodeHealth extends AutoCloseable {
-  /** Asks all nodes now. */
+  /** Asks all nodes now; for those that take more than a moment, their last answers count. */
   CompletionStage<ClusterStatus> status();
 
   /** By the last answers of the nodes, which are seconds old; empty until all have been asked. */
   Optional<ClusterStatus> recent();
+
+  /** Adds this node's overload to its reports from now on; the source must not block. */
+  void watchOverload(Supplier<Optional<OverloadReport>> source);
 
   /** Whether this node can serve any bucket. */
   boolean ready();

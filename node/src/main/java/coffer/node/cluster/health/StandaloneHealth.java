@@ -16,6 +16,7 @@ import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.cluster.status.OverloadReport;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.Safeguards;
 import coffer.node.cluster.status.StatusPage;
@@ -81,6 +82,7 @@ public final class StandaloneHealth implements NodeHealth {
   private final Optional<String> keyFileSystem;
   private final RepairEstimate estimate = new RepairEstimate();
   private final AtomicBoolean wasRepairing = new AtomicBoolean();
+  private volatile Supplier<Optional<OverloadReport>> overload = Optional::empty;
 
   /**
    * The node's repair, which closes both.
@@ -160,7 +162,8 @@ public final class StandaloneHealth implements NodeHealth {
 
   @Override
   public CompletionStage<ClusterStatus> status() {
-    return counted(WAITS_MAX);
+    // Under overload neither the count nor the waits end in time.
+    return counted(overload.get().isPresent() ? 0 : WAITS_MAX);
   }
 
   private CompletionStage<ClusterStatus> counted(int waits) {
@@ -229,7 +232,9 @@ public final class StandaloneHealth implements NodeHealth {
         findings,
         background(),
         LevelStatus.of(index.level().levels()),
-        drives.stream().map(DriveReport::of).toList());
+        drives.stream().map(DriveReport::of).toList(),
+        List.of(),
+        overload.get().orElse(null));
   }
 
   private static Group group(IndexNode.Replica replica) {
@@ -244,6 +249,11 @@ public final class StandaloneHealth implements NodeHealth {
   @Override
   public Optional<ClusterStatus> recent() {
     return Optional.of(statusNow());
+  }
+
+  @Override
+  public void watchOverload(Supplier<Optional<OverloadReport>> source) {
+    overload = source;
   }
 
   @Override

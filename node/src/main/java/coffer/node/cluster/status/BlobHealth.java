@@ -31,6 +31,12 @@ final class BlobHealth {
   /** The groups that need a census and have none, or only an estimate. */
   private final List<Scope> uncounted = new ArrayList<>();
 
+  /**
+   * The groups that were whole seconds ago, and whose first count since is under way. On a busy
+   * cluster some node misses a write all the time, and says so itself.
+   */
+  private final List<Scope> latelyWhole = new ArrayList<>();
+
   BlobHealth(Reports reports) {
     this.reports = reports;
     for (var scope : reports.scopes()) {
@@ -41,7 +47,9 @@ final class BlobHealth {
         census.ifPresent(censuses::add);
         boolean empty = !reports.silent(scope) && reports.emptyGroups().contains(scope.id());
         if (census.filter(counted -> !counted.estimated()).isEmpty() && !empty) {
-          uncounted.add(scope);
+          boolean wasWhole =
+              census.isEmpty() && reports.recency().wholeScopes().contains(scope.id());
+          (wasWhole ? latelyWhole : uncounted).add(scope);
         }
       }
     }
@@ -77,7 +85,7 @@ final class BlobHealth {
 
   /** What the blobs of a scope survive that are not whole; empty while that is unknown. */
   Optional<Margin> margin(Scope scope) {
-    if (uncounted.contains(scope)) {
+    if (uncounted.contains(scope) || latelyWhole.contains(scope)) {
       return Optional.empty();
     }
     var counted = censusOf(scope).filter(census -> census.incomplete() > 0);

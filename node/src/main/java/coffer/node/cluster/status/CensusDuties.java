@@ -9,6 +9,7 @@ import coffer.node.peer.placement.Scope;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The choice of the groups whose blobs are counted, and of the node that does it. Nothing is
@@ -17,27 +18,69 @@ import java.util.Optional;
 public final class CensusDuties {
   private CensusDuties() {}
 
-  /** The node's duty in the scope, if it has one. */
-  public static Optional<CensusTaker.Duty> of(String nodeId, Scope scope, Reports reports) {
-    return !whole(scope, reports) && counter(scope, reports).equals(Optional.of(nodeId))
-        ? Optional.of(new CensusTaker.Duty(reports.map(), basis(scope, reports)))
+  /**
+   * The node's duty in the scope, if it has one. After an election, the node that had it goes on
+   * until the next one has a count.
+   *
+   * @param held the basis of the duty that it has had so far
+   */
+  public static Optional<CensusTaker.Duty> of(
+      String nodeId, Scope scope, Reports reports, Optional<Census.Basis> held) {
+    if (whole(scope, reports)) {
+      return Optional.empty();
+    }
+    var basis = basis(scope, reports);
+    var counter = counter(scope, reports);
+    boolean goesOn =
+        held.equals(Optional.of(basis))
+            && isCurrent(nodeId, scope, reports)
+            && counter.filter(next -> hasCount(next, scope, basis, reports)).isEmpty();
+    return goesOn || counter.equals(Optional.of(nodeId))
+        ? Optional.of(new CensusTaker.Duty(reports.map(), basis))
         : Optional.empty();
+  }
+
+  private static boolean isCurrent(String nodeId, Scope scope, Reports reports) {
+    long most = group(scope, reports).map(Group::applied).orElse(0L);
+    return scope.among(reports.finding(found -> !found.indexRepairing())).stream()
+            .anyMatch(node -> node.nodeId().equals(nodeId))
+        && reports
+            .replica(nodeId, scope.id())
+            .filter(own -> most - own.applied() <= Reports.LAG_MAX)
+            .isPresent();
+  }
+
+  private static boolean hasCount(String nodeId, Scope scope, Census.Basis basis, Reports reports) {
+    return reports.map().member(nodeId).flatMap(reports::findings).stream()
+        .flatMap(found -> found.censuses().stream())
+        .anyMatch(
+            census ->
+                census.group().equals(scope.id())
+                    && census.basis().equals(basis)
+                    && !census.estimated());
   }
 
   /** Whether the nodes' own comparisons show that every blob of the scope has all its pieces. */
   static boolean whole(Scope scope, Reports reports) {
+    return allCompared(scope, reports)
+        && holders(scope, reports)
+            .flatMap(node -> reports.of(node).stream())
+            .allMatch(own -> own.missingRuns() + own.unmovedRuns() == 0);
+  }
+
+  /** Whether every piece of the scope belongs on a node that knows whether it has it. */
+  static boolean allCompared(Scope scope, Reports reports) {
     var map = reports.map();
     return Verdict.hasEnoughSlots(map, scope)
         && Verdict.nodesWithSlots(map, scope).allMatch(reports::answers)
         && dissenters(scope, reports).isEmpty()
-        && scope.among(reports.members()).stream()
-            .filter(node -> Verdict.needs(map, scope, node))
-            .allMatch(
-                node ->
-                    reports
-                        .of(node)
-                        .filter(own -> own.compared() && own.missingRuns() + own.unmovedRuns() == 0)
-                        .isPresent());
+        && holders(scope, reports)
+            .allMatch(node -> reports.of(node).filter(NodeStatus::compared).isPresent());
+  }
+
+  private static Stream<Member> holders(Scope scope, Reports reports) {
+    return scope.among(reports.members()).stream()
+        .filter(node -> Verdict.needs(reports.map(), scope, node));
   }
 
   /** The nodes of the scope that answer, and go by another layout or other nodes that are out. */
@@ -66,10 +109,14 @@ public final class CensusDuties {
                 .orElse(0));
   }
 
+  private static Optional<Group> group(Scope scope, Reports reports) {
+    return reports.groups().stream().filter(one -> one.name().equals(scope.id())).findFirst();
+  }
+
   /** The node with the most complete rows, among those that can count. */
   static Optional<String> counter(Scope scope, Reports reports) {
     var name = scope.id();
-    var group = reports.groups().stream().filter(one -> one.name().equals(name)).findFirst();
+    var group = group(scope, reports);
     var leader = group.map(Group::leader).orElse("");
     // Under a leader the positions keep moving, and the duty must not move with them.
     long most = group.map(Group::applied).orElse(0L);

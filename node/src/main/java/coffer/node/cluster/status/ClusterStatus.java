@@ -50,6 +50,8 @@ public record ClusterStatus(
    * @param disk zeros if it is unknown
    * @param activities absent from earlier versions
    * @param drives the data folder first; empty if they are unknown
+   * @param slow whether it is alive but has not answered in time, so that the rest is older
+   * @param overload absent unless it is overloaded
    */
   public record Node(
       String id,
@@ -66,7 +68,9 @@ public record ClusterStatus(
       boolean sealLost,
       DiskRoom disk,
       List<Activity> activities,
-      List<DriveReport> drives) {
+      List<DriveReport> drives,
+      boolean slow,
+      @Nullable OverloadReport overload) {
     /** The id of a standalone node. */
     public static final String STANDALONE = "self";
 
@@ -196,7 +200,7 @@ public record ClusterStatus(
         member.nodeId(),
         member.zone(),
         member.url(),
-        status.isPresent(),
+        !reports.isDown(member.nodeId()),
         (NodeConditions.joining(member, reports) ? Member.State.JOINING : member.state()).name(),
         blobs.missingOn(member),
         status.map(NodeStatus::healedRuns).orElse(0L),
@@ -207,7 +211,9 @@ public record ClusterStatus(
         status.map(NodeStatus::sealLost).orElse(false),
         status.map(NodeStatus::disk).orElse(DiskRoom.NONE),
         status.map(NodeStatus::background).orElse(Background.NONE).activities(),
-        status.map(NodeStatus::drives).orElse(List.of()));
+        status.map(NodeStatus::drives).orElse(List.of()),
+        reports.recency().late().contains(member.nodeId()),
+        status.map(NodeStatus::overload).orElse(null));
   }
 
   /** Whether drives or replicas of the index have writes that exclude each other. */

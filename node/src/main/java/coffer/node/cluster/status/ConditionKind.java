@@ -50,6 +50,10 @@ public enum ConditionKind {
       Severity.WARNING,
       "Start them, or restore their network connection. Remove a permanently lost node with"
           + " \"coffer decommission\"."),
+  NODES_SLOW(
+      Severity.WARNING,
+      "If this lasts, check the CPU, memory and network of these nodes. Do not restart them for"
+          + " this alone, and stop no others."),
   NODES_BELOW_LEVEL(Severity.WARNING, "Upgrade them; the cluster cannot be downgraded."),
   NO_LEADER(
       Severity.WARNING,
@@ -118,6 +122,10 @@ public enum ConditionKind {
           + " catches up by itself; a webhook has missed these events."),
   BLOBS_UNKNOWN(
       Severity.UNKNOWN, "Fix the other conditions, if there are any, and wait for the count."),
+  OVERLOADED(
+      Severity.INFO,
+      "Requests wait or get SlowDown. If this lasts, lower the load or add capacity: see"
+          + " docs/operate/overload.md."),
   NODES_OUT(
       Severity.INFO,
       "Start them, and they get their share back; or remove them with \"coffer decommission\"."),

@@ -39,7 +39,9 @@ final class GroupConditions {
             NodeConditions.about(
                 ConditionKind.REPLICAS_BEHIND,
                 reports.whose(
-                    status -> status.groups().stream().anyMatch(own -> lags(own, groups))),
+                    status ->
+                        !reports.recency().late().contains(status.id())
+                            && status.groups().stream().anyMatch(own -> lags(own, groups))),
                 "The index is more than " + Reports.LAG_MAX + " entries behind on %s."))
         .flatMap(part -> part);
   }
@@ -77,9 +79,13 @@ final class GroupConditions {
                     : one);
   }
 
-  /** A replica that knows no voters has yet to hear from its group. */
+  /**
+   * A replica that knows no voters has yet to hear from its group. The advice is to recover, so a
+   * voter is given up only after a while.
+   */
   private static boolean lacksQuorum(Group group, Reports reports) {
-    return !group.voters().isEmpty() && 2 * answering(group, reports) <= group.voters().size();
+    long left = group.voters().stream().filter(id -> !reports.isLastinglyDown(id)).count();
+    return !group.voters().isEmpty() && 2 * left <= group.voters().size();
   }
 
   private static long answering(Group group, Reports reports) {

@@ -13,17 +13,24 @@ final class NodeConditions {
   private NodeConditions() {}
 
   static Stream<Condition> of(Reports reports) {
-    return Stream.of(presence(reports), disks(reports), certificates(reports), upkeep(reports))
+    return Stream.of(
+            presence(reports),
+            overload(reports),
+            disks(reports),
+            certificates(reports),
+            upkeep(reports))
         .flatMap(part -> part);
   }
 
   private static Stream<Condition> presence(Reports reports) {
-    var down = reports.members().stream().filter(node -> !reports.answers(node.nodeId())).toList();
+    var down = reports.members().stream().filter(node -> reports.isDown(node.nodeId())).toList();
+    var slow = reports.members().stream().filter(node -> reports.isSlow(node.nodeId())).toList();
     var joining = reports.members().stream().filter(node -> joining(node, reports)).toList();
     var apart = reports.members().stream().filter(node -> apart(node, reports)).toList();
     var refused = reports.level().map(LevelStatus::refused).orElse(List.of());
     return Stream.of(
             about(ConditionKind.NODES_DOWN, down, "No response from %s."),
+            about(ConditionKind.NODES_SLOW, slow, "Slow to answer, but not known to be down: %s."),
             about(
                 ConditionKind.NODES_BELOW_LEVEL,
                 reports.members().stream().filter(node -> refused.contains(node.nodeId())).toList(),
@@ -38,6 +45,18 @@ final class NodeConditions {
                 reports.whose(status -> status.findings() == null),
                 "An earlier release runs on %s: whether its disk is full or damaged is unknown."))
         .flatMap(part -> part);
+  }
+
+  private static Stream<Condition> overload(Reports reports) {
+    var causes =
+        reports.members().stream()
+            .flatMap(
+                node ->
+                    reports.of(node).map(NodeStatus::overload).stream()
+                        .map(load -> StatusPage.place(node) + " is limited by " + load.cause()))
+            .toList();
+    return ConditionKind.OVERLOADED.of(
+        causes.size(), "More requests arrive than can be served: " + Reports.few(causes) + ".");
   }
 
   static boolean joining(Member node, Reports reports) {

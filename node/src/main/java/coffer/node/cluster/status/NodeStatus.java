@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param background absent from earlier versions
  * @param level absent from earlier versions
  * @param drives the data folder first; absent from earlier versions
+ * @param unheard ids of the nodes of which it has no present sign; absent from earlier versions
+ * @param overload absent unless it is overloaded, and from earlier versions
  */
 public record NodeStatus(
     String id,
@@ -38,7 +40,9 @@ public record NodeStatus(
     @Nullable Findings findings,
     Background background,
     @Nullable LevelStatus level,
-    @Nullable List<DriveReport> drives) {
+    @Nullable List<DriveReport> drives,
+    @Nullable List<String> unheard,
+    @Nullable OverloadReport overload) {
 
   /**
    * A Raft group that it has a replica of.
@@ -78,5 +82,16 @@ public record NodeStatus(
     groups = List.copyOf(groups);
     disk = disk == null ? DiskRoom.NONE : disk;
     background = background == null ? Background.NONE : background;
+  }
+
+  /** Whether it says that it has a present sign of that node. */
+  boolean hears(String nodeId) {
+    return unheard != null && !unheard.contains(nodeId);
+  }
+
+  /** Whether that node leads one of the groups in which this one votes, as far as it knows. */
+  boolean follows(String nodeId) {
+    return groups.stream()
+        .anyMatch(group -> group.leader().equals(nodeId) && group.voters().contains(id));
   }
 }

@@ -2,108 +2,279 @@ package coffer.node.cluster.status;
 
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
+import coffer.node.cluster.status.Presence.State;
+import coffer.node.peer.Contact;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
+import coffer.node.runtime.clock.AwakeTime;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The monitor of the other nodes' reachability. It logs once that a node does not answer, and once
- * that it answers again, so that failed calls need not be logged. Safe for use by several threads.
+ * The monitor of the other nodes, which asks them for their reports and judges their {@link
+ * Presence}. It logs once that a node is down, and once that it is back, so that failed calls need
+ * not be logged. Never blocks; safe for use by several threads.
  */
 public final class Reachability {
+  /** The pause between the calls of {@link #tick}. */
+  public static final Duration TICK = Duration.ofMillis(250);
+
+  /** For how long the status waits for new reports. */
+  public static final Duration WAIT = Duration.ofMillis(600);
+
   private static final Logger LOG = LoggerFactory.getLogger(Reachability.class);
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration ASK_PAUSE = Duration.ofSeconds(1);
+
+  /** A question may hang on a connection that is dead, so another follows. */
+  private static final Duration ASK_AGAIN = Duration.ofSeconds(3);
+
+  /** Long: a late report is better than none, and the next question would need a handshake. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+  /** If a report is so old although its node is not slow, this node has not run. */
+  private static final Duration STALLED_AFTER = Presence.SLOW_AFTER.plusSeconds(1);
+
+  private static final int QUESTIONS_MAX = 3;
 
   private final Members members;
   private final PeerCalls calls;
-  private final String path;
-  private final BiConsumer<String, byte[]> answers;
-  private final Consumer<String> silences;
-  private final Set<String> asked = new HashSet<>();
-  private final Set<String> reached = new HashSet<>();
-  private final Set<String> silent = new HashSet<>();
+  private final Consumer<NodeStatus> answers;
+  private final LongSupplier nanoTime;
+  private final AwakeTime awake;
+  private final Map<String, Watched> watched = new HashMap<>();
+  private volatile Set<String> unheard = Set.of();
+
+  // Guarded by this.
+  private Duration now = Duration.ZERO;
 
   /**
-   * @param path a path that every node answers
-   * @param answers receives the id and the answer of each node
-   * @param silences receives the id of a node each time that it does not answer
+   * What has been heard of the other nodes.
+   *
+   * @param byNode the last reports of those that are not down
+   * @param unjudged ids of those that have neither reported nor been found down yet
+   */
+  public record Heard(Map<String, NodeStatus> byNode, Recency recency, Set<String> unjudged) {}
+
+  /** Guarded by the monitor. */
+  private static final class Watched {
+    private final Presence presence;
+    private final List<Question> open = new ArrayList<>();
+    private @Nullable Question latest;
+    private @Nullable Question answered;
+    private boolean failed;
+    private boolean loggedDown;
+
+    private Watched(Duration now) {
+      presence = new Presence(now);
+    }
+  }
+
+  private record Question(Duration at, long atNanos, CompletableFuture<Void> over) {}
+
+  /**
+   * @param answers receives each report
+   * @param nanoTime a monotonic clock
    */
   public Reachability(
-      Members members,
-      PeerCalls calls,
-      String path,
-      BiConsumer<String, byte[]> answers,
-      Consumer<String> silences) {
-    this.silences = silences;
+      Members members, PeerCalls calls, Consumer<NodeStatus> answers, LongSupplier nanoTime) {
     this.members = members;
     this.calls = calls;
-    this.path = path;
     this.answers = answers;
+    this.nanoTime = nanoTime;
+    awake = new AwakeTime(nanoTime, TICK);
   }
 
-  /** Calls every other node without a pending call. Never blocks. */
-  public void check() {
-    var all = members.all();
-    var self = members.self().nodeId();
-    forgetOthersThan(all.stream().map(Member::nodeId).toList());
-    for (var member : all) {
-      if (!member.nodeId().equals(self) && begin(member)) {
+  /**
+   * Judges all nodes, and asks those that are due. For one thread.
+   *
+   * @param heard whether there is a new sign of a node other than its answers
+   * @param own this node's last report
+   */
+  public void tick(Predicate<Member> heard, NodeStatus own) {
+    var others = others();
+    var signs = others.stream().filter(heard).map(Member::nodeId).collect(Collectors.toSet());
+    List<Member> due;
+    synchronized (this) {
+      now = now.plus(awake.tick());
+      watched.keySet().retainAll(others.stream().map(Member::nodeId).collect(Collectors.toSet()));
+      for (var member : others) {
+        var id = member.nodeId();
+        var contact = calls.contact(member);
+        boolean vouched = contact == Contact.SILENT && isVouchedFor(id, own);
+        watched(member)
+            .presence
+            .tick(new Presence.Signs(contact, signs.contains(id), vouched), now);
+        log(member, "it sends no report");
+      }
+      unheard = ids(node -> node.presence.unheard());
+      due = others.stream().filter(member -> isDue(watched(member))).toList();
+    }
+    due.forEach(this::ask);
+  }
+
+  /** A voter forgets a leader that it does not hear from. */
+  private boolean isVouchedFor(String id, NodeStatus own) {
+    return own.follows(id)
+        || watched.values().stream()
+            .filter(node -> node.presence.state(now) == State.UP)
+            .flatMap(node -> node.presence.report().stream())
+            .anyMatch(other -> !other.id().equals(id) && (other.hears(id) || other.follows(id)));
+  }
+
+  private boolean isDue(Watched node) {
+    var pause = node.open.isEmpty() ? ASK_PAUSE : ASK_AGAIN;
+    return node.latest == null || now.minus(node.latest.at()).compareTo(pause) >= 0;
+  }
+
+  /** Asks all nodes now; completes when those that may answer have answered or failed. */
+  public CompletableFuture<Void> askAll() {
+    var awaited = new ArrayList<CompletableFuture<Void>>();
+    others().forEach(member -> awaited.add(ask(member)));
+    return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new));
+  }
+
+  private CompletableFuture<Void> ask(Member member) {
+    Watched node;
+    Question question;
+    boolean hopeless;
+    synchronized (this) {
+      node = watched(member);
+      hopeless = node.presence.state(now) == State.DOWN && calls.contact(member) == Contact.SILENT;
+      if (node.open.size() >= QUESTIONS_MAX) {
+        return hopeless ? CompletableFuture.completedFuture(null) : node.open.getLast().over();
+      }
+      question = new Question(now, nanoTime.getAsLong(), new CompletableFuture<>());
+      node.open.add(question);
+      node.latest = question;
+    }
+    var _ =
         calls
-            .call(member, path, new byte[0], TIMEOUT)
-            .thenAccept(answer -> answers.accept(member.nodeId(), answer))
-            .whenComplete((done, failure) -> ended(member, failure));
-      }
+            .call(member, ClusterStatusSource.PATH, new byte[0], TIMEOUT)
+            .thenApply(answer -> StatusPage.parse(answer, NodeStatus.class))
+            .whenComplete(
+                (report, failure) -> {
+                  ended(member, node, question, report, failure);
+                  question.over().complete(null);
+                })
+            .thenAccept(answers);
+    return hopeless ? CompletableFuture.completedFuture(null) : question.over();
+  }
+
+  private synchronized void ended(
+      Member member,
+      Watched node,
+      Question question,
+      @Nullable NodeStatus report,
+      @Nullable Throwable failure) {
+    node.open.remove(question);
+    if (node.answered != null && node.answered.atNanos() - question.atNanos() > 0) {
+      return;
+    }
+    node.failed = report == null;
+    if (report != null) {
+      node.answered = question;
+      node.presence.reported(report, question.at(), now);
+      log(member, "");
+    } else if (failure != null && isRefusal(member, StageFailure.cause(failure))) {
+      node.presence.refused(now);
+      log(member, Reason.of(StageFailure.cause(failure)));
     }
   }
 
-  private synchronized void forgetOthersThan(java.util.Collection<String> ids) {
-    reached.retainAll(ids);
-    silent.retainAll(ids);
+  private boolean isRefusal(Member member, Throwable failure) {
+    return calls.contact(member) == Contact.REFUSING
+        || (failure instanceof PeerException peer && peer.kind() == PeerException.Kind.REFUSED);
   }
 
-  private synchronized boolean begin(Member member) {
-    return asked.add(member.nodeId());
-  }
-
-  private synchronized void ended(Member member, @Nullable Throwable failure) {
-    var id = member.nodeId();
-    asked.remove(id);
-    if (failure == null) {
-      reached.add(id);
-      if (silent.remove(id)) {
-        LOG.info("node {} answers again", describe(member));
-      }
+  private void log(Member member, String reason) {
+    var node = watched(member);
+    boolean down = node.presence.state(now) == State.DOWN;
+    if (down == node.loggedDown) {
+      return;
+    }
+    node.loggedDown = down;
+    var name = StatusPage.place(member) + " at " + member.host() + ":" + member.port();
+    if (down) {
+      LOG.warn("node {} does not answer and will be avoided: {}", name, reason);
     } else {
-      reached.remove(id);
-      silences.accept(id);
-      if (silent.add(id)) {
-        var cause = StageFailure.cause(failure);
-        LOG.warn(
-            "node {} does not answer and will be avoided: {}", describe(member), Reason.of(cause));
-      }
+      LOG.info("node {} answers again", name);
     }
   }
 
-  private static String describe(Member member) {
-    return member.zone()
-        + "/"
-        + member.nodeId().substring(0, Math.min(8, member.nodeId().length()))
-        + " at "
-        + member.host()
-        + ":"
-        + member.port();
+  /** The present judgement. */
+  public synchronized Heard heard() {
+    others().forEach(this::watched);
+    var byNode = new HashMap<String, NodeStatus>();
+    watched.forEach((id, node) -> node.presence.report().ifPresent(own -> byNode.put(id, own)));
+    var unjudged = in(State.UNJUDGED);
+    var slow = new HashSet<>(in(State.SLOW));
+    slow.addAll(unjudged);
+    if (!ids(node -> is(node, State.UP) && isOlder(node.answered, STALLED_AFTER)).isEmpty()) {
+      slow.add(members.self().nodeId());
+    }
+    var late = new HashSet<>(slow);
+    late.addAll(ids(node -> is(node, State.UP) && isLate(node)));
+    var newlyDown = ids(node -> node.presence.isNewlyDown(now));
+    return new Heard(byNode, new Recency(slow, late, newlyDown, Set.of()), unjudged);
   }
 
-  /** Number of other nodes that answered the last call. */
+  private boolean isLate(Watched node) {
+    long since = node.answered == null ? Long.MIN_VALUE : node.answered.atNanos();
+    return node.failed
+        || node.open.stream()
+            .anyMatch(question -> question.atNanos() >= since && isOlder(question, WAIT));
+  }
+
+  private boolean isOlder(@Nullable Question question, Duration age) {
+    return question != null && nanoTime.getAsLong() - question.atNanos() >= age.toNanos();
+  }
+
+  /** Ids of the other nodes of which this one has no present sign. Takes no lock. */
+  public Set<String> unheard() {
+    return unheard;
+  }
+
+  /** Number of other nodes that have reported, and are not down. */
   public synchronized int reached() {
-    return reached.size();
+    return ids(node -> node.presence.report().isPresent()).size();
+  }
+
+  private Watched watched(Member member) {
+    return watched.computeIfAbsent(member.nodeId(), _ -> new Watched(now));
+  }
+
+  private boolean is(Watched node, State state) {
+    return node.presence.state(now) == state;
+  }
+
+  private Set<String> in(State state) {
+    return ids(node -> is(node, state));
+  }
+
+  private Set<String> ids(Predicate<Watched> matches) {
+    return watched.entrySet().stream()
+        .filter(entry -> matches.test(entry.getValue()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private List<Member> others() {
+    var self = members.self().nodeId();
+    return members.all().stream().filter(member -> !member.nodeId().equals(self)).toList();
   }
 }

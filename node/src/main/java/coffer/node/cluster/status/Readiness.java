@@ -39,7 +39,7 @@ public final class Readiness {
   /**
    * Whether the node can serve a bucket at this moment. Pure.
    *
-   * @param unasked ids of the nodes that have not been called yet
+   * @param unasked ids of the nodes that have neither reported nor been found down yet
    */
   public static boolean serves(String self, Reports reports, Set<String> unasked) {
     var own = reports.byNode().get(self);
@@ -54,7 +54,9 @@ public final class Readiness {
         .anyMatch(
             group ->
                 follows(self, group, reports, unasked)
-                    || reports.byNode().keySet().stream().anyMatch(id -> reports.leads(id, group)));
+                    || reports.byNode().keySet().stream()
+                        .filter(id -> id.equals(self) || !reports.isSlow(id))
+                        .anyMatch(id -> reports.leads(id, group)));
   }
 
   /** A voter forgets a leader that it does not hear from; a listener does not. */

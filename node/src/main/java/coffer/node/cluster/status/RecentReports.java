@@ -1,65 +1,76 @@
 package coffer.node.cluster.status;
 
+import coffer.node.cluster.census.Census;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.Scope;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
+import java.util.function.LongSupplier;
 
-/** The last answer or silence of each other node. Never blocks; safe for several threads. */
+/**
+ * The last reports of all nodes, with what must be remembered of earlier ones. Never blocks; safe
+ * for several threads.
+ */
 public final class RecentReports {
+  /** For how long it stands in for a count that all blobs were whole. */
+  static final Duration WHOLE_HOLDS = Duration.ofSeconds(20);
+
   private final ClusterView members;
   private final BooleanSupplier known;
-  private final Map<String, Optional<NodeStatus>> heard = new ConcurrentHashMap<>();
-  private final Set<String> emptyGroups = ConcurrentHashMap.newKeySet();
+  private final LongSupplier nanoTime;
+  private final Set<String> emptyGroups = new HashSet<>();
+  private final Map<String, Whole> wholeByScope = new HashMap<>();
+
+  private record Whole(Census.Basis basis, long atNanos) {}
 
   /**
    * @param known whether this node's index has reached its own row among the members
+   * @param nanoTime a monotonic clock
    */
-  public RecentReports(ClusterView members, BooleanSupplier known) {
+  public RecentReports(ClusterView members, BooleanSupplier known, LongSupplier nanoTime) {
     this.members = members;
     this.known = known;
+    this.nanoTime = nanoTime;
   }
 
   /**
-   * @param report empty if the node did not answer
+   * Takes note of the reports.
+   *
+   * @param byNode also this node's
    */
-  public void heard(String nodeId, Optional<NodeStatus> report) {
-    heard.put(nodeId, report);
+  public synchronized Reports of(Map<String, NodeStatus> byNode, Recency recency) {
+    noteEmptyGroups(byNode);
+    var reports = new Reports(map(), byNode, emptyGroups, recency);
+    reports.scopes().forEach(scope -> noteWhole(scope, reports));
+    return new Reports(
+        reports.map(), byNode, emptyGroups, recency.withWhole(wholeByScope.keySet()));
   }
 
-  /** Ids of the other members that have not been called yet. */
-  public Set<String> unasked() {
-    var self = members.self().nodeId();
-    return members.all().stream()
-        .map(Member::nodeId)
-        .filter(id -> !id.equals(self) && !heard.containsKey(id))
-        .collect(Collectors.toSet());
-  }
-
-  /** The last reports, with a new one of this node. */
-  public Reports with(NodeStatus own) {
-    var byNode = new HashMap<String, NodeStatus>();
-    heard.forEach((id, report) -> report.ifPresent(status -> byNode.put(id, status)));
-    byNode.put(own.id(), own);
-    return of(byNode);
-  }
-
-  /** Takes note of a round of questions to all nodes. */
-  public Reports replacedBy(Map<String, NodeStatus> byNode) {
-    var ids = members.all().stream().map(Member::nodeId).toList();
-    heard.keySet().retainAll(ids);
-    ids.forEach(id -> heard(id, Optional.ofNullable(byNode.get(id))));
-    return of(byNode);
+  private void noteWhole(Scope scope, Reports reports) {
+    var basis = CensusDuties.basis(scope, reports);
+    long now = nanoTime.getAsLong();
+    if (CensusDuties.whole(scope, reports)) {
+      wholeByScope.put(scope.id(), new Whole(basis, now));
+    } else {
+      wholeByScope.computeIfPresent(
+          scope.id(),
+          (_, was) ->
+              was.basis().equals(basis)
+                      && CensusDuties.allCompared(scope, reports)
+                      && now - was.atNanos() < WHOLE_HOLDS.toNanos()
+                  ? was
+                  : null);
+    }
   }
 
   /** A group is empty if all its replicas that answer say so; without any, it stays as it was. */
-  private Reports of(Map<String, NodeStatus> byNode) {
+  private void noteEmptyGroups(Map<String, NodeStatus> byNode) {
     var empty = new HashMap<String, Boolean>();
     for (var status : byNode.values()) {
       var found = status.findings();
@@ -80,7 +91,6 @@ public final class RecentReports {
             emptyGroups.remove(group);
           }
         });
-    return new Reports(map(), byNode, emptyGroups);
   }
 
   /** Without its row this node is joining, although the members list it as configured. */

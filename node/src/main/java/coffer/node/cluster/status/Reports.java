@@ -22,10 +22,11 @@ import java.util.stream.Stream;
  * What one node has heard from the nodes of its store: all that health is decided from. Pure.
  *
  * @param map as that node knows it
- * @param byNode the reports by node id, of the nodes that answered
+ * @param byNode the last reports by node id, of the nodes that are not down
  * @param emptyGroups the groups that had no bucket when a node of them last answered
  */
-public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String> emptyGroups) {
+public record Reports(
+    ClusterMap map, Map<String, NodeStatus> byNode, Set<String> emptyGroups, Recency recency) {
   /** Largest lag of a healthy replica, in entries, while writes continue. */
   static final long LAG_MAX = 1000;
 
@@ -36,6 +37,11 @@ public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String
     ofMembers.keySet().retainAll(map.members().stream().map(Member::nodeId).toList());
     byNode = Map.copyOf(ofMembers);
     emptyGroups = Set.copyOf(emptyGroups);
+  }
+
+  /** Reports that are all new. */
+  public Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String> emptyGroups) {
+    this(map, byNode, emptyGroups, Recency.NONE);
   }
 
   /** The reports of a cluster without layouts. */
@@ -49,6 +55,20 @@ public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String
 
   boolean answers(String nodeId) {
     return byNode.containsKey(nodeId);
+  }
+
+  /** Whether it is not down, but its report is seconds old or yet to come. */
+  boolean isSlow(String nodeId) {
+    return recency.slow().contains(nodeId);
+  }
+
+  boolean isDown(String nodeId) {
+    return !answers(nodeId) && !isSlow(nodeId);
+  }
+
+  /** Whether it has been down for longer than a pause or a lost packet explains. */
+  boolean isLastinglyDown(String nodeId) {
+    return isDown(nodeId) && !recency.newlyDown().contains(nodeId);
   }
 
   Optional<NodeStatus> of(Member member) {
@@ -110,9 +130,9 @@ public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String
         .toList();
   }
 
-  /** Whether no node of the scope answers. */
+  /** Whether all nodes of the scope are down. */
   boolean silent(Scope scope) {
-    return scope.among(members()).stream().noneMatch(member -> answers(member.nodeId()));
+    return scope.among(members()).stream().allMatch(member -> isDown(member.nodeId()));
   }
 
   /** Their indexes may still be empty, and then name neither the blobs nor the other members. */
@@ -135,7 +155,8 @@ public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String
 
   /**
    * Each group as reported by its leader; without one, by the most advanced replica. A leader that
-   * only others name is none: replicas that do not vote remember it for ever.
+   * only others name is none: replicas that do not vote remember it for ever. But for a slow
+   * leader, the word of a voter counts.
    */
   List<Group> groups() {
     var groups = new TreeMap<String, Group>();
@@ -145,9 +166,15 @@ public record Reports(ClusterMap map, Map<String, NodeStatus> byNode, Set<String
     byNode.forEach(
         (node, status) ->
             status.groups().stream()
-                .map(group -> group.leader().equals(node) ? group : leaderless(group))
+                .map(group -> isLed(node, group) ? group : leaderless(group))
                 .forEach(group -> groups.merge(group.name(), group, BinaryOperator.maxBy(best))));
     return List.copyOf(groups.values());
+  }
+
+  private boolean isLed(String node, Group replica) {
+    var leader = replica.leader();
+    return leader.equals(node)
+        || (recency.late().contains(leader) && replica.voters().contains(node));
   }
 
   private static Group leaderless(Group group) {

@@ -49,6 +49,9 @@ final class ScopeTolerance {
         || !scope.among(reports.finding(Findings::indexDamaged)).isEmpty()) {
       limits.add(new Limit(Tolerance.NONE, "some objects cannot be read already"));
     }
+    if (scope.among(reports.members()).stream().anyMatch(node -> reports.isSlow(node.nodeId()))) {
+      limits.add(new Limit(Tolerance.NONE, "some nodes are slow to answer, and may have failed"));
+    }
     var counted = blobs.margin(scope);
     var stored = counted.orElse(Margin.UNLIMITED);
     var target =

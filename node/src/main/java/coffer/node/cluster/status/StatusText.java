@@ -23,6 +23,9 @@ final class StatusText {
       text.append("  node %-22s %-9s %-7s %s".formatted(place, state(node), node.url(), node.id()));
       text.append(blobs(node));
       text.append(scrub(node)).append(clock(node)).append(seal(node)).append('\n');
+      if (node.overload() != null) {
+        text.append("    overloaded: ").append(node.overload().text()).append('\n');
+      }
       if (node.drives().size() > 1) {
         node.drives().forEach(drive -> text.append(drive(drive)));
       }
@@ -149,8 +152,12 @@ final class StatusText {
   }
 
   private static String state(ClusterStatus.Node node) {
-    return !node.alive()
-        ? "down"
-        : node.state().equals("ACTIVE") ? "up" : node.state().toLowerCase(Locale.ROOT);
+    if (!node.alive()) {
+      return "down";
+    }
+    if (node.slow()) {
+      return "slow";
+    }
+    return node.state().equals("ACTIVE") ? "up" : node.state().toLowerCase(Locale.ROOT);
   }
 }

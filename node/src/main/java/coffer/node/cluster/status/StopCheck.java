@@ -100,6 +100,9 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
                             : "for the directory buckets of " + zone + ", " + reason));
       }
     }
+    status.nodes().stream()
+        .filter(node -> node.slow() && !stopped.contains(node))
+        .forEach(node -> objections.add(name(node) + " is slow to answer, and may have failed"));
     stopped.stream()
         .filter(node -> node.sealLost() && !node.state().equals(Member.State.LEAVING.name()))
         .forEach(

@@ -148,17 +148,31 @@ public final class NodeClock implements AutoCloseable {
   }
 
   /** Applies an operator's confirmation of the clock. */
-  private synchronized void confirm() throws IOException {
-    reading();
-    witnessed = clock.millis();
-    confirmations++;
+  private void confirm() throws IOException {
+    long confirmed = clock.millis();
+    synchronized (this) {
+      reading();
+      witnessed = confirmed;
+      confirmations++;
+    }
     store();
-    LOG.warn("an operator confirmed that the time is {}", Instant.ofEpochMilli(witnessed));
+    LOG.warn("an operator confirmed that the time is {}", Instant.ofEpochMilli(confirmed));
   }
 
-  private synchronized void store() throws IOException {
-    stored.store(witnessed, uptime, confirmations);
-    storedAt = at;
+  /** Flushes without the lock of the readings, which would else wait for a busy disk. */
+  private void store() throws IOException {
+    synchronized (stored) {
+      long time;
+      long readAt;
+      int confirmed;
+      synchronized (this) {
+        time = witnessed;
+        readAt = at;
+        confirmed = confirmations;
+      }
+      stored.store(time, uptime, confirmed);
+      storedAt = readAt;
+    }
   }
 
   /**

@@ -65,10 +65,16 @@ final class BlobHealthTest {
     var own = cluster.reports().of(view.self()).orElseThrow();
     assertEquals(
         BlobCounts.UNKNOWN,
-        new BlobHealth(new RecentReports(view, () -> false).with(own)).counts());
+        new BlobHealth(
+                new RecentReports(view, () -> false, () -> 0)
+                    .of(Map.of(own.id(), own), Recency.NONE))
+            .counts());
     assertEquals(
         new BlobCounts(0L, 0L, 0L, 0L, 0L),
-        new BlobHealth(new RecentReports(view, () -> true).with(own)).counts(),
+        new BlobHealth(
+                new RecentReports(view, () -> true, () -> 0)
+                    .of(Map.of(own.id(), own), Recency.NONE))
+            .counts(),
         "a cluster of one node");
   }
 

@@ -51,6 +51,8 @@ final class ClusterStatusTest {
               null,
               Background.NONE,
               null,
+              null,
+              null,
               null));
     }
     return ClusterStatus.of("c1", members, reports);

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The health that follows from the reports of nodes. */
@@ -26,7 +27,7 @@ final class ConditionsTest {
 
   private List<String> counters() {
     return ReportingNodes.IDS.stream()
-        .filter(id -> CensusDuties.of(id, REGION, cluster.reports()).isPresent())
+        .filter(id -> CensusDuties.of(id, REGION, cluster.reports(), Optional.empty()).isPresent())
         .toList();
   }
 

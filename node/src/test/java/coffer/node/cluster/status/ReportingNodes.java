@@ -32,6 +32,7 @@ final class ReportingNodes {
   final Set<String> out = new HashSet<>();
   final Map<Scope, Layout> layouts = new HashMap<>();
   List<String> voters = IDS;
+  Recency recency = Recency.NONE;
   Margin margin = Margin.UNLIMITED;
   Safeguards safeguards = Safeguards.ofCluster(0);
   Levels levels = new Levels(3, Map.of("a", 3, "b", 3, "c", 3));
@@ -57,6 +58,8 @@ final class ReportingNodes {
     List<String> rolledBack = List.of();
     List<Census> censuses = List.of();
     int drivesAbsent;
+    List<String> unheard = List.of();
+    Optional<OverloadReport> overload = Optional.empty();
 
     /** Empty for that of the cluster. */
     Optional<ClusterMap> map = Optional.empty();
@@ -84,7 +87,7 @@ final class ReportingNodes {
             byNode.put(id, report(id, node));
           }
         });
-    return new Reports(map(), byNode, emptyGroups);
+    return new Reports(map(), byNode, emptyGroups, recency);
   }
 
   private NodeStatus report(String id, Node node) {
@@ -126,7 +129,9 @@ final class ReportingNodes {
         node.earlierRelease ? null : findings,
         node.background,
         node.earlierRelease ? null : LevelStatus.of(levels),
-        node.earlierRelease ? null : node.drives);
+        node.earlierRelease ? null : node.drives,
+        node.earlierRelease ? null : node.unheard,
+        node.overload.orElse(null));
   }
 
   /** Lets {@code a} report a count of the region, of the nodes that answer now. */
