@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /** The writer of one blob. Calls must not overlap, and take effect in order. */
 public interface BlobWriter {
 
-  /** The blob's id, 32 hex digits. */
+  /** The blob's id, 32 hex digits. An upload's may change until it is finished. */
   String blobId();
 
   /**
@@ -26,6 +26,11 @@ public interface BlobWriter {
    */
   default CompletionStage<Void> append(byte[] bytes, int length, Consumer<byte[]> reuse) {
     return append(bytes, length).thenRun(() -> reuse.accept(bytes));
+  }
+
+  /** Reads a whole chunk back before the blob is finished. Only a file on this node can do that. */
+  default CompletionStage<byte[]> reread(int chunk) {
+    return CompletableFuture.failedFuture(new IllegalArgumentException("not the writer of a file"));
   }
 
   /** Completes when every chunk is durable. */

@@ -97,6 +97,11 @@ public final class MemoryLocalBlobs implements LocalBlobs {
       }
 
       @Override
+      public CompletionStage<byte[]> reread(int chunk) {
+        return CompletableFuture.completedFuture(chunks.get(chunk).clone());
+      }
+
+      @Override
       public CompletionStage<Void> finish() {
         if (fullAtEnd) {
           return failed(Kind.FULL);

@@ -173,7 +173,14 @@ final class ChunkSearch {
     Runnable deliver =
         () -> deliver(way, cells.values().stream().map(read -> read.join()).toList());
     all.thenRunAsync(deliver, way.decodes() ? resources.coder() : Runnable::run);
-    whenSlow(all, () -> hedge(way, all));
+    long slowNanos =
+        way.sources().stream()
+            .mapToLong(source -> parts.times().slowNanos(source.node()))
+            .min()
+            .orElseThrow();
+    // A second way gets the usual time, or a busy search would soon try all ways at once.
+    long nanos = slow.isEmpty() ? slowNanos : parts.times().slowNanos();
+    resources.timer().unless(all, nanos, () -> turns.run(() -> hedge(way, all)));
   }
 
   private CompletableFuture<byte[]> read(Way.Cell cell) {
@@ -189,7 +196,7 @@ final class ChunkSearch {
                     : parts.pieces().read(node, piece.text(), cell.index(), into))
         .thenApply(
             bytes -> {
-              parts.times().record(resources.nanoTime().getAsLong() - begun);
+              parts.times().record(node, resources.nanoTime().getAsLong() - begun);
               if (isShard && bytes.length != cell.length()) {
                 throw new ChunkStoreException(
                     ChunkStoreException.Kind.DAMAGED, "a cell of the wrong length");
@@ -242,18 +249,30 @@ final class ChunkSearch {
     }
     for (var cell : way.cells()) {
       var read = reads.get(cell);
-      if (read != null && !read.isDone()) {
-        slow.add(cell.source());
+      if (read != null && !read.isDone() && slow.add(cell.source())) {
+        // A read that hangs would never tell its time.
+        var node = cell.source().node();
+        resources.timer().unless(read, parts.times().lateNanos(), () -> parts.times().late(node));
       }
     }
     var other =
         way(source -> slow.stream().anyMatch(one -> one.isOn(source.node())))
             .or(() -> way(slow::contains));
-    if (other.isPresent() && takeMemoryNow(other.get().extraBytes())) {
-      slow.forEach(whereabouts::avoid);
-      follow(other.get());
-    } else {
-      whenSlow(all, () -> hedge(way, all));
+    if (other.isPresent() && parts.times().mayHedge()) {
+      if (takeMemoryNow(other.get().extraBytes())) {
+        slow.forEach(whereabouts::avoid);
+        var _ = result.thenRun(() -> hedged(all));
+        follow(other.get());
+        return;
+      }
+      parts.times().refund();
+    }
+    whenSlow(all, () -> hedge(way, all));
+  }
+
+  private void hedged(CompletableFuture<?> first) {
+    if (!first.isDone()) {
+      parts.times().refund();
     }
   }
 

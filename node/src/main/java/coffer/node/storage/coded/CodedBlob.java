@@ -2,12 +2,15 @@ package coffer.node.storage.coded;
 
 import coffer.node.peer.placement.Code;
 import coffer.node.storage.BlobStore;
-import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StorageFailures;
-import coffer.node.storage.replica.PieceWriter;
+import coffer.node.storage.erasure.Stripes;
+import coffer.node.storage.replica.PieceWriters;
+import coffer.node.storage.replica.QuorumWriter;
+import coffer.node.storage.replica.Stragglers;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,14 +21,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The writer of a blob as shards. A chunk that is known to be a whole cell is sent at once, and
  * parity follows when its stripe is complete. Chunks of the next stripe are accepted as the cells
  * of this one are confirmed, so that the writer holds about k+m cells.
+ *
+ * <p>Its remains are the chunks in memory, which include the first stripe until the quorum has it,
+ * and the shards that are left, finished where they are.
  */
-final class CodedBlob implements BlobWriter {
+final class CodedBlob implements QuorumWriter {
+  /** The time between two looks at whether its nodes answer, and its client sends. */
+  static final Duration LOOK = Duration.ofMillis(250);
+
   private static final int CHUNK = BlobStore.CHUNK_BYTES;
 
   private final String blobId;
@@ -35,15 +44,23 @@ final class CodedBlob implements BlobWriter {
   private final StripeEncoder encoder;
   private final Turns turns = new Turns(this::fail);
   private final ShardLanes lanes;
+  private final StripeIntake intake;
+  private final PieceWriters writers;
+  private final Stragglers.Timer timer;
+  private final CompletableFuture<Remains> remains = new CompletableFuture<>();
 
   /** The appends that the caller still waits for, in order. */
   private final Deque<Appended> held = new ArrayDeque<>();
 
   private List<SharedArray> gathered = new ArrayList<>();
 
+  /** The chunks of the first stripe, from its encoding until the quorum has it. */
+  private List<SharedArray> first = List.of();
+
   /** The work of the encoder, which must stay in order. */
   private CompletableFuture<Void> encoding = CompletableFuture.completedFuture(null);
 
+  private long appended;
   private long bytes;
   private int encoded;
   private boolean ended;
@@ -57,20 +74,52 @@ final class CodedBlob implements BlobWriter {
       String blobId,
       OptionalLong storedBytes,
       ShardPlan plan,
-      Function<PlacedPiece, PieceWriter> opener,
+      PieceWriters writers,
       CodedWrites.Parts parts) {
     this.blobId = blobId;
     this.storedBytes = storedBytes;
+    this.writers = writers;
     code = plan.code();
     coder = parts.resources().coder();
+    timer = parts.resources().timer();
     encoder = new StripeEncoder(code, parts.resources().buffers());
-    lanes = new ShardLanes(blobId, plan, opener, parts, turns, this::accept);
-    lanes.durable.whenComplete((nothing, failed) -> accept());
+    var shardBytes =
+        storedBytes.isPresent()
+            ? OptionalLong.of(new Stripes(code, storedBytes.getAsLong()).shardBytes())
+            : OptionalLong.empty();
+    long needed = code.width() * Math.min(shardBytes.orElse(CHUNK), CHUNK);
+    var memory = parts.resources().writing();
+    intake = new StripeIntake(new Input(), code.data(), memory, needed, writers.local(), turns);
+    lanes =
+        new ShardLanes(
+            blobId,
+            plan,
+            shard -> writers.open(shard.node(), shard.piece(), shardBytes),
+            parts,
+            turns,
+            this::accept);
+    var _ = lanes.underWay.thenRun(this::forgetFirst);
+    var _ = lanes.durable.whenComplete((_, failed) -> ended(failed));
+    lookLater();
   }
 
-  /** Completes when the quorum has confirmed the first stripe. */
-  CompletionStage<Void> underWay() {
-    return lanes.underWay;
+  private void forgetFirst() {
+    first.forEach(SharedArray::release);
+    first = List.of();
+  }
+
+  private void lookLater() {
+    timer.unless(lanes.durable, LOOK.toNanos(), () -> turns.run(this::look));
+  }
+
+  private void look() {
+    lanes.dropSilent(writers::reachable);
+    if (!lanes.durable.isDone()) {
+      if (!ended && held.isEmpty() && encoded == bytes / stripeBytes() && lanes.isIdle()) {
+        intake.foundIdle();
+      }
+      lookLater();
+    }
   }
 
   /** Completes when the blob is durable, or has failed. */
@@ -93,13 +142,49 @@ final class CodedBlob implements BlobWriter {
     var accepted = new CompletableFuture<Void>();
     turns.run(
         () -> {
-          held.add(new Appended(Math.toIntExact(bytes / CHUNK), accepted));
-          if (!lanes.durable.isCompletedExceptionally()) {
-            gather(new SharedArray(chunk, length, reuse));
-          }
-          accept();
+          appended += length;
+          boolean last = appended >= storedBytes.orElse(Long.MAX_VALUE);
+          intake.add(new SharedArray(chunk, length, reuse), last, accepted);
         });
     return accepted;
+  }
+
+  /** What the intake sees of the blob. */
+  private final class Input implements StripeIntake.Coder {
+    @Override
+    public void take(SharedArray chunk, CompletableFuture<Void> accepted) {
+      held.add(new Appended(Math.toIntExact(bytes / CHUNK), accepted));
+      gather(chunk);
+      accept();
+    }
+
+    @Override
+    public void end() {
+      if (!ended) {
+        if (storedBytes.isPresent() || bytes == 0) {
+          throw new IllegalStateException("blob " + blobId + " lacks chunks");
+        }
+        ended = true;
+        encode();
+      }
+    }
+
+    @Override
+    public List<SharedArray> suspend() {
+      var chunks = gathered;
+      gathered = new ArrayList<>();
+      return chunks;
+    }
+
+    @Override
+    public void resume(List<SharedArray> chunks) {
+      gathered.addAll(chunks);
+    }
+
+    @Override
+    public void fail(Throwable cause) {
+      CodedBlob.this.fail(cause);
+    }
   }
 
   private void gather(SharedArray chunk) {
@@ -132,19 +217,25 @@ final class CodedBlob implements BlobWriter {
   private void encode() {
     var chunks = gathered;
     gathered = new ArrayList<>();
+    intake.stripeTaken();
+    if (!chunks.isEmpty() && bytes <= stripeBytes()) {
+      first = chunks.stream().map(SharedArray::share).toList();
+    }
     long soFar = bytes;
     boolean last = ended;
     if (last && !chunks.isEmpty() && soFar <= stripeBytes()) {
       lanes.expectSingleStripe();
     }
-    encoding =
-        encoding.thenRunAsync(
-            () -> {
-              var cells = chunks.isEmpty() ? List.<SharedArray>of() : encoder.encode(chunks, soFar);
-              var end = last ? Optional.of(encoder.sums(soFar)) : Optional.<ShardSums>empty();
-              turns.run(() -> send(cells, end));
-            },
-            coder);
+    withEncoder(
+        () -> {
+          var cells = chunks.isEmpty() ? List.<SharedArray>of() : encoder.encode(chunks, soFar);
+          var end = last ? Optional.of(encoder.sums(soFar)) : Optional.<ShardSums>empty();
+          turns.run(() -> send(cells, end));
+        });
+  }
+
+  private void withEncoder(Runnable work) {
+    encoding = encoding.thenRunAsync(work, coder);
     encoding.whenComplete(
         (nothing, failed) -> {
           if (failed != null) {
@@ -198,17 +289,58 @@ final class CodedBlob implements BlobWriter {
 
   @Override
   public CompletionStage<Void> finish() {
-    turns.run(
-        () -> {
-          if (!ended && !lanes.durable.isDone()) {
-            if (storedBytes.isPresent() || bytes == 0) {
-              throw new IllegalStateException("blob " + blobId + " lacks chunks");
-            }
-            ended = true;
-            encode();
-          }
-        });
+    turns.run(intake::end);
     return lanes.durable;
+  }
+
+  private void ended(@Nullable Throwable failed) {
+    if (failed == null) {
+      intake.release();
+    } else {
+      intake.stop(failed);
+      keepRemains(failed);
+    }
+    accept();
+  }
+
+  /** The memory stays reserved, for reading them back. */
+  private void keepRemains(Throwable failed) {
+    boolean underWay = !lanes.underWay.isCompletedExceptionally();
+    // A short piece must never have the id that a row names.
+    if (lanes.hasFailed() || !intake.hasHandedOver() || (underWay && writers.restoring())) {
+      remains.completeExceptionally(failed);
+      return;
+    }
+    var rest = (first.isEmpty() ? gathered : first).stream().map(SharedArray::exact).toList();
+    if (!underWay) {
+      lanes.abandon();
+      remains.complete(_ -> CompletableFuture.completedFuture(rest));
+      return;
+    }
+    var stripes = new Stripes(code, bytes - (long) gathered.size() * CHUNK);
+    if (!ended) {
+      var early = isSentEarly(bytes / stripeBytes()) ? gathered : List.<SharedArray>of();
+      withEncoder(
+          () -> {
+            encoder.addUnencoded(early);
+            var end = Optional.of(encoder.sums(stripes.blobBytes()));
+            turns.run(() -> send(List.of(), end));
+          });
+    }
+    var _ =
+        lanes.decodable.whenComplete(
+            (_, lost) -> {
+              if (lost == null) {
+                remains.complete(new ShardRemains(stripes, lanes.flushed, rest, coder));
+              } else {
+                remains.completeExceptionally(lost);
+              }
+            });
+  }
+
+  @Override
+  public CompletionStage<Remains> remains() {
+    return remains;
   }
 
   @Override
@@ -218,6 +350,7 @@ final class CodedBlob implements BlobWriter {
 
   private void fail(Throwable cause) {
     lanes.fail(StorageFailures.of(cause));
+    intake.release();
     accept();
   }
 }

@@ -6,24 +6,16 @@ import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
-import coffer.node.storage.BlobStore;
-import coffer.node.storage.BlobWriter;
-import coffer.node.storage.erasure.Stripes;
 import coffer.node.storage.replica.MinRedundancy;
-import coffer.node.storage.replica.PieceWriter;
 import coffer.node.storage.replica.PieceWriters;
+import coffer.node.storage.replica.QuorumWriter;
 import coffer.node.storage.replica.Replication;
 import coffer.node.storage.replica.Stragglers;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The start of blobs: as shards where that is possible now, otherwise as copies. */
 final class CodedWrites {
-  private static final Logger LOG = LoggerFactory.getLogger(CodedWrites.class);
-
   private final Parts parts;
   private final MinRedundancy minimum;
 
@@ -39,44 +31,33 @@ final class CodedWrites {
             new Setbacks(resources.nanoTime()));
   }
 
-  BlobWriter begin(
+  /** Starts a blob; one that may be coded waits for the coder's memory with its first chunk. */
+  QuorumWriter begin(
       PieceWriters writers, ClusterMap map, Scope scope, String blobId, OptionalLong storedBytes) {
-    var replication = new Replication(writers, parts.stragglers, minimum);
-    if (map.code(scope).isEmpty() || !PieceId.isCodable(blobId)) {
-      return replication.begin(map, scope, blobId, storedBytes);
-    }
-    var counts = parts.resources.counts();
-    Supplier<BlobWriter> copies =
-        () -> {
-          counts.asCopies.increment();
-          return replication.begin(map, scope, blobId, storedBytes);
-        };
-    var plan = ShardPlan.of(map, scope, blobId, minimum.spare(), node -> room(writers, node));
+    var plan =
+        isCoded(map, scope, blobId)
+            ? ShardPlan.of(map, scope, blobId, minimum.spare(), node -> room(writers, node))
+            : Optional.<ShardPlan>empty();
     if (plan.isEmpty() || lacksRoom(writers, plan.get())) {
-      return copies.get();
+      return copies(writers, map, scope, blobId, storedBytes);
     }
-    var code = plan.get().code();
-    var shardBytes =
-        storedBytes.isPresent()
-            ? OptionalLong.of(new Stripes(code, storedBytes.getAsLong()).shardBytes())
-            : OptionalLong.empty();
-    long bytes = code.width() * Math.min(shardBytes.orElse(Long.MAX_VALUE), BlobStore.CHUNK_BYTES);
-    var memory = parts.resources.writing();
-    if (!memory.reserveNow(bytes)) {
-      LOG.debug("blob {} is written as copies, for lack of memory", blobId);
-      return copies.get();
+    var coded = new CodedBlob(blobId, storedBytes, plan.get(), writers, parts);
+    coded.over().thenRun(parts.resources.counts().asShards::increment);
+    return coded;
+  }
+
+  /** Starts a blob as copies, whatever its layout says. */
+  QuorumWriter copies(
+      PieceWriters writers, ClusterMap map, Scope scope, String blobId, OptionalLong storedBytes) {
+    if (isCoded(map, scope, blobId)) {
+      parts.resources.counts().asCopies.increment();
     }
-    try {
-      Function<PlacedPiece, PieceWriter> opener =
-          shard -> writers.open(shard.node(), shard.piece(), shardBytes);
-      var coded = new CodedBlob(blobId, storedBytes, plan.get(), opener, parts);
-      coded.over().whenComplete((nothing, failed) -> memory.release(bytes));
-      coded.over().thenRun(counts.asShards::increment);
-      return new FallbackBlob(coded, copies);
-    } catch (RuntimeException failed) {
-      memory.release(bytes);
-      throw failed;
-    }
+    return new Replication(writers, parts.stragglers, minimum)
+        .begin(map, scope, blobId, storedBytes);
+  }
+
+  private static boolean isCoded(ClusterMap map, Scope scope, String blobId) {
+    return map.code(scope).isPresent() && PieceId.isCodable(blobId);
   }
 
   /** Whether all shards belong on this node, and one is left out because a drive is full. */
@@ -85,9 +66,14 @@ final class CodedWrites {
         && MinRedundancy.lacksRoom(writers.local(), plan.code().width());
   }
 
-  /** Other nodes tell of a lack of drives only by refusing shards. */
+  /**
+   * A busy node gets its shards, since copies would add to its load. Other nodes tell of a lack of
+   * drives only by refusing shards.
+   */
   private int room(PieceWriters writers, Member node) {
-    if (!writers.usable(node) || parts.setbacks.isPaused(node)) {
+    if (!writers.reachable(node)
+        || parts.setbacks.isPaused(node)
+        || parts.stragglers.isSlow(node)) {
       return 0;
     }
     return Placement.same(node, writers.self()) ? writers.local().drives() : Code.WIDTH_MAX;

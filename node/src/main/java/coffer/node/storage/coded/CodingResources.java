@@ -28,6 +28,7 @@ record CodingResources(
     StripeMemory ahead,
     CodingCounts counts) {
   private static final long IDLE_SECONDS = 30;
+  private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** A thread for each core, which ends when idle, and parts of the heap. */
   static CodingResources ofProcess() {
@@ -45,7 +46,8 @@ record CodingResources(
     return new CodingResources(
         threads,
         System::nanoTime,
-        Timeouts.SHARED::unless,
+        (end, nanos, otherwise) ->
+            (nanos < SHORT_NANOS ? Timeouts.SHORT : Timeouts.SHARED).unless(end, nanos, otherwise),
         CiphertextBuffers.ofHeap(),
         new StripeMemory(heap / 4),
         new StripeMemory(heap / 12),

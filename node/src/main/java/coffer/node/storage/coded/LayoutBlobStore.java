@@ -18,6 +18,7 @@ import coffer.node.storage.replica.FileSupport;
 import coffer.node.storage.replica.MinRedundancy;
 import coffer.node.storage.replica.PieceWriters;
 import coffer.node.storage.replica.Pieces;
+import coffer.node.storage.replica.QuorumWriter;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,7 +84,9 @@ public final class LayoutBlobStore implements BlobStore {
     disk = new StandaloneBlobStore(local);
     writes = new CodedWrites(resources, minimum);
     var pieces = new Pieces(local, calls, view);
-    reads = new PieceReader.Parts(local, pieces, view, this::report, new ReadTimes(), resources);
+    reads =
+        new PieceReader.Parts(
+            local, pieces, view, this::report, new ReadTimes(resources.nanoTime()), resources);
   }
 
   /** The store of a standalone node, with any number of drives. */
@@ -107,14 +111,34 @@ public final class LayoutBlobStore implements BlobStore {
     }
     // As for small objects, although other nodes may have room: the row has to be stored here too.
     disk.requireRoom(0);
+    var writers = new PieceWriters(local, calls, view.self(), /* restoring= */ false);
+    var first =
+        writes.begin(writers, map, scope, newId(map, scope, storedBytes, codable), storedBytes);
+    // A single chunk is at hand until the end, and spares take it by themselves.
+    if (storedBytes.orElse(Long.MAX_VALUE) <= CHUNK_BYTES && !(first instanceof CodedBlob)) {
+      return first;
+    }
+    return restarting(
+        scope,
+        first,
+        () -> {
+          var now = view.map();
+          minimum.require(local, now);
+          var blobId = newId(now, scope, storedBytes, codable);
+          return writes.copies(writers, now, scope, blobId, storedBytes);
+        });
+  }
+
+  private String newId(ClusterMap map, Scope scope, OptionalLong storedBytes, boolean codable) {
     // Only nodes that know all kinds of ids agree on a layout.
     boolean laidOut = map.layout(scope).isPresent();
     var blobId = local.newBlobId(storedBytes, laidOut || files.amongAll(map.members()));
-    if (laidOut && !codable) {
-      blobId = BlobId.parse(blobId).uncoded().hex();
-    }
-    var writers = new PieceWriters(local, calls, view.self(), /* restoring= */ false);
-    return writes.begin(writers, map, scope, blobId, storedBytes);
+    return laidOut && !codable ? BlobId.parse(blobId).uncoded().hex() : blobId;
+  }
+
+  private BlobWriter restarting(Scope scope, QuorumWriter first, Supplier<QuorumWriter> again) {
+    return new RestartingBlob(
+        first, again, lost -> delete(scope, List.of(lost)), reads.resources().timer());
   }
 
   @Override
@@ -129,7 +153,11 @@ public final class LayoutBlobStore implements BlobStore {
       return disk.restore(scope, blobId, storedBytes);
     }
     var writers = new PieceWriters(local, calls, view.self(), /* restoring= */ true);
-    return writes.begin(writers, map, scope, blobId, OptionalLong.of(storedBytes));
+    var length = OptionalLong.of(storedBytes);
+    return restarting(
+        scope,
+        writes.begin(writers, map, scope, blobId, length),
+        () -> writes.copies(writers, map, scope, blobId, length));
   }
 
   private boolean isAlone(ClusterMap map, Scope scope) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class ShardLane {
   final Member node;
   final Stragglers.Patience patience;
-  private final PieceWriter writer;
+  final PieceWriter writer;
   private final Turns turns;
   private final Consumer<ShardLane> answered;
   private final Deque<Step> waiting = new ArrayDeque<>();
@@ -59,6 +59,10 @@ final class ShardLane {
     return flushed;
   }
 
+  boolean isSending() {
+    return sending;
+  }
+
   boolean isLive() {
     return !dropped;
   }
@@ -82,6 +86,7 @@ final class ShardLane {
       return;
     }
     sending = true;
+    patience.called();
     var step = waiting.remove();
     Turns.attempt(() -> call(step))
         .whenComplete((nothing, failed) -> turns.run(() -> answered(step, failed)));
@@ -99,6 +104,7 @@ final class ShardLane {
 
   private void answered(Step step, @Nullable Throwable failed) {
     sending = false;
+    patience.answered();
     if (failed == null) {
       step.release();
     }
@@ -106,7 +112,6 @@ final class ShardLane {
       writer.abandon();
       return;
     }
-    patience.end();
     if (failed == null) {
       cells += step.cell.isPresent() ? 1 : 0;
       flushed = step.end.isPresent();

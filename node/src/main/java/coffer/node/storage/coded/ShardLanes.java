@@ -1,6 +1,7 @@
 package coffer.node.storage.coded;
 
 import coffer.kms.stage.Reason;
+import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.storage.replica.PieceWriter;
 import coffer.node.storage.replica.ReplicaFailures;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -19,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The shards of a blob that is being written. A stripe is settled, and the blob durable, once a
  * quorum confirms it. A shard that fails, or lags for longer than {@link Stragglers} allows, is
- * dropped, and later rebuilt by its node. Used in the turns of its blob.
+ * dropped, and later rebuilt by its node. Without a quorum, the shards that are left go on until
+ * they are abandoned, as the blob's remains. Used in the turns of its blob.
  */
 final class ShardLanes {
   private static final Logger LOG = LoggerFactory.getLogger(ShardLanes.class);
@@ -29,8 +32,8 @@ final class ShardLanes {
 
   /**
    * How long the first stripe waits for its quorum once k shards have it. Less than the timeout of
-   * a call, since copies need no node that hangs. Twice the time so far is added, since on a busy
-   * cluster copies would only be slower.
+   * a call, since copies need no drives that hang. Twice the time so far and that of a slow call
+   * are added, since on a busy cluster copies would only be slower.
    */
   static final Duration FIRST_STRIPE_WAIT = Duration.ofSeconds(3);
 
@@ -38,6 +41,12 @@ final class ShardLanes {
   final CompletableFuture<Void> underWay = new CompletableFuture<>();
 
   final CompletableFuture<Void> durable = new CompletableFuture<>();
+
+  /** The shards that are finished, by number; any thread may read it. */
+  final Map<Integer, PieceWriter> flushed = new ConcurrentHashMap<>();
+
+  /** After the loss of the quorum: completes when k shards are finished, or fails if none can. */
+  final CompletableFuture<Void> decodable = new CompletableFuture<>();
 
   private final String blobId;
   private final ShardQuorum quorum;
@@ -49,6 +58,7 @@ final class ShardLanes {
   private int settled;
   private boolean single;
   private boolean timed;
+  private boolean failed;
 
   /**
    * @param progressed runs after each change
@@ -84,6 +94,21 @@ final class ShardLanes {
     return live(lane -> lane.cells() <= stripe).size();
   }
 
+  /** Whether no shard is waiting for an answer. */
+  boolean isIdle() {
+    return live(ShardLane::isSending).isEmpty();
+  }
+
+  /** Drops the shards that wait for silent nodes, if the blob can be read back without them. */
+  void dropSilent(Predicate<Member> reachable) {
+    var silent = live(lane -> lane.isSending() && !reachable.test(lane.node));
+    int left = live(lane -> lane.isFlushed() || reachable.test(lane.node)).size();
+    if (!silent.isEmpty() && !durable.isDone() && left >= quorum.code().data()) {
+      silent.forEach(ShardLane::abandon);
+      settle();
+    }
+  }
+
   /** Announces, before its parity is sent, that the first stripe is the only one. */
   void expectSingleStripe() {
     single = true;
@@ -102,7 +127,12 @@ final class ShardLanes {
     var full = lane.failure().filter(ReplicaFailures::isFull);
     // The quorum of a single node is below the redundancy that it promises.
     if (full.isPresent() && quorum.domain() == ShardQuorum.Domain.DRIVE && !durable.isDone()) {
-      fail(ReplicaFailures.error(List.of(full.get())));
+      var error = ReplicaFailures.error(List.of(full.get()));
+      if (underWay.isDone()) {
+        fail(error);
+      } else {
+        refuse(error);
+      }
     }
     if (lane.failure().orElse(null) instanceof PeerException peer
         && peer.kind() != PeerException.Kind.REFUSED) {
@@ -113,6 +143,7 @@ final class ShardLanes {
 
   private void settle() {
     if (durable.isDone()) {
+      settleRemains();
       return;
     }
     if (!holds(_ -> true)) {
@@ -129,22 +160,38 @@ final class ShardLanes {
       timed = true;
       long soFar = parts.resources().nanoTime().getAsLong() - begun;
       Runnable giveUp = () -> giveUp(live(hasFirst.negate()));
-      parts
-          .resources()
-          .timer()
-          .unless(underWay, FIRST_STRIPE_WAIT.toNanos() + 2 * soFar, () -> turns.run(giveUp));
+      long wait = FIRST_STRIPE_WAIT.toNanos() + 2 * soFar + parts.stragglers().slowNanos();
+      parts.resources().timer().unless(underWay, wait, () -> turns.run(giveUp));
     }
-    if (holds(ShardLane::isFlushed) && live(lane -> !lane.isFlushed() && awaits(lane)).isEmpty()) {
+    if (holds(ShardLane::isFlushed)
+        && live(lane -> !lane.isFlushed() && awaits(lane, true)).isEmpty()) {
       durable.complete(null);
     }
     progressed.run();
+  }
+
+  private void settleRemains() {
+    if (!durable.isCompletedExceptionally()) {
+      return;
+    }
+    lanes.forEach(
+        (number, lane) -> {
+          if (lane.isFlushed()) {
+            flushed.put(number, lane.writer);
+          }
+        });
+    if (live(_ -> true).size() < quorum.code().data()) {
+      decodable.completeExceptionally(durable.exceptionNow());
+    } else if (flushed.size() >= quorum.code().data()) {
+      decodable.complete(null);
+    }
   }
 
   /** Begins to wait for the shards that are too far behind, or drops them. */
   private boolean awaitsLagging() {
     boolean awaits = false;
     for (var lane : live(one -> settled - one.cells() >= BEHIND_MAX)) {
-      if (awaits(lane)) {
+      if (awaits(lane, false)) {
         awaits = true;
       } else {
         LOG.debug("blob {}: dropped a slow shard on node {}", blobId, lane.node.nodeId());
@@ -154,8 +201,9 @@ final class ShardLanes {
     return awaits;
   }
 
-  private boolean awaits(ShardLane lane) {
+  private boolean awaits(ShardLane lane, boolean last) {
     return lane.patience.await(
+        last,
         () ->
             turns.run(
                 () -> {
@@ -179,7 +227,7 @@ final class ShardLanes {
     if (error.failure() != Failure.BUSY) {
       blamed.forEach(this::pause);
     }
-    fail(error);
+    refuse(error);
   }
 
   private void pause(ShardLane lane) {
@@ -188,9 +236,24 @@ final class ShardLanes {
 
   /** Deletes all shards, finished or not. */
   void fail(StoreException reason) {
+    failed = true;
+    abandon();
+    refuse(reason);
+  }
+
+  /** Whether {@link #fail} was called, rather than the quorum lost. */
+  boolean hasFailed() {
+    return failed;
+  }
+
+  void abandon() {
     lanes.values().forEach(ShardLane::abandon);
+  }
+
+  private void refuse(StoreException reason) {
     underWay.completeExceptionally(reason);
     durable.completeExceptionally(reason);
+    settleRemains();
   }
 
   private boolean holds(Predicate<ShardLane> confirmed) {

@@ -1,5 +1,6 @@
 package coffer.node.storage.coded;
 
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -24,6 +25,11 @@ final class SharedArray {
   SharedArray share() {
     readers.incrementAndGet();
     return this;
+  }
+
+  /** The content, in an array of its length. */
+  byte[] exact() {
+    return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
   }
 
   void release() {

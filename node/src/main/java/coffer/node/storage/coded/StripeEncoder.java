@@ -44,6 +44,13 @@ final class StripeEncoder {
     return cells;
   }
 
+  /** Counts chunks that were sent as the next cells of the first shards, and get no parity. */
+  void addUnencoded(List<SharedArray> chunks) {
+    for (int shard = 0; shard < chunks.size(); shard++) {
+      sums.get(shard).add(chunks.get(shard).bytes, chunks.get(shard).length);
+    }
+  }
+
   /** After the last stripe. */
   ShardSums sums(long blobBytes) {
     return new ShardSums(blobBytes, sums.stream().mapToInt(ShardSums.Sum::value).toArray());

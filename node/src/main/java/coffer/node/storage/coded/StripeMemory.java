@@ -50,6 +50,23 @@ final class StripeMemory {
     return waiting.getLast().granted;
   }
 
+  /** Whether anybody waits for memory. */
+  synchronized boolean isContended() {
+    return !waiting.isEmpty();
+  }
+
+  /** Takes a result of {@link #reserve} out of the queue, unless it has been granted. */
+  void withdraw(CompletableFuture<Void> reservation) {
+    boolean waited;
+    synchronized (this) {
+      waited = !reservation.isDone() && waiting.removeIf(one -> one.granted.equals(reservation));
+    }
+    if (waited) {
+      // A smaller request behind it may fit now.
+      release(0);
+    }
+  }
+
   /** Ends one reservation. */
   void release(long bytes) {
     var granted = new ArrayList<Waiter>();

@@ -6,6 +6,7 @@ import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ShardSums;
 import java.util.NavigableSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -34,6 +35,11 @@ final class DiskWriter implements BlobWriter {
   /** Set once, since a later writer may be storing another replica. Accessed by the actor only. */
   private boolean abandoned;
 
+  /**
+   * Once a chunk is queued, a full queue refuses no more of the blob: its caller waits for each.
+   */
+  private volatile boolean admitted;
+
   DiskWriter(OpenBlob blob, StorageActors actors, NavigableSet<BlobId> open) {
     this.blob = blob;
     this.actors = actors;
@@ -53,8 +59,7 @@ final class DiskWriter implements BlobWriter {
 
   @Override
   public CompletionStage<Void> append(byte[] bytes, int length) {
-    return actors.ask(
-        actor,
+    Callable<@Nullable Void> append =
         () -> {
           work(
               () -> {
@@ -62,19 +67,30 @@ final class DiskWriter implements BlobWriter {
                 return true;
               });
           return null;
-        });
+        };
+    var queued = queue(actor, append).toCompletableFuture();
+    admitted = !queued.isCompletedExceptionally();
+    return queued;
+  }
+
+  @Override
+  public CompletionStage<byte[]> reread(int chunk) {
+    return actors.always(actor, () -> blob.reread(chunk));
+  }
+
+  private <T extends @Nullable Object> CompletionStage<T> queue(
+      StorageActors.Worker worker, Callable<T> work) {
+    return admitted ? actors.always(worker, work) : actors.ask(worker, work);
   }
 
   @Override
   public CompletionStage<Void> finish() {
-    return actors
-        .ask(actor, this::finishIfFree)
+    return queue(actor, this::finishIfFree)
         .thenCompose(
             finished ->
                 finished
                     ? CompletableFuture.completedStage(null)
-                    : actors
-                        .ask(actors.finisher, this::finishNow)
+                    : queue(actors.finisher, this::finishNow)
                         .thenApplyAsync(Function.identity(), actors.answers));
   }
 

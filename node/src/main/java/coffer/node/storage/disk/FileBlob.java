@@ -5,6 +5,7 @@ import coffer.node.storage.ShardSums;
 import coffer.node.storage.file.NewBlobFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,11 @@ final class FileBlob implements OpenBlob {
           file.append(bytes, length);
           return id;
         });
+  }
+
+  @Override
+  public byte[] reread(int chunk) {
+    return store.use(db -> Objects.requireNonNull(file).reread(chunk));
   }
 
   @Override

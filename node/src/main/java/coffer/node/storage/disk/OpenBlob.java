@@ -16,6 +16,11 @@ sealed interface OpenBlob permits PackedBlob, IncomingBlob, LargeBlob, FileBlob 
    */
   void append(byte[] bytes, int length);
 
+  /** Reads a whole chunk that was appended. */
+  default byte[] reread(int chunk) {
+    throw new IllegalArgumentException("not a file");
+  }
+
   /** Gives a shard what its footer needs; before it is finished. */
   default void describe(ShardSums sums) {
     throw new IllegalArgumentException("not a shard");

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The writer of a piece whose drive may not be chosen yet. Calls wait for that, in order. */
 final class PieceWriter implements BlobWriter {
@@ -71,6 +72,11 @@ final class PieceWriter implements BlobWriter {
   }
 
   @Override
+  public CompletionStage<byte[]> reread(int chunk) {
+    return inTurn(writer -> writer.reread(chunk));
+  }
+
+  @Override
   public CompletionStage<Void> finish() {
     return finish(BlobWriter::finish);
   }
@@ -94,8 +100,8 @@ final class PieceWriter implements BlobWriter {
     return finished;
   }
 
-  private synchronized CompletableFuture<Void> inTurn(
-      Function<BlobWriter, CompletionStage<Void>> step) {
+  private synchronized <T extends @Nullable Object> CompletableFuture<T> inTurn(
+      Function<BlobWriter, CompletionStage<T>> step) {
     var called =
         turn.thenCompose(_ -> target)
             .thenApply(to -> to.drive().call(Manner.WORK, piece, _ -> step.apply(to.writer())));

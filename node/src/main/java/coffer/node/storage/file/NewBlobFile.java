@@ -1,6 +1,9 @@
 package coffer.node.storage.file;
 
 import coffer.node.storage.BlobId;
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ShardSums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -65,6 +69,26 @@ public final class NewBlobFile implements AutoCloseable {
     }
     sums[chunks] = (int) sum.getValue();
     chunks++;
+  }
+
+  /** Reads a whole chunk back, and verifies it. */
+  public byte[] reread(int chunk) throws IOException {
+    long from = (long) Objects.checkIndex(chunk, chunks) * BlobStore.CHUNK_BYTES;
+    var bytes = new byte[(int) Math.min(BlobStore.CHUNK_BYTES, written - from)];
+    try (var file = FileChannel.open(path)) {
+      boolean filled = BlobFooter.fill(file, bytes, from);
+      var whole = bytes.length == BlobStore.CHUNK_BYTES ? bytes : withRest(bytes);
+      if (!filled || BlobFooter.sum(whole, whole.length) != sums[chunk]) {
+        throw new ChunkStoreException(Kind.DAMAGED, "the new file of blob " + blob + " is damaged");
+      }
+      return whole;
+    }
+  }
+
+  private byte[] withRest(byte[] start) {
+    var whole = Arrays.copyOf(start, BlobStore.CHUNK_BYTES);
+    System.arraycopy(rest, 0, whole, start.length, whole.length - start.length);
+    return whole;
   }
 
   /** A single chunk is written by the final flush alone. */

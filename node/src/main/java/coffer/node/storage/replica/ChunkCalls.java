@@ -32,28 +32,23 @@ import java.util.stream.IntStream;
  * fail with {@link PeerException}.
  */
 public final class ChunkCalls {
-  /**
-   * Long, since a slow replica beyond the quorum delays nobody, and one within it has no
-   * substitute.
-   */
-  static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
+  /** For a node that answers other calls: it is only busy, and its piece may have no substitute. */
+  static final Duration BUSY_TIMEOUT = Duration.ofSeconds(40);
 
-  static final Duration FINISH_TIMEOUT = Duration.ofSeconds(10);
+  /** For a node that is not reachable by then. */
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /**
-   * Long, since readers try other pieces beside a slow one, and may have none on a busy cluster.
-   */
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+  /** The first pause before a chunk is sent again to a node that had no room for it. */
+  static final Duration RESEND_PAUSE = Duration.ofMillis(100);
 
-  /** A node whose read takes longer is avoided like one that timed out. */
-  private static final long READ_SLOW_NANOS = Duration.ofMillis(1500).toNanos();
+  private static final Duration RESEND_PAUSE_MAX = Duration.ofSeconds(2);
 
-  private static final Duration LIST_TIMEOUT = Duration.ofSeconds(10);
   private static final long SLOW_NANOS = Duration.ofSeconds(3).toNanos();
   private static final byte[] NO_BYTES = {};
 
   private final PeerCalls calls;
   private final LongSupplier nanoTime;
+  private final Stragglers.Timer timer;
   private final long bytesUnansweredMax;
   private final Map<String, Peer> peers = new ConcurrentHashMap<>();
 
@@ -68,7 +63,9 @@ public final class ChunkCalls {
    * @param nanoTime a monotonic clock
    * @param bytesUnansweredMax limit of chunk bytes in flight to a node before it gets no new blobs
    */
-  public ChunkCalls(PeerCalls calls, LongSupplier nanoTime, long bytesUnansweredMax) {
+  public ChunkCalls(
+      PeerCalls calls, LongSupplier nanoTime, Stragglers.Timer timer, long bytesUnansweredMax) {
+    this.timer = timer;
     this.calls = calls;
     this.nanoTime = nanoTime;
     this.bytesUnansweredMax = bytesUnansweredMax;
@@ -76,7 +73,8 @@ public final class ChunkCalls {
 
   /** Uses the system clock; up to an eighth of the heap may be in flight to each node. */
   public static ChunkCalls over(PeerCalls calls) {
-    return new ChunkCalls(calls, System::nanoTime, Runtime.getRuntime().maxMemory() / 8);
+    return new ChunkCalls(
+        calls, System::nanoTime, Timeouts.SHARED::unless, Runtime.getRuntime().maxMemory() / 8);
   }
 
   /** The calls of a standalone node, which reach nobody. */
@@ -93,6 +91,10 @@ public final class ChunkCalls {
     return calls.reachable(member)
         && !(peer.slow && nanoTime.getAsLong() - peer.slowUntil < 0)
         && peer.unanswered.get() <= bytesUnansweredMax;
+  }
+
+  boolean reachable(Member member) {
+    return calls.reachable(member);
   }
 
   /** Whether so many bytes are in flight to the node that writers should let it catch up. */
@@ -139,7 +141,6 @@ public final class ChunkCalls {
       int length,
       OptionalLong storedBytes,
       List<String> ending) {
-    boolean last = !ending.isEmpty();
     var options = new ArrayList<String>();
     if (chunk == 0 && storedBytes.isPresent()) {
       options.add(ChunkPaths.BYTES + storedBytes.getAsLong());
@@ -147,19 +148,41 @@ public final class ChunkCalls {
     options.addAll(ending);
     var path = path(ChunkPaths.WRITE, blobId, String.valueOf(chunk)) + query(options);
     var body = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
-    return done(call(to, path, body, last && chunk > 0 ? FINISH_TIMEOUT : WRITE_TIMEOUT));
+    return send(to, path, body, RESEND_PAUSE.toNanos(), nanoTime.getAsLong());
+  }
+
+  /** Takes a node's refusal of a chunk as back-pressure: the chunk is sent again, ever later. */
+  private CompletionStage<Void> send(Member to, String path, byte[] body, long pause, long begun) {
+    return done(patientCall(to, path, body))
+        .exceptionallyCompose(
+            failed -> {
+              if (!(StageFailure.cause(failed) instanceof PeerException refused)
+                  || refused.status() != ChunkPaths.BUSY
+                  || nanoTime.getAsLong() - begun >= BUSY_TIMEOUT.toNanos()) {
+                return CompletableFuture.failedFuture(failed);
+              }
+              var paused = new CompletableFuture<Void>();
+              peer(to).unanswered.addAndGet(body.length);
+              timer.unless(paused, pause, () -> paused.complete(null));
+              return paused.thenCompose(
+                  _ -> {
+                    peer(to).unanswered.addAndGet(-body.length);
+                    long longer = Math.min(2 * pause, RESEND_PAUSE_MAX.toNanos());
+                    return send(to, path, body, longer, begun);
+                  });
+            });
   }
 
   /** Makes a blob of {@code chunks} chunks durable. */
   CompletionStage<Void> finish(Member to, String blobId, int chunks) {
     var path = path(ChunkPaths.FINISH, blobId, String.valueOf(chunks));
-    return done(call(to, path, NO_BYTES, FINISH_TIMEOUT));
+    return done(patientCall(to, path, NO_BYTES));
   }
 
   /** Makes a shard of {@code chunks} cells durable. */
   CompletionStage<Void> finish(Member to, String shardId, int chunks, ShardSums sums) {
     var path = path(ChunkPaths.FINISH, shardId, String.valueOf(chunks));
-    return done(call(to, path + query(List.of(option(sums))), NO_BYTES, FINISH_TIMEOUT));
+    return done(patientCall(to, path + query(List.of(option(sums))), NO_BYTES));
   }
 
   private static String option(ShardSums sums) {
@@ -167,15 +190,13 @@ public final class ChunkCalls {
   }
 
   CompletionStage<Void> abandon(Member to, String blobId) {
-    return done(call(to, path(ChunkPaths.ABANDON, blobId), NO_BYTES, WRITE_TIMEOUT));
+    return done(patientCall(to, path(ChunkPaths.ABANDON, blobId), NO_BYTES));
   }
 
   /** Reads one chunk. */
   CompletionStage<byte[]> read(Member from, String blobId, int chunk) {
     var path = path(ChunkPaths.READ, blobId, String.valueOf(chunk));
-    var read = call(from, path, NO_BYTES, READ_TIMEOUT).toCompletableFuture();
-    Timeouts.SHARED.unless(read, READ_SLOW_NANOS, () -> avoid(peer(from)));
-    return read;
+    return patientCall(from, path, NO_BYTES);
   }
 
   /**
@@ -183,7 +204,7 @@ public final class ChunkCalls {
    */
   public CompletionStage<byte[]> readChecked(Member from, String blobId, int chunk) {
     var path = path(ChunkPaths.READ, blobId, String.valueOf(chunk));
-    return call(from, path + query(List.of(ChunkPaths.CHECKED)), NO_BYTES, LIST_TIMEOUT);
+    return call(from, path + query(List.of(ChunkPaths.CHECKED)), NO_BYTES, TIMEOUT);
   }
 
   /** Deletes all pieces of the blobs. */
@@ -191,7 +212,7 @@ public final class ChunkCalls {
     CompletionStage<Void> all = CompletableFuture.completedFuture(null);
     for (int from = 0; from < blobIds.size(); from += ChunkPaths.BLOBS_MAX) {
       var body = ids(blobIds.subList(from, Math.min(blobIds.size(), from + ChunkPaths.BLOBS_MAX)));
-      all = all.thenCompose(nothing -> done(call(to, path(ChunkPaths.DELETE), body, LIST_TIMEOUT)));
+      all = all.thenCompose(nothing -> done(call(to, path(ChunkPaths.DELETE), body, TIMEOUT)));
     }
     return all;
   }
@@ -202,7 +223,7 @@ public final class ChunkCalls {
    * @param blobIds at most 4096
    */
   public CompletionStage<int[]> held(Member from, List<String> blobIds) {
-    return call(from, path(ChunkPaths.HELD), ids(blobIds), LIST_TIMEOUT)
+    return call(from, path(ChunkPaths.HELD), ids(blobIds), TIMEOUT)
         .thenApply(
             answer -> {
               if (answer.length != blobIds.size() * Integer.BYTES) {
@@ -222,7 +243,7 @@ public final class ChunkCalls {
    * @param blobIds at most 4096
    */
   CompletionStage<List<HeldBlob>> pieces(Member from, List<String> blobIds) {
-    return call(from, path(ChunkPaths.PIECES), ids(blobIds), LIST_TIMEOUT)
+    return call(from, path(ChunkPaths.PIECES), ids(blobIds), TIMEOUT)
         .thenApply(PieceList::decode)
         .exceptionallyCompose(
             failed ->
@@ -241,14 +262,37 @@ public final class ChunkCalls {
 
   /** As {@link LocalBlobs#sums}. */
   CompletionStage<ShardSums> sums(Member from, String shardId) {
-    return call(from, path(ChunkPaths.SUMS, shardId), NO_BYTES, LIST_TIMEOUT)
-        .thenApply(ShardSums::of);
+    return call(from, path(ChunkPaths.SUMS, shardId), NO_BYTES, TIMEOUT).thenApply(ShardSums::of);
   }
 
   /** Asks a node to replace its replica by that of another, which has proved to be good. */
   public CompletionStage<Void> verify(Member at, String blobId, String goodNodeId) {
     var path = path(ChunkPaths.VERIFY, blobId) + query(List.of(ChunkPaths.FROM + goodNodeId));
-    return done(call(at, path, NO_BYTES, WRITE_TIMEOUT));
+    return done(call(at, path, NO_BYTES, TIMEOUT));
+  }
+
+  /** A call for a client's request, which waits for a busy node, but not for a silent one. */
+  private CompletionStage<byte[]> patientCall(Member to, String path, byte[] body) {
+    if (!calls.reachable(to)) {
+      return call(to, path, body, TIMEOUT);
+    }
+    var answer = call(to, path, body, BUSY_TIMEOUT).toCompletableFuture().copy();
+    failIfSilent(to, answer);
+    return answer;
+  }
+
+  private void failIfSilent(Member to, CompletableFuture<byte[]> answer) {
+    timer.unless(
+        answer,
+        TIMEOUT.toNanos(),
+        () -> {
+          if (calls.reachable(to)) {
+            failIfSilent(to, answer);
+          } else {
+            answer.completeExceptionally(
+                new PeerException(PeerException.Kind.UNKNOWN, 0, "the node does not answer"));
+          }
+        });
   }
 
   private CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {

@@ -87,7 +87,8 @@ public final class ChunkHandler implements PeerHandler {
 
   /**
    * @param nanoTime a monotonic clock
-   * @param bytesMax limit of chunk bytes that wait for the disk
+   * @param bytesMax chunk bytes that may wait for the disk before new pieces are refused; pieces
+   *     that are under way have as many again
    */
   public ChunkHandler(
       LocalBlobs local, DamageReports suspects, LongSupplier nanoTime, long bytesMax) {
@@ -172,7 +173,8 @@ public final class ChunkHandler implements PeerHandler {
 
   private CompletionStage<Void> write(Write write) {
     var bytes = write.bytes();
-    if (bytesWaiting.addAndGet(bytes.length) > bytesMax) {
+    // Pieces that are under way go first. The sender repeats a chunk that is refused here.
+    if (bytesWaiting.addAndGet(bytes.length) > (write.chunk() == 0 ? bytesMax : 2 * bytesMax)) {
       bytesWaiting.addAndGet(-bytes.length);
       return refused(ChunkPaths.BUSY);
     }

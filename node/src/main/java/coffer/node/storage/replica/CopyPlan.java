@@ -57,14 +57,16 @@ record CopyPlan(List<Member> targets, List<Member> spares, CopyQuorum quorum) {
   }
 
   /**
-   * With stand-ins for the targets that are away. Without spares, those are left out if the rest
-   * make a quorum, and otherwise tried anyway.
+   * With stand-ins for the targets that are away. Without spares, those are tried anyway if the
+   * rest make no quorum, and otherwise become the spares: they may be back by the time another
+   * fails.
    */
   CopyPlan among(Predicate<Member> usable) {
     var left = new ArrayList<>(spares.stream().filter(usable).toList());
     var chosen = new ArrayList<Member>();
     var away = new ArrayList<Member>();
     targets.forEach(target -> (usable.test(target) ? chosen : away).add(target));
+    var omitted = new ArrayList<Member>();
     for (var target : away) {
       if (!left.isEmpty()) {
         var standIn = Placement.standIn(left, target, chosen);
@@ -72,8 +74,11 @@ record CopyPlan(List<Member> targets, List<Member> spares, CopyQuorum quorum) {
         chosen.add(standIn);
       } else if (!quorum.holds(chosen)) {
         chosen.add(target);
+      } else {
+        omitted.add(target);
       }
     }
+    left.addAll(omitted);
     return new CopyPlan(chosen, left, quorum);
   }
 

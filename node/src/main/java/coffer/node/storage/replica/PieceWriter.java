@@ -3,6 +3,7 @@ package coffer.node.storage.replica;
 import coffer.node.peer.Member;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.disk.LocalBlobs;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
@@ -27,11 +28,14 @@ public sealed interface PieceWriter {
    */
   void abandon();
 
+  /** Reads a chunk or cell of the finished piece, verified by its checksum on disk. */
+  CompletionStage<byte[]> read(int chunk);
+
   /** Whether its node is far behind with the chunks of all blobs together. */
   boolean backlogged();
 
   /** A piece on this node's disk. */
-  record Local(BlobWriter blob) implements PieceWriter {
+  record Local(BlobWriter blob, LocalBlobs local) implements PieceWriter {
     @Override
     public CompletionStage<Void> write(int chunk, byte[] bytes, int length, boolean last) {
       var appended = blob.append(bytes, length);
@@ -69,6 +73,11 @@ public sealed interface PieceWriter {
     }
 
     @Override
+    public CompletionStage<byte[]> read(int chunk) {
+      return local.readVerified(blob.blobId(), chunk);
+    }
+
+    @Override
     public boolean backlogged() {
       return false;
     }
@@ -100,6 +109,11 @@ public sealed interface PieceWriter {
     @Override
     public void abandon() {
       calls.abandon(member, pieceId);
+    }
+
+    @Override
+    public CompletionStage<byte[]> read(int chunk) {
+      return calls.readChecked(member, pieceId, chunk);
     }
 
     @Override

@@ -22,7 +22,12 @@ public record PieceWriters(LocalBlobs local, ChunkCalls calls, Member self, bool
       return new PieceWriter.Remote(calls, node, id, storedBytes);
     }
     return new PieceWriter.Local(
-        restoring ? local.receive(id, storedBytes) : local.begin(id, storedBytes));
+        restoring ? local.receive(id, storedBytes) : local.begin(id, storedBytes), local);
+  }
+
+  /** Whether the node answers, however busy it is. */
+  public boolean reachable(Member node) {
+    return Placement.same(node, self) || calls.reachable(node);
   }
 
   /** Whether the node is likely to answer in time. */

@@ -4,7 +4,6 @@ import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Placement;
-import coffer.node.storage.BlobWriter;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.util.ArrayDeque;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,9 +25,10 @@ import org.slf4j.LoggerFactory;
  * other replicas continue. A replica that fails, or lags for longer than {@link Stragglers} allows,
  * is dropped, and later restored by its node; before the second chunk, another node replaces it.
  * Where a node has several copies, the end waits for all of them, with the same patience. Where it
- * has all, a full drive fails the blob.
+ * has all, a full drive fails the blob. Without a quorum, the replicas that are left are finished
+ * as its remains.
  */
-final class ReplicatedBlob implements BlobWriter {
+final class ReplicatedBlob implements QuorumWriter {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedBlob.class);
 
   /** Number of chunks that a replica may lag before the blob waits for it. */
@@ -37,6 +38,8 @@ final class ReplicatedBlob implements BlobWriter {
   private final OptionalInt chunks;
   private final Function<Member, PieceWriter> opener;
   private final Stragglers stragglers;
+  private final boolean endsEarly;
+  private final CompletableFuture<Remains> remains = new CompletableFuture<>();
   private final List<Member> spares;
   private final List<Copy> copies = new ArrayList<>();
   private final List<Delivery> unsettled = new ArrayList<>();
@@ -51,6 +54,8 @@ final class ReplicatedBlob implements BlobWriter {
   private CopyQuorum quorum;
   private @Nullable Delivery ending;
   private int appended;
+  private boolean acknowledged;
+  private boolean discarded;
   private @Nullable StoreException failure;
 
   /** One replica; guarded by the blob. */
@@ -62,6 +67,7 @@ final class ReplicatedBlob implements BlobWriter {
     private boolean sending;
     private boolean dropped;
     private boolean abandoned;
+    private boolean finished;
 
     private Copy(Member member, PieceWriter writer, Stragglers.Patience patience) {
       this.patience = patience;
@@ -83,13 +89,16 @@ final class ReplicatedBlob implements BlobWriter {
   /**
    * @param chunks their number, if known
    * @param opener starts the next copy on a node
+   * @param endsEarly whether replicas may be finished without all chunks, as remains
    */
   ReplicatedBlob(
       String blobId,
       OptionalInt chunks,
       CopyPlan plan,
       Function<Member, PieceWriter> opener,
-      Stragglers stragglers) {
+      Stragglers stragglers,
+      boolean endsEarly) {
+    this.endsEarly = endsEarly;
     this.stragglers = stragglers;
     this.blobId = blobId;
     this.chunks = chunks;
@@ -136,8 +145,9 @@ final class ReplicatedBlob implements BlobWriter {
   public CompletionStage<Void> finish() {
     Delivery delivery;
     synchronized (this) {
-      delivery = ending == null ? Delivery.end(appended) : ending;
-      if (ending == null) {
+      var known = failure == null ? ending : null;
+      delivery = known == null ? Delivery.end(appended) : known;
+      if (known == null) {
         add(delivery);
       }
     }
@@ -151,6 +161,11 @@ final class ReplicatedBlob implements BlobWriter {
       failAll(new StoreException(Failure.UNAVAILABLE));
     }
     carryOut();
+  }
+
+  @Override
+  public CompletionStage<Remains> remains() {
+    return remains;
   }
 
   private void add(Delivery delivery) {
@@ -183,6 +198,7 @@ final class ReplicatedBlob implements BlobWriter {
     var delivery = copy.waiting.peek();
     if (delivery != null && !copy.sending) {
       copy.sending = true;
+      copy.patience.called();
       effects.add(
           () ->
               delivery
@@ -194,6 +210,7 @@ final class ReplicatedBlob implements BlobWriter {
   private void answered(Copy copy, Delivery delivery, @Nullable Throwable failed) {
     synchronized (this) {
       copy.sending = false;
+      copy.patience.answered();
       if (copy.abandoned) {
         effects.add(copy.writer::abandon);
       } else if (failed != null) {
@@ -204,10 +221,11 @@ final class ReplicatedBlob implements BlobWriter {
         if (replay == null || delivery.last) {
           delivery.release();
         }
-        copy.patience.end();
+        copy.finished = delivery.last;
         send(copy);
       }
       settle();
+      offerRemains();
     }
     carryOut();
   }
@@ -218,6 +236,7 @@ final class ReplicatedBlob implements BlobWriter {
       var delivery = deliveries.next();
       if (enough(delivery.acks) && !awaitsStraggler(delivery)) {
         deliveries.remove();
+        acknowledged = true;
         effects.add(() -> delivery.done.complete(null));
       }
     }
@@ -237,7 +256,7 @@ final class ReplicatedBlob implements BlobWriter {
               && (delivery.last
                   ? copy.writer.backlogged() || hasSibling(copy)
                   : delivery.number - oldest.number >= BEHIND_MAX);
-      if (behind && copy.patience.await(() -> tooLate(copy))) {
+      if (behind && copy.patience.await(delivery.last, () -> tooLate(copy))) {
         awaits = true;
       } else if (behind && !delivery.last) {
         dropSlow(copy);
@@ -273,6 +292,10 @@ final class ReplicatedBlob implements BlobWriter {
         "blob {}: replica on node {} failed: {}", blobId, copy.member.nodeId(), Reason.of(cause));
     causes.add(cause);
     copy.stop();
+    if (failure != null) {
+      abandon(copy);
+      return;
+    }
     if (delivery.number == 0 && ReplicaFailures.isWithoutDrive(cause) && hasSibling(copy)) {
       quorum = quorum.withoutDrive();
     }
@@ -291,8 +314,47 @@ final class ReplicatedBlob implements BlobWriter {
       failAll(ReplicaFailures.error(List.of(cause)));
     } else if (!ended
         && !enough(copies.stream().filter(one -> !one.dropped).map(Copy::member).toList())) {
-      failAll(ReplicaFailures.error(causes));
+      lose(ReplicaFailures.error(causes));
     }
+  }
+
+  /** Fails the blob, but lets the replicas that are left finish with the chunks so far. */
+  private void lose(StoreException reason) {
+    if (!endsEarly || chunks.orElse(0) == 1) {
+      failAll(reason);
+      return;
+    }
+    refuse(reason);
+    if (ending == null) {
+      var end = Delivery.end(appended);
+      copies.stream().filter(copy -> !copy.dropped).forEach(copy -> queue(copy, end));
+    }
+  }
+
+  private void offerRemains() {
+    var failed = failure;
+    if (failed == null || discarded) {
+      return;
+    }
+    if (!acknowledged) {
+      effects.add(() -> remains.complete(_ -> CompletableFuture.completedFuture(List.of())));
+    } else if (copies.stream().anyMatch(copy -> copy.finished)) {
+      effects.add(() -> remains.complete(this::readBack));
+    } else if (copies.stream().allMatch(copy -> copy.dropped)) {
+      effects.add(() -> remains.completeExceptionally(failed));
+    }
+  }
+
+  private CompletionStage<List<byte[]>> readBack(int chunk) {
+    List<Copy> finished;
+    synchronized (this) {
+      finished = copies.stream().filter(copy -> copy.finished).toList();
+    }
+    var read = finished.getFirst().writer.read(chunk);
+    for (var other : finished.subList(1, finished.size())) {
+      read = read.exceptionallyCompose(_ -> other.writer.read(chunk));
+    }
+    return read.thenApply(List::of);
   }
 
   private void replace(Member gone, List<Delivery> deliveries) {
@@ -318,6 +380,13 @@ final class ReplicatedBlob implements BlobWriter {
   }
 
   private void failAll(StoreException reason) {
+    refuse(reason);
+    copies.forEach(this::drop);
+    discarded = true;
+    effects.add(() -> remains.completeExceptionally(reason));
+  }
+
+  private void refuse(StoreException reason) {
     if (failure == null) {
       failure = reason;
     }
@@ -325,7 +394,6 @@ final class ReplicatedBlob implements BlobWriter {
       effects.add(() -> delivery.done.completeExceptionally(reason));
     }
     unsettled.clear();
-    copies.forEach(this::drop);
     replay = null;
   }
 

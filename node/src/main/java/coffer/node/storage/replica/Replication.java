@@ -4,8 +4,8 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobStore;
-import coffer.node.storage.BlobWriter;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ public record Replication(PieceWriters writers, Stragglers stragglers, MinRedund
    *
    * @throws StoreException ServiceUnavailable when the scope has no node
    */
-  public BlobWriter begin(ClusterMap map, Scope scope, String blobId, OptionalLong storedBytes) {
+  public QuorumWriter begin(ClusterMap map, Scope scope, String blobId, OptionalLong storedBytes) {
     var plan = CopyPlan.of(map, scope, blobId);
     if (plan.targets().isEmpty()) {
       LOG.error("no known node can store a blob of {}", scope.id());
@@ -47,6 +47,8 @@ public record Replication(PieceWriters writers, Stragglers stragglers, MinRedund
     if (now.targets().size() <= minimum.spare()) {
       throw minimum.unmet();
     }
-    return new ReplicatedBlob(blobId, chunks, now, opener, stragglers);
+    // A packed blob cannot end early, and a short piece must never have the id that a row names.
+    boolean endsEarly = !writers.restoring() && BlobId.parse(blobId).lane() != BlobId.Lane.PACKED;
+    return new ReplicatedBlob(blobId, chunks, now, opener, stragglers, endsEarly);
   }
 }

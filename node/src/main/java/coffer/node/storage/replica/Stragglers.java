@@ -2,19 +2,22 @@ package coffer.node.storage.replica;
 
 import coffer.node.peer.Member;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * The patience with replicas that fall behind the quorum. On a busy cluster each does now and then,
- * and to drop it would add the work of repair to the load; so the blob waits. A node that is slow
- * or hangs must not set the pace: it exhausts the patience, and then gets none for a while. Safe
- * for use by several threads.
+ * The patience with pieces that fall behind the quorum. On a busy cluster each does now and then,
+ * and to drop it would add the work of repair to the load; so the blob waits, the longer the slower
+ * all writes are. A node or drive that is slow or hangs must not set the pace: its node exhausts
+ * the patience, and gets none until its pieces have been on time for a while. Safe for use by
+ * several threads.
  */
 public final class Stragglers {
-  /** A blob waits this long for a replica in total, and further for half of its own time. */
+  /** A blob waits this long for a piece in total, and further for half of its own time. */
   public static final Duration PATIENCE = Duration.ofMillis(500);
 
   /** Limit of a single wait. */
@@ -22,6 +25,15 @@ public final class Stragglers {
 
   /** How long nobody waits for a node that has exhausted the patience. */
   public static final Duration IMPATIENCE = Duration.ofSeconds(10);
+
+  /** So many pieces that double their blobs' time, within {@link #IMPATIENCE}, also exhaust it. */
+  public static final int LATE_MAX = 3;
+
+  /** A shorter delay never counts as doubling. */
+  private static final Duration LATE_MIN = Duration.ofMillis(50);
+
+  /** A call is slow if it takes so many times as long as the others. */
+  private static final int SLOW_FACTOR = 8;
 
   /** A timer, as {@link coffer.kms.stage.Timeouts#unless}. */
   @FunctionalInterface
@@ -31,59 +43,136 @@ public final class Stragglers {
 
   private final LongSupplier nanoTime;
   private final Timer timer;
+  private final RecentTimes all = new RecentTimes();
+  private final Map<String, Pace> paces = new ConcurrentHashMap<>();
 
-  /** When nodes have last exhausted the patience, by their ids. */
-  private final Map<String, Long> exhausted = new ConcurrentHashMap<>();
+  /** How a node has lately taken pieces. */
+  private static final class Pace {
+    private final RecentTimes calls = new RecentTimes();
+    private final Deque<Long> lateAt = new ArrayDeque<>();
+    private volatile long answeredAt;
+    private volatile long patientFrom;
+
+    Pace(long now) {
+      answeredAt = now;
+      patientFrom = now;
+    }
+
+    void exhaust(long now) {
+      patientFrom = now + IMPATIENCE.toNanos();
+    }
+
+    synchronized void late(long now) {
+      lateAt.add(now);
+      if (lateAt.size() == LATE_MAX && now - lateAt.remove() < IMPATIENCE.toNanos()) {
+        exhaust(now);
+      }
+    }
+
+    boolean isRecent(long now) {
+      return now - answeredAt < IMPATIENCE.toNanos();
+    }
+  }
 
   public Stragglers(LongSupplier nanoTime, Timer timer) {
     this.nanoTime = nanoTime;
     this.timer = timer;
   }
 
-  /** Starts the account of a replica that is being written to this node. */
-  public Patience with(Member node) {
-    return new Patience(node.nodeId());
+  /** The time that a call may take under the present load without being slow. */
+  public long slowNanos() {
+    return SLOW_FACTOR * all.medianNanos();
   }
 
-  /** The waits of one blob for one replica. Not thread-safe. */
+  /** Whether most writes to the node are slow, while those to most of the others are not. */
+  public boolean isSlow(Member node) {
+    long now = nanoTime.getAsLong();
+    var pace = paces.get(node.nodeId());
+    long usual = pace == null || !pace.isRecent(now) ? 0 : pace.calls.medianNanos();
+    if (usual < PATIENCE.toNanos()) {
+      return false;
+    }
+    var others =
+        paces.values().stream()
+            .filter(other -> !other.equals(pace) && other.isRecent(now))
+            .mapToLong(other -> other.calls.medianNanos())
+            .sorted()
+            .toArray();
+    // One other node would be this one, which is always faster.
+    return others.length > 1 && usual > SLOW_FACTOR * others[others.length / 2];
+  }
+
+  /** Starts the account of a piece that is being written to this node. */
+  public Patience with(Member node) {
+    return new Patience(paces.computeIfAbsent(node.nodeId(), _ -> new Pace(nanoTime.getAsLong())));
+  }
+
+  /** The waits of one blob for one piece. Not thread-safe. */
   public final class Patience {
-    private final String nodeId;
+    private final Pace pace;
     private final long begun = nanoTime.getAsLong();
     private CompletableFuture<Void> wait = CompletableFuture.completedFuture(null);
+
+    /** Ends with the answer that is overdue, even if nobody waits for it. */
+    private CompletableFuture<Void> watch = CompletableFuture.completedFuture(null);
+
+    private long calledAt;
     private long waitBegun;
     private long waitedNanos;
 
-    private Patience(String nodeId) {
-      this.nodeId = nodeId;
+    private Patience(Pace pace) {
+      this.pace = pace;
+    }
+
+    /** Notes the start of a call. */
+    public void called() {
+      calledAt = nanoTime.getAsLong();
+    }
+
+    /** Notes the end of the call, and ends the wait for it. */
+    public void answered() {
+      long now = nanoTime.getAsLong();
+      all.add(now - calledAt);
+      pace.calls.add(now - calledAt);
+      pace.answeredAt = now;
+      watch.complete(null);
+      end();
     }
 
     /**
-     * Begins a wait for the replica, or continues it.
+     * Begins a wait for the piece, or continues it.
      *
+     * @param last whether the blob waits for nothing else
      * @param tooLate runs on another thread, unless the wait {@linkplain #end ends} in time
-     * @return false when the replica is not waited for
+     * @return false when the piece is not waited for
      */
-    public boolean await(Runnable tooLate) {
+    public boolean await(boolean last, Runnable tooLate) {
       if (!wait.isDone()) {
         return true;
       }
       long now = nanoTime.getAsLong();
-      var last = exhausted.get(nodeId);
-      if (last != null && now - last < IMPATIENCE.toNanos()) {
+      long slow = slowNanos();
+      boolean patient = now - pace.patientFrom >= 0;
+      if ((last || !patient) && watch.isDone()) {
+        watch = new CompletableFuture<>();
+        long doubling = Math.max(Math.max(LATE_MIN.toNanos(), slow), now - begun - waitedNanos);
+        timer.unless(watch, doubling, () -> pace.late(nanoTime.getAsLong()));
+      }
+      if (!patient) {
+        return false;
+      }
+      long left = Math.max(PATIENCE.toNanos(), slow) + (now - begun) / 2 - waitedNanos;
+      if (left <= 0) {
+        pace.exhaust(now);
         return false;
       }
       wait = new CompletableFuture<>();
       waitBegun = now;
-      long left = PATIENCE.toNanos() + (now - begun) / 2 - waitedNanos;
-      if (left <= 0) {
-        exhausted.put(nodeId, now);
-        return false;
-      }
       timer.unless(
           wait,
-          Math.min(left, WAIT_MAX.toNanos()),
+          Math.min(left, Math.max(WAIT_MAX.toNanos(), slow)),
           () -> {
-            exhausted.put(nodeId, nanoTime.getAsLong());
+            pace.exhaust(nanoTime.getAsLong());
             tooLate.run();
           });
       return true;

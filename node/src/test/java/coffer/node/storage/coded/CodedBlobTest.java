@@ -123,34 +123,6 @@ final class CodedBlobTest {
   }
 
   @Test
-  void failureAtAnyCallEitherKeepsThePromiseOrLetsTheRetrySucceed() {
-    long length = 2 * STRIPE + CHUNK;
-    int refused = 0;
-    for (int calls = 0; calls < 9; calls++) {
-      var nodes = new CodedCluster(3, 1, 3).coded("5+4");
-      var left = new AtomicInteger(calls);
-      nodes.beforeCall =
-          (node, path) -> node.down |= node == nodes.node(2) && left.getAndDecrement() == 0;
-      var upload = nodes.upload(nodes.node(0), length);
-      if (upload.isCompletedExceptionally()) {
-        refused++;
-        assertEquals(Failure.UNAVAILABLE, refusal(upload).failure());
-        assertEquals(Map.of(), nodes.node(1).disk.blobs);
-        nodes.paths.clear();
-        upload = nodes.upload(nodes.node(0), length);
-        assertTrue(nodes.paths.stream().noneMatch(OF_SHARD), "no shards");
-      }
-      var blob = get(upload);
-      nodes.assertIdle();
-      nodes.beforeCall = (node, path) -> {};
-      nodes.node(2).down = false;
-      nodes.node(1).down = true;
-      get(nodes.download(nodes.node(0), blob, length));
-    }
-    assertTrue(refused > 0 && refused < 9, refused + " were refused");
-  }
-
-  @Test
   void codingResumesAfterThePause() {
     cluster.node(2).down = true;
     assertEquals(2, cluster.copies(cluster.write(STRIPE)));
@@ -250,15 +222,6 @@ final class CodedBlobTest {
     cluster.node(2).resume();
     assertEquals(List.of(), cluster.pieces(writer.blobId()));
     cluster.assertIdle();
-  }
-
-  @Test
-  void copiesAreWrittenWhileMemoryIsShort() {
-    var nodes = new CodedCluster(3, 1, 3, 10L * CHUNK).coded("5+4");
-    var stalled = nodes.node(0).blobs.begin(REGION, OptionalLong.empty());
-    assertEquals(3, nodes.copies(nodes.write(STRIPE)));
-    stalled.abandon();
-    assertEquals(9, nodes.shards(nodes.write(STRIPE)));
   }
 
   @Test

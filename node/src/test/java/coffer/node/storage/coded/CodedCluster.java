@@ -91,11 +91,17 @@ final class CodedCluster {
     private final Deque<Runnable> held = new ArrayDeque<>();
     boolean down;
 
+    /** Whether the others know that it does not answer. */
+    boolean silent;
+
     /** The calls that wait until {@link #resume}. */
     Predicate<String> hangs = path -> false;
 
     /** The calls that are refused as by a node whose drives are away. */
     Predicate<String> refuses = path -> false;
+
+    /** The calls that are refused as by a node whose queue is full. */
+    Predicate<String> busy = path -> false;
 
     private Node(String zone, int drives) {
       var id = "%032x".formatted(nodes.size() + 1);
@@ -104,7 +110,7 @@ final class CodedCluster {
       DamageReports reports = (piece, good) -> suspected.add(piece);
       handler = new ChunkHandler(disk, reports, () -> now, 64 << 20);
       var view = ClusterView.of(this, CodedCluster.this::map);
-      var calls = new ChunkCalls(new Calls(), () -> now, 64 << 20);
+      var calls = new ChunkCalls(new Calls(), () -> now, CodedCluster.this::setAlarm, 64 << 20);
       blobs =
           new LayoutBlobStore(
               disk, calls, view, FileSupport.alone(this), reports, new MinRedundancy(0), resources);
@@ -192,6 +198,13 @@ final class CodedCluster {
     due.stream().filter(alarm -> !alarm.end.isDone()).forEach(alarm -> alarm.otherwise.run());
   }
 
+  /** Lets every writer look at its nodes and its client so many times. */
+  void look(int times) {
+    for (int look = 0; look < times; look++) {
+      pass(CodedBlob.LOOK);
+    }
+  }
+
   /** The bytes of every blob. */
   static byte[] content(long from, long to) {
     return Arrays.copyOfRange(RANDOM, (int) from, (int) to);
@@ -209,12 +222,24 @@ final class CodedCluster {
 
   /** Writes like a caller that waits for each stage. */
   CompletableFuture<String> upload(BlobWriter writer, long length) {
+    return upload(writer, 0, length);
+  }
+
+  /** Writes the rest, from a chunk on. */
+  CompletableFuture<String> upload(BlobWriter writer, int from, long length) {
+    return append(writer, from, Math.toIntExact(Math.ceilDiv(length, CHUNK)), length)
+        .thenCompose(nothing -> writer.finish())
+        .thenApply(nothing -> writer.blobId());
+  }
+
+  /** Appends the chunks from one up to another, which is not included. */
+  CompletableFuture<Void> append(BlobWriter writer, int from, int to, long length) {
     var all = CompletableFuture.<Void>completedFuture(null);
-    for (int chunk = 0; (long) chunk * CHUNK < length; chunk++) {
+    for (int chunk = from; chunk < to; chunk++) {
       int number = chunk;
       all = all.thenCompose(nothing -> append(writer, number, length));
     }
-    return all.thenCompose(nothing -> writer.finish()).thenApply(nothing -> writer.blobId());
+    return all;
   }
 
   CompletableFuture<String> upload(Node gateway, long length) {
@@ -310,6 +335,11 @@ final class CodedCluster {
 
   private final class Calls implements FakePeerCalls {
     @Override
+    public boolean reachable(Member member) {
+      return nodes.stream().noneMatch(node -> node.silent && node.member.equals(member));
+    }
+
+    @Override
     public CompletionStage<byte[]> call(Member to, String whole, byte[] body, Duration timeout) {
       var path = whole.substring(1 + ChunkHandler.PREFIX.length());
       var node = nodes.stream().filter(one -> one.member.equals(to)).findAny().orElseThrow();
@@ -318,6 +348,10 @@ final class CodedCluster {
       if (node.down) {
         return CompletableFuture.failedFuture(
             new PeerException(PeerException.Kind.UNREACHED, 0, "down"));
+      }
+      if (node.busy.test(path)) {
+        return CompletableFuture.failedFuture(
+            new PeerException(PeerException.Kind.REFUSED, 429, "refused"));
       }
       if (node.refuses.test(path)) {
         return CompletableFuture.failedFuture(

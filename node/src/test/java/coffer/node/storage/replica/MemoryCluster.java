@@ -1,5 +1,6 @@
 package coffer.node.storage.replica;
 
+import coffer.kms.stage.Timeouts;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
@@ -49,7 +50,7 @@ public final class MemoryCluster {
       disk = new MemoryLocalBlobs(clock);
       DamageReports suspects = (blobId, good) -> suspected.add(blobId + " " + good);
       handler = new ChunkHandler(disk, suspects, System::nanoTime, 64 << 20);
-      calls = new ChunkCalls(new Calls(), System::nanoTime, 64 << 20);
+      calls = new ChunkCalls(new Calls(), System::nanoTime, Timeouts.SHARED::unless, 64 << 20);
       files = new FileSupport(MemoryCluster.this::supportsFiles, this);
       blobs =
           new LayoutBlobStore(

@@ -35,11 +35,11 @@ final class ReplicatedBlobTest {
   private final Deque<CompletableFuture<byte[]>> unanswered = new ArrayDeque<>();
   private final List<String> lateCalls = new ArrayList<>();
   private final List<byte[]> reused = new ArrayList<>();
+  private final Stragglers.Timer timer =
+      (end, nanos, otherwise) -> alarms.add(new Alarm(end, now + nanos, otherwise));
   private final ChunkCalls calls =
-      new ChunkCalls(new Calls(), () -> now, 4 * BACKLOG_CHUNKS * CHUNK_BYTES);
-  private final Stragglers stragglers =
-      new Stragglers(
-          () -> now, (end, nanos, otherwise) -> alarms.add(new Alarm(end, now + nanos, otherwise)));
+      new ChunkCalls(new Calls(), () -> now, timer, 4 * BACKLOG_CHUNKS * CHUNK_BYTES);
+  private final Stragglers stragglers = new Stragglers(() -> now, timer);
 
   private final class Calls implements FakePeerCalls {
     @Override
@@ -59,7 +59,8 @@ final class ReplicatedBlobTest {
         OptionalInt.of(chunks),
         new CopyPlan(NODES, List.of(), new CopyQuorum(3, 2, 1)),
         node -> new PieceWriter.Remote(calls, node, "blob", OptionalLong.empty()),
-        stragglers);
+        stragglers,
+        /* endsEarly= */ true);
   }
 
   private CompletableFuture<Void> append(ReplicatedBlob blob) {
@@ -156,7 +157,8 @@ final class ReplicatedBlobTest {
             OptionalInt.of(1),
             new CopyPlan(List.of(node, node, node), List.of(), new CopyQuorum(3, 1, 1)),
             target -> new PieceWriter.Remote(calls, target, "blob", OptionalLong.empty()),
-            stragglers));
+            stragglers,
+            /* endsEarly= */ true));
   }
 
   private void refuse(int status) {
@@ -181,6 +183,7 @@ final class ReplicatedBlobTest {
   void oneCopySufficesOnlyIfTheNodeHasNoOtherDrive() {
     for (int status : List.of(ChunkPaths.FULL_OR_CLOSED, ChunkPaths.BUSY)) {
       var written = onOneNode();
+      pass(ChunkCalls.BUSY_TIMEOUT);
       refuse(status);
       refuse(status);
       answer();

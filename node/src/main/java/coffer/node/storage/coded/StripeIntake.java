@@ -1,0 +1,231 @@
+package coffer.node.storage.coded;
+
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.disk.LocalBlobs;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way of a blob's chunks to its coder, which needs memory for a stripe. Chunks wait for that
+ * memory, and so does the client. A blob that only waits for its client gives the memory to others:
+ * the rest of its stripe gathers in a {@link Spool}, and it queues again when that is complete.
+ * Used in the turns of its blob.
+ */
+final class StripeIntake {
+  /** So often a blob may be found idle within a stripe before it yields. */
+  static final int IDLE_LOOKS_MAX = 4;
+
+  /** The user of the memory. */
+  interface Coder {
+    /** Takes the next chunk, and completes the future when there is room for more. */
+    void take(SharedArray chunk, CompletableFuture<Void> accepted);
+
+    /** There are no more chunks. */
+    void end();
+
+    /** Gives up the chunks of the incomplete stripe. */
+    List<SharedArray> suspend();
+
+    /** Takes back what {@link #suspend} gave. */
+    void resume(List<SharedArray> chunks);
+
+    void fail(Throwable cause);
+  }
+
+  private enum State {
+    /** Without memory, and without a chunk that needs it. */
+    RESTING,
+    QUEUED,
+    /** With memory, while the spool is read. */
+    LOADING,
+    CODING,
+    STOPPED
+  }
+
+  private record Arrival(SharedArray chunk, CompletableFuture<Void> accepted, boolean last) {}
+
+  private final Coder coder;
+  private final int stripeChunks;
+  private final StripeMemory memory;
+  private final long bytes;
+  private final LocalBlobs local;
+  private final Turns turns;
+  private final Deque<Arrival> arrived = new ArrayDeque<>();
+  private State state = State.RESTING;
+  private CompletableFuture<Void> reservation = new CompletableFuture<>();
+  private @Nullable Spool spool;
+  private @Nullable Throwable failure;
+
+  /** Number of the spool's first chunks that the coder has had before. */
+  private int suspended;
+
+  private int idleLooks;
+  private boolean slow;
+  private boolean ended;
+
+  /**
+   * @param bytes what the coder needs of the memory
+   */
+  StripeIntake(
+      Coder coder,
+      int stripeChunks,
+      StripeMemory memory,
+      long bytes,
+      LocalBlobs local,
+      Turns turns) {
+    this.coder = coder;
+    this.stripeChunks = stripeChunks;
+    this.memory = memory;
+    this.bytes = bytes;
+    this.local = local;
+    this.turns = turns;
+  }
+
+  /**
+   * @param last whether the chunk is known to end the blob
+   */
+  void add(SharedArray chunk, boolean last, CompletableFuture<Void> accepted) {
+    if (failure != null) {
+      accepted.completeExceptionally(failure);
+    } else {
+      arrived.add(new Arrival(chunk, accepted, last || chunk.length < BlobStore.CHUNK_BYTES));
+      advance();
+    }
+  }
+
+  void end() {
+    ended = true;
+    advance();
+  }
+
+  private void advance() {
+    while (state == State.RESTING && (ended || !arrived.isEmpty())) {
+      var next = arrived.peek();
+      if (spool == null || next == null || next.last || spool.chunks() + 1 == stripeChunks) {
+        state = State.QUEUED;
+        reservation = memory.reserve(bytes);
+        then(reservation, this::load);
+      } else {
+        arrived.remove();
+        var written = spool.add(next.chunk);
+        written.whenComplete((_, failed) -> turns.run(() -> spooled(next.accepted, failed)));
+      }
+    }
+    while (state == State.CODING && !arrived.isEmpty()) {
+      var next = arrived.remove();
+      coder.take(next.chunk, next.accepted);
+    }
+    if (state == State.CODING && ended) {
+      coder.end();
+    }
+  }
+
+  private void spooled(CompletableFuture<Void> accepted, @Nullable Throwable failed) {
+    if (failed != null) {
+      coder.fail(failed);
+    }
+    if (failure == null) {
+      accepted.complete(null);
+    } else {
+      accepted.completeExceptionally(failure);
+    }
+  }
+
+  private void load() {
+    state = State.LOADING;
+    var from = spool;
+    if (from == null) {
+      code();
+      return;
+    }
+    var read = from.read().toCompletableFuture();
+    then(
+        read,
+        () -> {
+          from.delete();
+          spool = null;
+          var chunks = read.resultNow();
+          coder.resume(chunks.subList(0, suspended));
+          for (var chunk : chunks.subList(suspended, chunks.size())) {
+            coder.take(chunk, new CompletableFuture<>());
+          }
+          code();
+        });
+  }
+
+  private void code() {
+    state = State.CODING;
+    advance();
+  }
+
+  private void then(CompletionStage<?> stage, Runnable next) {
+    stage.whenComplete(
+        (_, failed) ->
+            turns.run(
+                () -> {
+                  if (state != State.STOPPED && failed != null) {
+                    coder.fail(failed);
+                  } else if (state != State.STOPPED) {
+                    next.run();
+                  }
+                }));
+  }
+
+  /** Notes that a stripe is complete. */
+  void stripeTaken() {
+    idleLooks = 0;
+  }
+
+  /** Notes that a look found the coder with nothing to do. A client that was slow once gets one. */
+  void foundIdle() {
+    if (state == State.CODING && (++idleLooks >= IDLE_LOOKS_MAX || slow) && memory.isContended()) {
+      var to = new Spool(local);
+      spool = to;
+      slow = true;
+      state = State.RESTING;
+      var chunks = coder.suspend();
+      suspended = chunks.size();
+      CompletionStage<Void> written = CompletableFuture.completedFuture(null);
+      for (var chunk : chunks) {
+        written = to.add(chunk);
+      }
+      var held = reservation;
+      reservation = new CompletableFuture<>();
+      written.whenComplete((_, _) -> giveBack(held));
+      then(written, () -> {});
+    }
+  }
+
+  /** Whether the coder has all chunks that were accepted. */
+  boolean hasHandedOver() {
+    return spool == null;
+  }
+
+  /** Fails the chunks that wait, and all later ones. The memory stays reserved. */
+  void stop(Throwable cause) {
+    state = State.STOPPED;
+    failure = cause;
+    while (!arrived.isEmpty()) {
+      arrived.remove().accepted.completeExceptionally(cause);
+    }
+    if (spool != null) {
+      spool.delete();
+    }
+  }
+
+  /** Gives the memory back, or the place in its queue, once no chunk can follow. */
+  void release() {
+    state = State.STOPPED;
+    giveBack(reservation);
+    reservation = new CompletableFuture<>();
+  }
+
+  private void giveBack(CompletableFuture<Void> held) {
+    memory.withdraw(held);
+    var _ = held.thenRun(() -> memory.release(bytes));
+  }
+}

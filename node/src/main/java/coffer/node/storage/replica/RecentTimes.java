@@ -1,0 +1,30 @@
+package coffer.node.storage.replica;
+
+import java.util.Arrays;
+
+/**
+ * The durations of the latest calls. Their median follows the load within a few calls, and ignores
+ * a slow minority, such as the calls to one node of three. Safe for use by several threads.
+ */
+public final class RecentTimes {
+  static final int KEPT = 31;
+
+  private final long[] latest = new long[KEPT];
+  private int next;
+
+  /** Adds a call, in place of the oldest. */
+  public synchronized void add(long nanos) {
+    latest[next] = nanos;
+    next = (next + 1) % KEPT;
+  }
+
+  /** Zero until half as many calls as are kept have been added. */
+  public long medianNanos() {
+    long[] sorted;
+    synchronized (this) {
+      sorted = latest.clone();
+    }
+    Arrays.sort(sorted);
+    return sorted[KEPT / 2];
+  }
+}

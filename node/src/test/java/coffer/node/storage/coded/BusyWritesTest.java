@@ -1,0 +1,130 @@
+package coffer.node.storage.coded;
+
+import static coffer.node.storage.coded.CodedCluster.CHUNK;
+import static coffer.node.storage.coded.CodedCluster.REGION;
+import static coffer.node.storage.coded.CodedCluster.get;
+import static coffer.node.storage.coded.CodedCluster.refusal;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.storage.BlobWriter;
+import coffer.store.Failure;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that load makes uploads wait, and neither fails them nor turns them into copies. */
+final class BusyWritesTest {
+  private static final long LENGTH = 12L * CHUNK + 1;
+
+  /** With memory for one upload. */
+  private final CodedCluster cluster = new CodedCluster(3, 1, 3, 10L * CHUNK).coded("5+4");
+
+  private final CodedCluster.Node gateway = cluster.node(0);
+
+  private void assertCoded(CompletableFuture<String> upload) {
+    assertEquals(9, cluster.shards(get(upload)));
+    get(cluster.download(cluster.node(1), get(upload), LENGTH));
+  }
+
+  @Test
+  void uploadsWaitForTheCoder() {
+    cluster.node(1).hangs = _ -> true;
+    cluster.node(2).hangs = _ -> true;
+    var uploads = Stream.generate(() -> cluster.upload(gateway, LENGTH)).limit(3).toList();
+    cluster.look(20);
+    assertEquals(6, cluster.paths.size(), "the first stripe of the first upload");
+    cluster.node(1).resume();
+    cluster.node(2).resume();
+    uploads.forEach(this::assertCoded);
+    cluster.assertIdle();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "true, 5", "true, 7", "true, 12", "false, 4", "false, 6", "false, 12"})
+  void stalledClientYieldsTheCoderAndIsStillCoded(boolean known, int sent) {
+    var stalled =
+        gateway.blobs.begin(REGION, known ? OptionalLong.of(LENGTH) : OptionalLong.empty());
+    get(cluster.append(stalled, 0, sent, LENGTH));
+    var other = cluster.upload(gateway, LENGTH);
+    cluster.look(StripeIntake.IDLE_LOOKS_MAX - 1);
+    assertFalse(other.isDone());
+    cluster.look(1);
+    assertCoded(other);
+    assertEquals(0, cluster.resources.writing().reserved());
+    assertCoded(cluster.upload(stalled, sent, LENGTH));
+    cluster.assertIdle();
+  }
+
+  @Test
+  void tricklingClientDelaysOthersByOneLook() {
+    var slow = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
+    get(cluster.append(slow, 0, LENGTH));
+    cluster.look(StripeIntake.IDLE_LOOKS_MAX);
+    for (int chunk = 1; chunk < 12; chunk++) {
+      var other = cluster.upload(gateway, 3L * CHUNK);
+      cluster.look(1);
+      get(other);
+      get(cluster.append(slow, chunk, LENGTH));
+    }
+    assertCoded(cluster.upload(slow, 12, LENGTH));
+    cluster.assertIdle();
+  }
+
+  @Test
+  void spooledChunksOutliveANode() {
+    var slow = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
+    get(cluster.append(slow, 0, 7, LENGTH));
+    var _ = cluster.upload(gateway, LENGTH);
+    cluster.look(StripeIntake.IDLE_LOOKS_MAX);
+    cluster.node(2).down = true;
+    get(cluster.download(gateway, get(cluster.upload(slow, 7, LENGTH)), LENGTH));
+    cluster.assertIdle();
+  }
+
+  @Test
+  void abandonedUploadsLeaveTheQueueAndDeleteTheirSpools() {
+    var writers =
+        Stream.generate(() -> gateway.blobs.begin(REGION, OptionalLong.empty())).limit(3).toList();
+    var appends = writers.stream().map(writer -> cluster.append(writer, 0, LENGTH)).toList();
+    cluster.look(StripeIntake.IDLE_LOOKS_MAX);
+    writers.reversed().forEach(BlobWriter::abandon);
+    assertEquals(Failure.UNAVAILABLE, refusal(appends.getLast()).failure());
+    assertFalse(cluster.resources.writing().isContended());
+    cluster.assertIdle();
+  }
+
+  @Test
+  void fullQueueOfAHolderIsBackPressure() {
+    cluster.node(1).busy = path -> path.matches("write/.*/1");
+    var upload = cluster.upload(gateway, LENGTH);
+    cluster.look(80);
+    assertFalse(upload.isDone());
+    assertTrue(cluster.calls("write/") < 80, "the pauses grow");
+    cluster.node(1).busy = _ -> false;
+    cluster.look(9);
+    assertCoded(upload);
+  }
+
+  @Test
+  void shardsAreAwaitedLongerWhenAllAreSlow() {
+    for (int round = 0; round < 4; round++) {
+      cluster.node(1).hangs = _ -> true;
+      cluster.node(2).hangs = _ -> true;
+      var _ = cluster.upload(gateway, 3L * CHUNK);
+      cluster.pass(Duration.ofSeconds(2));
+      cluster.nodes.forEach(CodedCluster.Node::resume);
+    }
+    cluster.node(2).hangs = path -> path.contains("050408/");
+    var upload = cluster.upload(gateway, 3L * CHUNK);
+    cluster.pass(Duration.ofSeconds(5));
+    assertFalse(upload.isDone());
+    cluster.node(2).resume();
+    assertEquals(9, cluster.shards(get(upload)));
+  }
+}

@@ -1,0 +1,211 @@
+package coffer.node.storage.coded;
+
+import static coffer.node.storage.coded.CodedCluster.CHUNK;
+import static coffer.node.storage.coded.CodedCluster.REGION;
+import static coffer.node.storage.coded.CodedCluster.get;
+import static coffer.node.storage.coded.CodedCluster.refusal;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import coffer.node.storage.BlobWriter;
+import coffer.store.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class RestartingBlobTest {
+  private static final long LENGTH = 17L * CHUNK + 1;
+
+  private final CodedCluster cluster = new CodedCluster(3, 1, 3).coded("5+4");
+  private final CodedCluster.Node gateway = cluster.node(0);
+
+  /** An upload in its third stripe. */
+  private BlobWriter underWay() {
+    var writer = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
+    get(cluster.append(writer, 0, 12, LENGTH));
+    return writer;
+  }
+
+  /** The blob is on two nodes, each of which has all of it, and nothing else is left there. */
+  private static void assertOnlyCopies(CodedCluster nodes, String blob, long length) {
+    nodes.assertIdle();
+    var up = nodes.nodes.stream().filter(node -> !node.down).toList();
+    assertEquals(2, up.size());
+    for (var node : up) {
+      assertEquals(Set.of(blob), node.disk.blobs.keySet());
+      get(nodes.download(node, blob, length));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1, 1", "true, 2, 0", "false, 1, 0", "false, 2, 1"})
+  void uploadOutlivesANodeThatStopsAtAnyCall(boolean known, int stopping, int tail) {
+    long length = 10L * CHUNK + tail * (CHUNK + 1L);
+    // The last two shards of the node are needed, and only one of them.
+    for (int calls = 0; calls < 5 + 3 * tail; calls++) {
+      var nodes = new CodedCluster(3, 1, 3).coded("5+4");
+      var left = new AtomicInteger(calls);
+      nodes.beforeCall =
+          (node, _) -> node.down |= node == nodes.node(stopping) && left.getAndDecrement() == 0;
+      var announced = known ? OptionalLong.of(length) : OptionalLong.empty();
+      var blob = get(nodes.upload(nodes.node(0).blobs.begin(REGION, announced), length));
+      assertOnlyCopies(nodes, blob, length);
+    }
+  }
+
+  @Test
+  void chunksThatAreAppendedWithoutWaitingKeepTheirOrder() {
+    var writer = underWay();
+    cluster.node(1).hangs = path -> path.startsWith("read/");
+    cluster.node(2).down = true;
+    var appends = new ArrayList<CompletableFuture<Void>>();
+    for (int chunk = 12; chunk < 18; chunk++) {
+      appends.add(cluster.append(writer, chunk, LENGTH));
+    }
+    var finished = writer.finish().toCompletableFuture();
+    assertFalse(finished.isDone());
+    cluster.node(1).resume();
+    appends.forEach(CodedCluster::get);
+    get(finished);
+    assertOnlyCopies(cluster, writer.blobId(), LENGTH);
+  }
+
+  @Test
+  void uploadOutlivesARollingRestart() {
+    var writer = underWay();
+    cluster.node(1).down = true;
+    cluster.node(1).silent = true;
+    get(cluster.append(writer, 12, 16, LENGTH));
+    cluster.node(1).down = false;
+    cluster.node(1).disk.open.clear();
+    cluster.node(2).down = true;
+    assertOnlyCopies(cluster, get(cluster.upload(writer, 16, LENGTH)), LENGTH);
+  }
+
+  @Test
+  void uploadOutlivesTwoDrives() {
+    var writer = underWay();
+    var first = writer.blobId();
+    cluster.node(1).refuses = path -> path.contains(first + "050401");
+    cluster.node(2).refuses = path -> path.contains(first + "050402");
+    var blob = get(cluster.upload(writer, 12, LENGTH));
+    assertEquals(3, cluster.copies(blob));
+    assertEquals(List.of(), cluster.pieces(first));
+    get(cluster.download(cluster.node(1), blob, LENGTH));
+  }
+
+  @Test
+  void frozenNodeIsLeftAsSoonAsItIsKnownToBeSilent() {
+    var writer = underWay();
+    cluster.node(2).hangs = _ -> true;
+    var upload = cluster.upload(writer, 12, LENGTH);
+    cluster.look(20);
+    assertFalse(upload.isDone(), "it answers other calls");
+    cluster.node(2).silent = true;
+    cluster.look(1);
+    assertEquals(2, cluster.copies(get(upload)));
+    cluster.node(2).resume();
+    cluster.assertIdle();
+    get(cluster.download(gateway, get(upload), LENGTH));
+  }
+
+  @Test
+  void unreadableShardIsLeftOut() {
+    var writer = underWay();
+    gateway.disk.damaged.add(cluster.shard(writer.blobId(), 0));
+    cluster.node(2).down = true;
+    assertOnlyCopies(cluster, get(cluster.upload(writer, 12, LENGTH)), LENGTH);
+  }
+
+  @Test
+  void wrongBytesAreNeverAcknowledged() {
+    var writer = underWay();
+    var shard = cluster.shard(writer.blobId(), 0);
+    cluster.node(1).hangs = path -> path.startsWith("read/");
+    cluster.node(2).down = true;
+    var upload = cluster.upload(writer, 12, LENGTH);
+    gateway.disk.blobs.getOrDefault(shard, List.of()).get(1)[9]++;
+    cluster.node(1).resume();
+    assertEquals(Failure.INTERNAL, refusal(upload).failure());
+    assertEquals(Map.of(), gateway.disk.blobs);
+    cluster.assertIdle();
+  }
+
+  @Test
+  void uploadFailsWhereANewOneWould() {
+    var writer = underWay();
+    cluster.node(1).hangs = path -> path.startsWith("read/");
+    cluster.node(2).down = true;
+    var upload = cluster.upload(writer, 12, LENGTH);
+    cluster.node(1).refuses = path -> path.startsWith("write/");
+    cluster.node(1).resume();
+    cluster.pass(RestartingBlob.RETRY_PAUSE);
+    assertEquals(Failure.UNAVAILABLE, refusal(upload).failure());
+    assertEquals(Map.of(), gateway.disk.blobs);
+    assertEquals(Map.of(), cluster.node(1).disk.blobs);
+    cluster.assertIdle();
+  }
+
+  @Test
+  void restartThatFailsIsRepeated() {
+    var writer = underWay();
+    var first = writer.blobId();
+    cluster.node(1).refuses = path -> !path.contains(first);
+    cluster.node(2).down = true;
+    var upload = cluster.upload(writer, 12, LENGTH);
+    cluster.node(1).refuses = _ -> false;
+    cluster.pass(RestartingBlob.RETRY_PAUSE);
+    assertOnlyCopies(cluster, get(upload), LENGTH);
+  }
+
+  @Test
+  void tooFewShardsFailTheUpload() {
+    var writer = underWay();
+    cluster.node(1).down = true;
+    cluster.node(2).down = true;
+    assertEquals(Failure.UNAVAILABLE, refusal(cluster.upload(writer, 12, LENGTH)).failure());
+    assertEquals(Map.of(), gateway.disk.blobs);
+    cluster.assertIdle();
+  }
+
+  @Test
+  void abandonDuringARestartLeavesNothing() {
+    var writer = underWay();
+    cluster.node(1).hangs = path -> path.matches("read/.*/1.checked");
+    cluster.node(2).down = true;
+    var upload = cluster.upload(writer, 12, LENGTH);
+    writer.abandon();
+    cluster.node(1).resume();
+    assertEquals(Failure.UNAVAILABLE, refusal(upload).failure());
+    assertEquals(Map.of(), gateway.disk.blobs);
+    assertEquals(Map.of(), cluster.node(1).disk.blobs);
+    cluster.assertIdle();
+  }
+
+  @Test
+  void restoreKeepsItsIdAndSoLeavesNoShortPieces() {
+    var id = gateway.disk.newBlobId(OptionalLong.empty(), true);
+    var writer = gateway.blobs.restore(REGION, id, LENGTH);
+    get(cluster.append(writer, 0, 12, LENGTH));
+    cluster.node(2).down = true;
+    assertEquals(Failure.UNAVAILABLE, refusal(cluster.upload(writer, 12, LENGTH)).failure());
+    assertEquals(0, cluster.calls("finish/"));
+    cluster.pass(Setbacks.PAUSE);
+    assertEquals(id, get(cluster.upload(gateway.blobs.restore(REGION, id, LENGTH), LENGTH)));
+    assertOnlyCopies(cluster, id, LENGTH);
+  }
+
+  @Test
+  void singleChunkGoesToANodeThatSeemedAwayIfAnotherFails() {
+    cluster.node(1).silent = true;
+    cluster.node(2).down = true;
+    assertOnlyCopies(cluster, cluster.write(100), 100);
+  }
+}
