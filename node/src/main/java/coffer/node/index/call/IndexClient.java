@@ -33,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * The client of the index, on any node of a cluster. Calls go to the leader, in process or as
  * {@code /index/<group>} on its node; reads may be answered by the local replica ({@link
  * FollowerReads}). Failed attempts are retried, with short pauses and on other nodes, until the
- * deadline; a write keeps its {@link CallId}, so that it is applied once.
+ * deadline and within a {@link RetryBudget}; a write keeps its {@link CallId}, so that it is
+ * applied once.
  */
 public final class IndexClient implements IndexCalls {
   /** Path prefix of a call; the group's name follows. */
@@ -94,6 +95,11 @@ public final class IndexClient implements IndexCalls {
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Member> leaders = new ConcurrentHashMap<>();
   private final Map<String, FollowerReads> following = new ConcurrentHashMap<>();
+
+  /** By group, the address of the leader that has answered, until a call to it fails. */
+  private final Map<String, String> answering = new ConcurrentHashMap<>();
+
+  private final Map<String, RetryBudget> budgets = new ConcurrentHashMap<>();
   private final AtomicInteger waiting = new AtomicInteger();
   private volatile boolean closed;
 
@@ -174,6 +180,8 @@ public final class IndexClient implements IndexCalls {
     private final Set<String> asked = new HashSet<>();
     private byte @Nullable [] encoded;
     private int pauses;
+    private boolean sent;
+    private @Nullable String timedOutAt;
 
     Pending(String group, IndexCall call, Optional<CallId> id, long deadline) {
       this.group = group;
@@ -195,7 +203,7 @@ public final class IndexClient implements IndexCalls {
           return;
         }
         var to = target(Optional.ofNullable(here));
-        if (to.isEmpty()) {
+        if (to.isEmpty() || !maySend(to.get())) {
           pause();
         } else {
           there(to.get(), left);
@@ -203,6 +211,18 @@ public final class IndexClient implements IndexCalls {
       } catch (RuntimeException fault) {
         answer.completeExceptionally(fault);
       }
+    }
+
+    /** Going to a new leader that answers is no further load: that call has to be made anyway. */
+    private boolean maySend(Member to) {
+      var budget = budgets.computeIfAbsent(group, _ -> new RetryBudget(parts.nanoTime()));
+      if (!sent) {
+        sent = true;
+        budget.countFirstAttempt();
+        return true;
+      }
+      var address = address(to);
+      return (address.equals(answering.get(group)) && !address.equals(timedOutAt)) || budget.take();
     }
 
     /** The next node to try: likely leaders first, each node once per round. */
@@ -269,6 +289,7 @@ public final class IndexClient implements IndexCalls {
                   if (failure == null) {
                     var decoded = IndexCodec.decodeReply(reply);
                     leaders.put(group, to);
+                    answering.put(group, address(to));
                     answered(decoded);
                   } else {
                     failedThere(to, StageFailure.cause(failure));
@@ -282,12 +303,17 @@ public final class IndexClient implements IndexCalls {
     private void failedThere(Member to, Throwable why) {
       leaders.computeIfPresent(
           group, (name, leader) -> address(leader).equals(address(to)) ? null : leader);
+      answering.remove(group, address(to));
       if (!(why instanceof PeerException failed)) {
         answer.completeExceptionally(why);
         return;
       }
       switch (failed.kind()) {
-        case UNREACHED, UNKNOWN -> attemptOrPause();
+        case UNREACHED -> attemptOrPause();
+        case UNKNOWN -> {
+          timedOutAt = address(to);
+          attemptOrPause();
+        }
         case REFUSED -> {
           if (failed.status() < 500 && !LATER_STATUS.contains(failed.status())) {
             LOG.error("an index call was refused with status {}", failed.status());

@@ -3,6 +3,7 @@ package coffer.node.index.call;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.Announcement;
 import coffer.node.index.FakeCluster;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
@@ -187,6 +189,28 @@ final class IndexClientTest {
             .get(0)
             .client
             .call("region", new IndexCall.FindBucket("b"), Duration.ofMillis(100)));
+  }
+
+  @Test
+  void callsWithoutLeaderKeepToTheRetryBudgetAndAllReachTheNextOne() throws InterruptedException {
+    cluster.lead(-1);
+    long began = System.nanoTime();
+    int count = 300;
+    var calls =
+        IntStream.range(0, count)
+            .mapToObj(_ -> send(1, new IndexCall.CreateBucket(BUCKET)))
+            .toList();
+    Thread.sleep(300);
+    synchronized (cluster) {
+      double seconds = (System.nanoTime() - began) / 1e9;
+      double allowed =
+          count * (1 + RetryBudget.PER_FIRST_ATTEMPT)
+              + RetryBudget.SAVED_MAX
+              + seconds * RetryBudget.PER_SECOND;
+      assertTrue(cluster.sent <= allowed, cluster.sent + " calls in " + seconds + " s");
+    }
+    cluster.lead(2);
+    calls.forEach(call -> assertInstanceOf(IndexReply.OneBucket.class, get(call)));
   }
 
   @Test
