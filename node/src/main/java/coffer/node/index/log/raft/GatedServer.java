@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
@@ -16,14 +17,21 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 
-/** A Ratis server as its transport sees it: messages pass their group's {@link LogGate} first. */
+/**
+ * A Ratis server as its transport sees it: messages pass their group's {@link LogGate} first, and
+ * pre-votes its {@link PausedLeader}.
+ */
 final class GatedServer {
   static final String KEY = "coffer.gates";
 
   private final Map<RaftGroupId, LogGroup> groups = new HashMap<>();
+  private final Map<RaftGroupId, PausedLeader> leaders = new HashMap<>();
+  private final PeerAddresses addresses;
 
-  GatedServer(Map<String, LogGroup> byName) {
+  GatedServer(Map<String, LogGroup> byName, PeerAddresses addresses) {
+    this.addresses = addresses;
     byName.forEach((name, group) -> groups.put(RaftFolder.groupId(name), group));
+    groups.keySet().forEach(id -> leaders.put(id, new PausedLeader(System::nanoTime)));
   }
 
   /** A proxy, since only three of the server's dozens of methods matter here. */
@@ -31,7 +39,8 @@ final class GatedServer {
     InvocationHandler handler =
         (_, method, arguments) -> {
           var message = arguments == null ? null : arguments[0];
-          if (message instanceof RequestVoteRequestProto vote && !admits(vote)) {
+          if (message instanceof RequestVoteRequestProto vote
+              && (!admits(vote) || waitsForLeader(vote))) {
             return denial(vote.getServerRequest());
           }
           if ((message instanceof AppendEntriesRequestProto entries && !admits(entries))
@@ -39,7 +48,11 @@ final class GatedServer {
             throw new IOException("the leader may have another history than this replica");
           }
           try {
-            return method.invoke(server, arguments);
+            var result = method.invoke(server, arguments);
+            if (message instanceof AppendEntriesRequestProto entries) {
+              leader(entries.getServerRequest()).heard(sender(entries.getServerRequest()));
+            }
+            return result;
           } catch (InvocationTargetException failed) {
             throw failed.getTargetException();
           }
@@ -52,6 +65,22 @@ final class GatedServer {
   private boolean admits(RequestVoteRequestProto vote) throws IOException {
     var request = vote.getServerRequest();
     return group(request).gate().admitsCandidate(sender(request));
+  }
+
+  /** A real vote follows a successful pre-vote, or a transfer that the leader has asked for. */
+  private boolean waitsForLeader(RequestVoteRequestProto vote) {
+    var request = vote.getServerRequest();
+    return vote.getPreVote()
+        && leader(request)
+            .denies(
+                sender(request),
+                peer -> addresses.of(peer).filter(PausedLeader::listens).isPresent());
+  }
+
+  /** Of a group that exists. */
+  private PausedLeader leader(RaftRpcRequestProto request) {
+    return Objects.requireNonNull(
+        leaders.get(RaftGroupId.valueOf(request.getRaftGroupId().getId())));
   }
 
   private boolean admits(InstallSnapshotRequestProto snapshot) throws IOException {

@@ -8,6 +8,7 @@ import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
@@ -30,6 +31,7 @@ final class PeerAddresses {
   private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
 
   private final Function<String, Optional<LogPeer>> locations;
+  private final Map<String, String> current = new ConcurrentHashMap<>();
   private volatile @Nullable GrpcServicesImpl rpc;
 
   /**
@@ -41,6 +43,11 @@ final class PeerAddresses {
 
   void attach(GrpcServices services) {
     rpc = (GrpcServicesImpl) services;
+  }
+
+  /** The address at which a member was last known, as {@code host:port}. */
+  Optional<String> of(String peer) {
+    return Optional.ofNullable(current.get(peer));
   }
 
   /** Closes connections to outdated addresses. */
@@ -56,6 +63,7 @@ final class PeerAddresses {
               .map(RatisPeers::address)
               .orElse(peer.getAddress());
       if (address != null && !address.isEmpty() && !peer.getId().equals(services.getId())) {
+        current.put(peer.getId().toString(), address);
         update(services.getProxies(), peer, address);
       }
     }

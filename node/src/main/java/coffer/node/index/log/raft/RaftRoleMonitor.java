@@ -99,6 +99,7 @@ final class RaftRoleMonitor implements AutoCloseable {
       reopen(log);
       return;
     }
+    LeaderTimeouts.install(division);
     var configuration = division.getRaftConf();
     addresses.update(configuration.getAllPeers(RaftPeerRole.FOLLOWER));
     addresses.update(configuration.getAllPeers(RaftPeerRole.LISTENER));

@@ -138,7 +138,7 @@ public final class RatisServer implements ReplicatedLogs {
       var properties = RatisSettings.properties(folder.directory(), transport);
       settings.accept(properties);
       var parameters = RatisSettings.parameters(transport, followers, addresses);
-      parameters.put(GatedServer.KEY, new GatedServer(groups), GatedServer.class);
+      parameters.put(GatedServer.KEY, new GatedServer(groups, addresses), GatedServer.class);
       var server =
           RaftServer.newBuilder()
               .setServerId(folder.peer())
