@@ -1,7 +1,9 @@
 package coffer.http.wire;
 
+import coffer.store.object.Plaintext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * The admission of a request whose head does not tell how many bytes it moves. Its operation calls
@@ -18,12 +20,14 @@ public interface Turn {
         }
 
         @Override
-        public CompletionStage<Void> copy(long length) {
-          return CompletableFuture.completedFuture(null);
+        public CompletionStage<Plaintext> copy(
+            long length, Supplier<CompletionStage<Plaintext>> source) {
+          return source.get();
         }
       };
 
   CompletionStage<Void> download(long length);
 
-  CompletionStage<Void> copy(long length);
+  /** Opens the source of a copy when it is its turn. */
+  CompletionStage<Plaintext> copy(long length, Supplier<CompletionStage<Plaintext>> source);
 }

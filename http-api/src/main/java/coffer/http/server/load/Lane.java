@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,16 +18,14 @@ final class Lane {
   /** The AWS SDK for Java waits 30 s for an answer, and the request still has to be served. */
   static final long WAIT_NANOS_MAX = Duration.ofSeconds(20).toNanos();
 
-  static final Duration PERIOD = Duration.ofMillis(250);
-
   /** Shorter waits are part of ordinary bursts. */
   private static final long NOTABLE_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** Long transfers may hold all places for minutes. Then one more is admitted at this interval. */
-  private static final long STANDSTILL_NANOS = Duration.ofSeconds(1).toNanos();
+  /** Long transfers may hold all places for minutes. So long without a departure shows that. */
+  private static final long STANDSTILL_NANOS = Duration.ofSeconds(2).toNanos();
 
-  /** That ends at so many times the target latency. */
-  private static final int STANDSTILL_SLOWDOWN_MAX = 5;
+  /** Then one more is admitted at this interval, while a step takes less than it. */
+  private static final long CREEP_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
    * @param name in metrics
@@ -39,7 +36,7 @@ final class Lane {
 
   /**
    * @param threads run requests that have waited
-   * @param afterPeriod runs a task {@link #PERIOD} later
+   * @param afterPeriod runs a task {@link Period#SHORTEST} later
    */
   record Scheduler(LongSupplier nanoTime, Executor threads, Executor afterPeriod) {}
 
@@ -61,29 +58,22 @@ final class Lane {
   private final Pressure pressure;
   private final LatencyLimit limit;
   private final Share all = new Share();
-
-  /** The requests in progress that wait for their clients. */
-  private final AtomicInteger withClients = new AtomicInteger();
-
+  private final Period period;
   private long bytes;
   private long entered;
   private long refused;
   private long admittedAt;
+  private long leftAt;
   private boolean ticking;
   private long latencyNanos;
-
-  // The current period.
-  private long periodBegan;
-  private int peak;
-  private long spentNanos;
-  private long steps;
 
   Lane(Limits limits, Scheduler scheduler, Pressure pressure) {
     this.limits = limits;
     this.scheduler = scheduler;
     this.pressure = pressure;
     limit = new LatencyLimit(limits.floor);
-    periodBegan = scheduler.nanoTime.getAsLong();
+    leftAt = scheduler.nanoTime.getAsLong();
+    period = new Period(leftAt);
   }
 
   String name() {
@@ -118,27 +108,28 @@ final class Lane {
     return entry;
   }
 
-  void leave(Entry entry) {
+  /**
+   * Ends a request that waits for the store.
+   *
+   * @param steps those that have not been {@linkplain #measured recorded}
+   */
+  void leave(Entry entry, long steps) {
     var answers = new ArrayList<Runnable>();
     synchronized (this) {
       long now = scheduler.nanoTime.getAsLong();
       entry.share().finish();
       bytes -= entry.bytes();
+      leftAt = now;
+      period.count(now, -1, steps);
       adjust(now);
       admit(now, answers);
     }
     answers.forEach(this::dispatch);
   }
 
-  /** Records the time that the store, not the client, took for so many steps of a request. */
-  synchronized void measured(long nanos, long count) {
-    spentNanos += nanos;
-    steps += count;
-  }
-
-  /** Counts a request that begins (1) or ceases (-1) to wait for its client. */
-  void withClient(int change) {
-    withClients.addAndGet(change);
+  /** See {@link Period#count}. */
+  synchronized void measured(int moreInStore, long steps) {
+    period.count(scheduler.nanoTime.getAsLong(), moreInStore, steps);
   }
 
   /** A bucket whose zone is down fills the lane with requests that hang. Others still get one. */
@@ -151,9 +142,10 @@ final class Lane {
   }
 
   private boolean standsStill(Entry entry, long now) {
-    return now - admittedAt >= STANDSTILL_NANOS
-        && now - entry.applicant().arrivedAt() >= STANDSTILL_NANOS
-        && latencyNanos < STANDSTILL_SLOWDOWN_MAX * limit.targetNanos();
+    return now - leftAt >= STANDSTILL_NANOS
+        && now - admittedAt >= CREEP_NANOS
+        && now - entry.applicant().arrivedAt() >= CREEP_NANOS
+        && latencyNanos < CREEP_NANOS;
   }
 
   private void admit(long now, List<Runnable> answers) {
@@ -171,7 +163,8 @@ final class Lane {
     entry.share().start(entry);
     bytes += entry.bytes();
     admittedAt = now;
-    peak = Math.max(peak, all.running());
+    period.count(now, 1, 0);
+    period.running(all.running());
   }
 
   private void refuse(Entry entry, String why, List<Runnable> answers) {
@@ -186,21 +179,12 @@ final class Lane {
     answers.add(() -> entry.admitted().completeExceptionally(slowDown));
   }
 
-  /** Ends the period if it is over. One without a step goes on, unless only clients are slow. */
   private void adjust(long now) {
-    if (now - periodBegan < PERIOD.toNanos() || (steps == 0 && !onlyClientsAreSlow())) {
-      return;
+    if (period.isOver(now)) {
+      int peak = period.peak();
+      latencyNanos = period.end(now, all.running());
+      limit.update(latencyNanos, peak);
     }
-    latencyNanos = steps == 0 ? 0 : spentNanos / steps;
-    limit.update(latencyNanos, peak);
-    periodBegan = now;
-    peak = all.running();
-    spentNanos = 0;
-    steps = 0;
-  }
-
-  private boolean onlyClientsAreSlow() {
-    return all.running() > 0 && withClients.get() >= all.running();
   }
 
   private void keepTicking() {

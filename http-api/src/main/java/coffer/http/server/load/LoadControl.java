@@ -48,7 +48,7 @@ public final class LoadControl {
         new Lane.Scheduler(
             System::nanoTime,
             threads,
-            CompletableFuture.delayedExecutor(Lane.PERIOD.toMillis(), TimeUnit.MILLISECONDS)),
+            CompletableFuture.delayedExecutor(Period.SHORTEST.toMillis(), TimeUnit.MILLISECONDS)),
         () -> ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getCpuLoad());
   }
 
@@ -67,7 +67,7 @@ public final class LoadControl {
       S3Request request,
       String account,
       BiFunction<S3Request, Turn, CompletionStage<S3Response>> operation) {
-    var ticket = new Ticket(lanes, Applicant.of(request, account, nanoTime.getAsLong()), nanoTime);
+    var ticket = new Ticket(lanes, Applicant.of(request, account, nanoTime.getAsLong()));
     return ticket
         .begin(request)
         .thenCompose(admitted -> operation.apply(ticket.timed(request), ticket))
@@ -75,7 +75,7 @@ public final class LoadControl {
         .whenComplete(
             (response, failure) -> {
               if (failure != null) {
-                ticket.leave(false);
+                ticket.leave();
               }
             });
   }

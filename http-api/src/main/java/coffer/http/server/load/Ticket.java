@@ -5,10 +5,11 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.Turn;
 import coffer.kms.stage.RequestScope;
+import coffer.store.object.Plaintext;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,15 +25,11 @@ final class Ticket implements Turn {
 
   private final Lanes lanes;
   private final Applicant applicant;
-  private final LongSupplier nanoTime;
-  private final AtomicReference<@Nullable Place> place = new AtomicReference<>();
+  private volatile @Nullable Place place;
 
-  private record Place(Lane lane, Entry entry, Stopwatch watch) {}
-
-  Ticket(Lanes lanes, Applicant applicant, LongSupplier nanoTime) {
+  Ticket(Lanes lanes, Applicant applicant) {
     this.lanes = lanes;
     this.applicant = applicant;
-    this.nanoTime = nanoTime;
   }
 
   /** Waits for the lane that the request's head calls for. */
@@ -43,10 +40,10 @@ final class Ticket implements Turn {
           case Entity.Streamed body -> body.length().orElse(Long.MAX_VALUE);
         };
     if (length > Lanes.SMALL_BYTES_MAX) {
-      return enter(lanes.forTransfer(length), uploadBytes(length), 0);
+      return enter(lanes.forTransfer(length), uploadBytes(length));
     }
     boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
-    return enter(reads ? lanes.reads() : lanes.writes(), 0, 0);
+    return enter(reads ? lanes.reads() : lanes.writes(), 0);
   }
 
   private static long uploadBytes(long length) {
@@ -55,39 +52,41 @@ final class Ticket implements Turn {
 
   @Override
   public CompletionStage<Void> download(long length) {
-    return transfer(length, Math.min(length, DOWNLOAD_BYTES_MAX), 0);
+    return transfer(length, Math.min(length, DOWNLOAD_BYTES_MAX));
   }
 
   @Override
-  public CompletionStage<Void> copy(long length) {
-    return transfer(length, Math.min(length, DOWNLOAD_BYTES_MAX) + uploadBytes(length), length);
+  public CompletionStage<Plaintext> copy(long length, Supplier<CompletionStage<Plaintext>> source) {
+    return transfer(length, Math.min(length, DOWNLOAD_BYTES_MAX) + uploadBytes(length))
+        .thenCompose(admitted -> source.get())
+        .thenApply(
+            plaintext ->
+                plaintext instanceof Plaintext.Streamed(var bytes)
+                    ? new Plaintext.Streamed(bytes.via(TimedBody.copy(admitted())))
+                    : plaintext);
   }
 
-  private CompletionStage<Void> transfer(long length, long memory, long copied) {
+  private CompletionStage<Void> transfer(long length, long memory) {
     if (length <= Lanes.SMALL_BYTES_MAX) {
       return CompletableFuture.completedFuture(null);
     }
-    leave(true);
-    return enter(lanes.forTransfer(length), memory, copied);
+    leave();
+    return enter(lanes.forTransfer(length), memory);
   }
 
-  private CompletionStage<Void> enter(Lane lane, long memory, long copied) {
+  private CompletionStage<Void> enter(Lane lane, long memory) {
     var entry = lane.enter(applicant, memory);
-    return RequestScope.keep(entry.admitted())
-        .thenRun(
-            () -> {
-              var watch = new Stopwatch(lane, nanoTime);
-              watch.moved(copied);
-              place.set(new Place(lane, entry, watch));
-            });
+    return RequestScope.keep(entry.admitted()).thenRun(() -> place = new Place(lane, entry));
+  }
+
+  private Place admitted() {
+    return Objects.requireNonNull(place);
   }
 
   /** The admitted request, with a body that is timed. */
   S3Request timed(S3Request request) {
-    var now = place.get();
-    if (now != null
-        && request.entity() instanceof Entity.Streamed(var length, var bytes, var materializer)) {
-      var timed = bytes.via(TimedBody.fromClient(now.watch));
+    if (request.entity() instanceof Entity.Streamed(var length, var bytes, var materializer)) {
+      var timed = bytes.via(TimedBody.upload(admitted()));
       return request.with(
           request.contentLength(), new Entity.Streamed(length, timed, materializer));
     }
@@ -96,23 +95,21 @@ final class Ticket implements Turn {
 
   /** The response, with whose end the request leaves. */
   S3Response ending(S3Response response) {
-    var now = place.get();
-    if (now == null
-        || now.entry.bytes() == 0
-        || !(response.content() instanceof S3Response.Streamed(var length, var bytes))) {
-      leave(true);
-      return response;
+    var last = admitted();
+    if (last.holdsMemory()
+        && response.content() instanceof S3Response.Streamed(var length, var bytes)) {
+      var timed = new S3Response.Streamed(length, bytes.via(TimedBody.download(last)));
+      return response.with(timed).whenSent(last::leave);
     }
-    var timed = new S3Response.Streamed(length, bytes.via(TimedBody.toClient(now.watch)));
-    return response.with(timed).whenSent(() -> leave(true));
+    last.leave();
+    return response;
   }
 
   /** Gives the place back, if the request has one. */
-  void leave(boolean served) {
-    var left = place.getAndSet(null);
-    if (left != null) {
-      left.watch.stop(served);
-      left.lane.leave(left.entry);
+  void leave() {
+    var last = place;
+    if (last != null) {
+      last.leave();
     }
   }
 }

@@ -9,29 +9,31 @@ import org.apache.pekko.stream.stage.GraphStage;
 import org.apache.pekko.stream.stage.GraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
-/**
- * A stream stage that tells a {@link Stopwatch} whether a body waits for the store or the client.
- */
+/** A stream stage that tells a {@link Place} whether a body waits for the store or the client. */
 final class TimedBody extends GraphStage<FlowShape<ByteString, ByteString>> {
   private final Inlet<ByteString> in = Inlet.create("TimedBody.in");
   private final Outlet<ByteString> out = Outlet.create("TimedBody.out");
   private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
-  private final Stopwatch watch;
-  private final Runnable whenPulled;
-  private final Runnable whenPushed;
+  private final Place place;
+  private final boolean fromClient;
+  private final boolean toClient;
 
-  private TimedBody(Stopwatch watch, Runnable whenPulled, Runnable whenPushed) {
-    this.watch = watch;
-    this.whenPulled = whenPulled;
-    this.whenPushed = whenPushed;
+  private TimedBody(Place place, boolean fromClient, boolean toClient) {
+    this.place = place;
+    this.fromClient = fromClient;
+    this.toClient = toClient;
   }
 
-  static TimedBody fromClient(Stopwatch watch) {
-    return new TimedBody(watch, watch::pause, watch::resume);
+  static TimedBody upload(Place place) {
+    return new TimedBody(place, true, false);
   }
 
-  static TimedBody toClient(Stopwatch watch) {
-    return new TimedBody(watch, watch::resume, watch::pause);
+  static TimedBody download(Place place) {
+    return new TimedBody(place, false, true);
+  }
+
+  static TimedBody copy(Place place) {
+    return new TimedBody(place, false, false);
   }
 
   @Override
@@ -53,15 +55,14 @@ final class TimedBody extends GraphStage<FlowShape<ByteString, ByteString>> {
           new AbstractInOutHandler() {
             @Override
             public void onPull() {
-              whenPulled.run();
+              place.waits(0, fromClient);
               pull(in);
             }
 
             @Override
             public void onPush() {
               var bytes = grab(in);
-              watch.moved(bytes.size());
-              whenPushed.run();
+              place.waits(bytes.size(), toClient);
               push(out, bytes);
             }
           });
@@ -69,7 +70,7 @@ final class TimedBody extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     @Override
     public void postStop() {
-      watch.resume();
+      place.waits(0, false);
     }
   }
 }

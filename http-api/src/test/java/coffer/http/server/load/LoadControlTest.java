@@ -9,11 +9,13 @@ import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.fakes.Samples;
 import coffer.http.server.ErrorResponse;
+import coffer.http.wire.Connection;
 import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.Turn;
 import coffer.metrics.Metrics;
+import coffer.store.object.Plaintext;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -114,19 +116,12 @@ class LoadControlTest {
   }
 
   private void pass(Duration time) {
-    for (long period = 0; period < time.dividedBy(Lane.PERIOD); period++) {
-      now += Lane.PERIOD.toNanos();
+    for (long period = 0; period < time.dividedBy(Period.SHORTEST); period++) {
+      now += Period.SHORTEST.toNanos();
       var due = List.copyOf(ticks);
       ticks.clear();
       due.forEach(Runnable::run);
     }
-  }
-
-  /** One upload that takes so long that the lane admits no more than its floor. */
-  private void slowUpload() {
-    var slow = puts("a", 1).getFirst();
-    pass(Duration.ofSeconds(10));
-    slow.finish();
   }
 
   @Test
@@ -153,7 +148,15 @@ class LoadControlTest {
     var uploads = puts("a", LARGE_FLOOR);
     assertTrue(get("b").turn.download(4096).toCompletableFuture().isDone());
     var download = get("b").turn.download(LARGE).toCompletableFuture();
-    var copy = put("a", "b", 0, Map.of()).turn.copy(LARGE).toCompletableFuture();
+    var copy =
+        put("a", "b", 0, Map.of())
+            .turn
+            .copy(
+                LARGE,
+                () ->
+                    CompletableFuture.completedFuture(
+                        new Plaintext.Whole(ByteString.emptyByteString())))
+            .toCompletableFuture();
     assertFalse(download.isDone());
     uploads.getFirst().finish();
     assertTrue(download.isDone());
@@ -205,7 +208,6 @@ class LoadControlTest {
 
   @Test
   void aRequestThatWaitsTooLongGetsSlowDownWithRetryAfterAndAdmittedOnesGoOn() {
-    slowUpload();
     var calls = puts("a", LARGE_FLOOR + 1);
     pass(Duration.ofSeconds(19));
     assertFalse(calls.getLast().response.isDone());
@@ -242,10 +244,20 @@ class LoadControlTest {
   }
 
   @Test
-  void longTransfersDoNotShutOthersOut() {
-    var calls = puts("a", 20);
-    pass(Duration.ofSeconds(5));
-    assertEquals(LARGE_FLOOR + 5, started(calls));
+  void longTransfersThatMakeProgressDoNotShutOthersOut() {
+    var lane =
+        new Lane(
+            new Lane.Limits("large", 4, 1, 100),
+            new Lane.Scheduler(() -> now, Runnable::run, ticks::add),
+            (_, _) -> {});
+    var applicant = new Applicant("a", "b", 0, now, Connection.UNCOUNTED);
+    IntStream.range(0, 20).forEach(_ -> lane.enter(applicant, 0));
+    for (int period = 0; period < 60; period++) {
+      // 12 MiB a second, however many share them.
+      lane.measured(0, 3);
+      pass(Period.SHORTEST);
+    }
+    assertEquals(12, lane.state().running(), "as many as make a step a second");
   }
 
   @Test
@@ -260,7 +272,7 @@ class LoadControlTest {
           pull(call);
         }
       }
-      pass(Lane.PERIOD);
+      pass(Period.SHORTEST);
     }
     assertEquals(30, started(calls));
     assertEquals(Optional.of(new Overload(Overload.Cause.MEMORY, 10, 0)), load.overload());
@@ -281,7 +293,6 @@ class LoadControlTest {
   void reportsAnOverloadWithItsCauseUntilItHasEnded() {
     var metrics = new Metrics();
     load.register(metrics);
-    slowUpload();
     var calls = puts("a", 10);
     pass(Duration.ofSeconds(3));
     assertEquals(Optional.of(new Overload(Overload.Cause.CPU, 6, 0)), load.overload());

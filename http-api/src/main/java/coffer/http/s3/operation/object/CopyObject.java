@@ -162,8 +162,7 @@ public final class CopyObject implements S3Operation {
     var rule = EtagRules.of(bucket, how);
     var algorithm = asked.or(() -> info.checksum().map(Checksum::algorithm));
     return call.turn()
-        .copy(info.size())
-        .thenCompose(admitted -> source.read(0, info.size(), SourceRead.requester(call)))
+        .copy(info.size(), () -> source.read(0, info.size(), SourceRead.requester(call)))
         .thenApply(admission.meter(call.caller().principal())::paced)
         .thenCompose(
             plaintext -> {

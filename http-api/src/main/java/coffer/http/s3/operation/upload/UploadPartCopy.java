@@ -105,8 +105,13 @@ public final class UploadPartCopy implements S3Operation {
     var slice = slice(call.request().headers(), source.info());
     return encryption
         .authorizeParts(bucket, upload, call.caller())
-        .thenCompose(allowed -> call.turn().copy(slice.length()))
-        .thenCompose(_ -> source.read(slice.from(), slice.length(), SourceRead.requester(call)))
+        .thenCompose(
+            allowed ->
+                call.turn()
+                    .copy(
+                        slice.length(),
+                        () ->
+                            source.read(slice.from(), slice.length(), SourceRead.requester(call))))
         .thenApply(admission.meter(call.caller().principal())::paced)
         .thenCompose(
             plaintext ->
