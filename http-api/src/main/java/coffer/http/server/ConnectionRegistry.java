@@ -97,6 +97,7 @@ final class ConnectionRegistry {
     private volatile boolean authenticated;
     private volatile boolean active;
     private volatile boolean lost;
+    private volatile boolean refused;
 
     private TrackedConnection(InetSocketAddress client, Peer peer) {
       this.client = client;
@@ -107,7 +108,13 @@ final class ConnectionRegistry {
     @Override
     public void admit(boolean signed) {
       if (!authenticated) {
-        requireCapacity(signed);
+        if (isFull(signed)) {
+          refused = true;
+          throw new S3Exception(
+              S3Error.SlowDown,
+              S3Error.SlowDown.message()
+                  + " This node is overloaded: too many connections are in use.");
+        }
         authenticated = signed;
       }
       active = true;
@@ -147,6 +154,11 @@ final class ConnectionRegistry {
     /** Whether a request with a valid signature has arrived. */
     boolean isAuthenticated() {
       return authenticated;
+    }
+
+    /** Whether a request found no place; the connection should end with its response. */
+    boolean isRefused() {
+      return refused;
     }
 
     /** The peer's IP address. */
@@ -215,17 +227,12 @@ final class ConnectionRegistry {
         public void close() {}
       };
 
-  private void requireCapacity(boolean signed) {
-    boolean full =
-        signed
-            ? atLeast(
-                connectionsMax - reserved(),
-                connection -> connection.authenticated || connection.active)
-            : atLeast(
-                connectionsMax / 2, connection -> !connection.authenticated && connection.active);
-    if (full) {
-      throw new S3Exception(S3Error.SlowDown);
-    }
+  private boolean isFull(boolean signed) {
+    return signed
+        ? atLeast(
+            connectionsMax - reserved(),
+            connection -> connection.authenticated || connection.active)
+        : atLeast(connectionsMax / 2, connection -> !connection.authenticated && connection.active);
   }
 
   /**

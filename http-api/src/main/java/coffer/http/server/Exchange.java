@@ -99,7 +99,7 @@ final class Exchange {
         .thenApply(response -> Responses.toPekko(tracked(response, connection), requestId))
         .thenApply(
             response ->
-                entity.expectsContinueForEmptyBody()
+                entity.expectsContinueForEmptyBody() || connection.isRefused()
                     ? response.addHeader(Connection.create("close"))
                     : response);
   }

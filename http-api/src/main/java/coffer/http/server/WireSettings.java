@@ -28,7 +28,8 @@ final class WireSettings {
 
   static final int HEADER_VALUE_CHARS_MAX = 16 * 1024;
 
-  private static final int BACKLOG = 1_024;
+  /** Linux's default maximum. A client that finds it full tries again only after a second. */
+  private static final int BACKLOG = 4_096;
 
   /** Longer than any pause of a slow operation, but short enough to remove dead connections. */
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
