@@ -3,6 +3,21 @@ rule_files: [alerts.yaml]
 evaluation_interval: 1m
 
 tests:
+  - name: A node is slow for a moment, and later half of the time.
+    interval: 1m
+    input_series:
+      - series: 'coffer_health_condition{job="coffer", instance="a", condition="NODES_SLOW", severity="warning"}'
+        values: 0x20 1 0x20 1x3 0x3 1x3 0x3 1x3 0x3 1x3 0x3 1x3 0x3
+    alert_rule_test:
+      - { eval_time: 40m, alertname: CofferNodesSlow }
+      - eval_time: 75m
+        alertname: CofferNodesSlow
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: coffer }
+            exp_annotations:
+              summary: Nodes of coffer are slow to answer each other
+              description: They are not down. "coffer status" names them; check their CPU, memory and network.
+
   - name: One node of three is down, and the others know.
     interval: 1m
     input_series:

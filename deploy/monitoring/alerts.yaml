@@ -20,6 +20,15 @@ groups:
           description: >-
             The other nodes serve its buckets, and it catches up when it is back. Repair or replace it before another node fails.
 
+      # A node that is starved of CPU is slow on and off.
+      - alert: CofferNodesSlow
+        expr: max by (job) (avg_over_time((coffer_health_condition{condition="NODES_SLOW"} > bool 0)[15m:1m])) > 0.25
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: Nodes of {{ $labels.job }} are slow to answer each other
+          description: They are not down. "coffer status" names them; check their CPU, memory and network.
+
       - alert: CofferNoLeader
         expr: max by (job, group) (coffer_index_leader) == 0
         for: 2m
@@ -49,7 +58,7 @@ groups:
       - alert: CofferHealthWarning
         expr: >-
           max by (job, condition) (coffer_health_condition{severity="warning",
-          condition!~"NODES_DOWN|NO_LEADER|DRIVES_OUT_OF_SERVICE|REPLICAS_BEHIND|SEAL_LOST|SWEEP_PAUSED|EVENTS_DROPPED|CERTIFICATE_.*"}) > 0
+          condition!~"NODES_DOWN|NODES_SLOW|NO_LEADER|DRIVES_OUT_OF_SERVICE|REPLICAS_BEHIND|SEAL_LOST|SWEEP_PAUSED|EVENTS_DROPPED|CERTIFICATE_.*"}) > 0
         for: 1h
         labels: { severity: ticket }
         annotations:

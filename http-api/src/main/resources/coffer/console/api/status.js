@@ -8,6 +8,8 @@
  * @property {string} zone
  * @property {string} url
  * @property {boolean} alive
+ * @property {boolean} [slow] alive, but late with its report
+ * @property {{cause: string, waiting: number, refused: number} | null} [overload]
  * @property {string} state ACTIVE, JOINING or LEAVING
  * @property {number} missingRuns copies that it lacks; all of them while it is down
  * @property {number} healedRuns copies that it has fetched since its start

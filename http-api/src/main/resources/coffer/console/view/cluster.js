@@ -7,7 +7,7 @@ import {icon} from '../ui/icons.js';
 import {View} from '../ui/view.js';
 import {backlogPanel} from './cluster/backlogs.js';
 import {driveList} from './cluster/drives.js';
-import {activityText, conditionsOf, groupTitle, lastCheck, nameOf, stateOf} from './cluster/health.js';
+import {activityText, conditionsOf, groupTitle, lastCheck, nameOf, overloadOf, stateOf} from './cluster/health.js';
 import './cluster/plot.js';
 import {redundancyPanel} from './cluster/redundancy.js';
 
@@ -193,6 +193,7 @@ class ClusterView extends View {
         : nothing}
       ${leads.length > 0 ? html`<span class="faint">Leader of: ${leads.join(', ')}</span>` : nothing}
       ${left > 0 ? html`<span class="faint">${number(left)} ${left === 1 ? 'copy' : 'copies'} missing</span>` : nothing}
+      ${node.overload ? html`<span class="faint">${overloadOf(node)}</span>` : nothing}
       ${lastCheck(node) ? html`<span class="faint">${lastCheck(node)}</span>` : nothing}
       ${(node.activities ?? []).map((activity) => this.activity(activity, node))}
       ${driveList(node.drives ?? [], nameOf(node))}

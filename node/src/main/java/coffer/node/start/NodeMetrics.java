@@ -129,7 +129,7 @@ final class NodeMetrics {
   private static void register(Metrics metrics, ClusterServices others) {
     metrics.gauge(
         "coffer_peers_reachable",
-        "Other nodes that answered the last call.",
+        "Other nodes that are not down.",
         others.health()::reached);
   }
 

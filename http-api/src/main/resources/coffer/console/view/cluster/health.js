@@ -44,7 +44,7 @@ export function conditionsOf({conditions, healthy, nodes}) {
 }
 
 /** @param {Node} node */
-export function stateOf({alive, state}) {
+export function stateOf({alive, slow, state}) {
   /** @type {[string, string]} */
   const down = ['Unreachable', 'danger'];
   /** @type {Record<string, [string, string]>} */
@@ -53,7 +53,17 @@ export function stateOf({alive, state}) {
     JOINING: ['Joining', 'warning'],
     LEAVING: ['Leaving', 'warning'],
   };
-  return alive ? (states[state] ?? [state, '']) : down;
+  /** @type {[string, string]} */
+  const late = ['Slow', 'warning'];
+  if (!alive) {
+    return down;
+  }
+  return slow ? late : (states[state] ?? [state, '']);
+}
+
+/** @param {Node} node */
+export function overloadOf({overload}) {
+  return overload ? `Overloaded: limited by ${overload.cause}, ${counted(overload.waiting, 'request')} waiting` : '';
 }
 
 /** @param {Node} node */

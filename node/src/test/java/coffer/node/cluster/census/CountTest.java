@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Counts of copies that are placed by hash. */
 final class CountTest extends CountedCluster {
@@ -36,6 +37,31 @@ final class CountTest extends CountedCluster {
   void aHealthyClusterIsAskedForNoBlob() throws InterruptedException {
     assertEquals(0, count().incomplete());
     assertEquals(Set.of(), asked);
+  }
+
+  @Test
+  @Timeout(60)
+  void spoiledCountLeavesTheLast() throws InterruptedException {
+    var rotten = blobs.getFirst();
+    at(targets(rotten).getFirst()).damaged.add(rotten);
+    try (var taker = taker()) {
+      taker.start();
+      while (taker.latest().isEmpty()) {
+        Thread.sleep(10);
+      }
+      var first = taker.latest();
+      assertEquals(1, first.orElseThrow().in(State.DEGRADED));
+
+      timeouts.set(Patience.whileWanted(() -> true).attempts());
+      taker.hurry();
+      while (timeouts.get() > 0) {
+        Thread.sleep(10);
+      }
+      for (int look = 0; look < 50; look++) {
+        assertEquals(first, taker.latest());
+        Thread.sleep(10);
+      }
+    }
   }
 
   @Test

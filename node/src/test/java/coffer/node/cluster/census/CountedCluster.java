@@ -22,6 +22,7 @@ import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +66,9 @@ abstract class CountedCluster {
 
   /** Number of the blobs that the last count has looked at, of those that cannot be read. */
   int unreadable;
+
+  /** Number of the next questions for pieces that time out; below 0 once they are answered. */
+  final AtomicInteger timeouts = new AtomicInteger();
 
   private final KnownMoves known = new KnownMoves();
   private long index;
@@ -109,6 +114,9 @@ abstract class CountedCluster {
   private final class Calls implements NodeCopies, Count.Listener {
     @Override
     public CompletionStage<Held> pieces(Member member, List<String> blobIds) {
+      if (timeouts.getAndDecrement() > 0) {
+        return CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNKNOWN, 0, ""));
+      }
       asked.addAll(blobIds);
       var node = at(member);
       var pieces = blobIds.stream().flatMap(id -> node.piecesOf(id).stream()).toList();
@@ -216,6 +224,14 @@ abstract class CountedCluster {
 
   void lose(String blobId) {
     nodes.values().forEach(node -> node.piecesOf(blobId).clear());
+  }
+
+  /** A taker on the first node, whose duty is to count with all nodes. */
+  CensusTaker taker() {
+    var taker = new CensusTaker(at(members.getFirst()).group, new Calls(), _ -> {}, Duration.ZERO);
+    var basis = Census.Basis.of(map, REGION, _ -> true, _ -> 0);
+    taker.assign(Optional.of(new CensusTaker.Duty(map, basis)));
+    return taker;
   }
 
   /** The count of the first node; leaves in {@link #asked} what it has asked for. */

@@ -1,6 +1,7 @@
 package coffer.node.cluster.census;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.cluster.census.Holding.State;
 import coffer.node.peer.Member;
@@ -10,6 +11,7 @@ import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,9 +19,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The state of a blob in a cluster of four nodes. */
 final class HoldersTest {
@@ -81,6 +85,31 @@ final class HoldersTest {
     targets.forEach(node -> copies.put(node, true));
     assertEquals(State.WHOLE, holding().state());
     assertEquals(Set.copyOf(targets), Set.copyOf(asked));
+  }
+
+  @Test
+  void countAsksAgainAfterATimeout() throws InterruptedException {
+    targets.forEach(node -> copies.put(node, true));
+    var busy = targets.getFirst();
+    down.add(busy);
+    onAsked = _ -> down.removeIf(node -> Collections.frequency(asked, node) > 1);
+    var holders =
+        new Holders(
+            new Nodes(),
+            REGION,
+            ClusterMap.hashed(members),
+            List.of(),
+            Holders.Told.NOTHING,
+            Patience.whileWanted(() -> true));
+    assertEquals(State.WHOLE, holders.of(List.of(BLOB)).getFirst().state());
+    assertEquals(Set.of(), holders.silent());
+  }
+
+  @Test
+  @Timeout(10)
+  void countThatIsNotWantedWaitsForNobody() {
+    var never = new CompletableFuture<Void>();
+    assertThrows(ExecutionException.class, () -> Patience.whileWanted(() -> false).await(never));
   }
 
   @Test
