@@ -34,6 +34,12 @@ final class OpenDrive {
   /** A drive that answers other calls is hung only once one has waited so many times as long. */
   private static final int BUSY_PATIENCE = 4;
 
+  /** So many calls that have waited half of the time of a stall are a backlog. */
+  private static final int BACKLOG_CALLS = 4;
+
+  /** Number of prompt drives that let uploads do without a slow one: two copies are a quorum. */
+  private static final int PROMPT_MIN = 2;
+
   private static final int QUESTIONS_MAX = 4;
   private static final int PART = 32;
 
@@ -41,6 +47,8 @@ final class OpenDrive {
   enum Manner {
     /** Until the drive is out of service. */
     WORK(true, true),
+    /** As WORK, for a new blob; not for long while the drive {@link #lags}. */
+    UPLOAD(true, true),
     /** Until the drive stalls. */
     TRY(true, false),
     /** As TRY, for the catalogue. */
@@ -81,6 +89,8 @@ final class OpenDrive {
   private volatile long answeredAt;
   private volatile long stalledUntil = -1;
   private volatile boolean slow;
+  private volatile boolean prompt;
+  private volatile boolean lagging;
   private volatile boolean stalled;
   private volatile boolean ended;
 
@@ -193,6 +203,15 @@ final class OpenDrive {
     return slow;
   }
 
+  /**
+   * Whether it has a backlog while other drives answer at once. Uploads then leave it out: their
+   * chunks would fill the memory, and the connections that the other drives need. Under a load that
+   * slows all drives, none lags.
+   */
+  boolean lags() {
+    return lagging;
+  }
+
   /** Whether lookups have lately gone on without it. */
   boolean wasStalled() {
     return set.time() <= stalledUntil;
@@ -208,16 +227,25 @@ final class OpenDrive {
     long now = set.time();
     long stall = set.patience.stall().toNanos();
     long longest = lookNanos;
+    int backlog = 0;
     var overdue = new ArrayList<Call>();
     for (var call : calls) {
       long waited = now - call.since();
       longest = call.manner().showsHangs ? Math.max(longest, waited) : longest;
+      backlog += call.manner().showsHangs && waited > stall / 2 ? 1 : 0;
       if (waited > stall && !call.manner().patient) {
         overdue.add(call);
       }
     }
     long silent = now - answeredAt;
     slow = longest > stall;
+    prompt = longest <= set.patience.tick().toNanos() && silent <= stall;
+    lagging = (slow || backlog >= BACKLOG_CALLS) && hasPromptOthers();
+    if (lagging) {
+      calls.stream()
+          .filter(call -> call.manner() == Manner.UPLOAD && now - call.since() > stall)
+          .forEach(call -> call.result().completeExceptionally(away()));
+    }
     stalled = slow && silent > stall && !overdue.isEmpty();
     if (stalled) {
       stalledUntil = now + stall;
@@ -227,6 +255,13 @@ final class OpenDrive {
     }
     long hung = set.patience.hung().toNanos();
     return lookNanos > hung || Math.min(longest, silent) > hung || longest > BUSY_PATIENCE * hung;
+  }
+
+  private boolean hasPromptOthers() {
+    return set.inService().stream()
+            .filter(other -> other.prompt && other.drive.takesPieces())
+            .count()
+        >= PROMPT_MIN;
   }
 
   /** Fails all calls, and closes the store in the background. Call once. */

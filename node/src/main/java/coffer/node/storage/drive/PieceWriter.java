@@ -18,7 +18,11 @@ final class PieceWriter implements BlobWriter {
    *
    * @param afterwards removes the piece from other drives, once it is durable here; never fails
    */
-  record Target(OpenDrive drive, BlobWriter writer, Supplier<CompletableFuture<Void>> afterwards) {}
+  record Target(
+      OpenDrive drive,
+      Manner manner,
+      BlobWriter writer,
+      Supplier<CompletableFuture<Void>> afterwards) {}
 
   /** The end of the writer's claim; {@code stored} as for {@link Claims#end}. */
   interface Release {
@@ -104,7 +108,7 @@ final class PieceWriter implements BlobWriter {
       Function<BlobWriter, CompletionStage<T>> step) {
     var called =
         turn.thenCompose(_ -> target)
-            .thenApply(to -> to.drive().call(Manner.WORK, piece, _ -> step.apply(to.writer())));
+            .thenApply(to -> to.drive().call(to.manner(), piece, _ -> step.apply(to.writer())));
     turn = called.handle((_, _) -> true);
     return called.thenCompose(Function.identity());
   }

@@ -68,10 +68,15 @@ final class PieceWrites {
     return claimed(
         piece,
         claim -> {
+          boolean isUpload = claim.isFresh && way != Way.REPLACE;
           var drive =
-              claim.isFresh && way != Way.REPLACE
-                  ? set.claims.take(claim, open(set.choice().targets(piece)), false, Set.of())
+              isUpload
+                  ? set.claims.take(claim, targets(way, piece), false, Set.of())
                   : Optional.<OpenDrive>empty();
+          if (drive.isEmpty() && isUpload && set.inService().stream().anyMatch(OpenDrive::lags)) {
+            // A lookup would wait for that drive.
+            return CompletableFuture.failedFuture(noDrive());
+          }
           return drive.isPresent()
               ? CompletableFuture.completedFuture(drive.get())
                   .thenApply(to -> target(way, to, id, storedBytes))
@@ -98,6 +103,7 @@ final class PieceWrites {
                       var to = take(claim, found, candidates, Set.of()).orElseThrow(this::noDrive);
                       return new PieceWriter.Target(
                           to,
+                          Manner.WORK,
                           to.blobs.replace(piece.text(), OptionalLong.of(storedBytes)),
                           () -> claim.isDeleted() ? remove(found, null) : remove(found, to));
                     }));
@@ -126,7 +132,7 @@ final class PieceWrites {
     var chosen = Optional.<OpenDrive>empty();
     if (holders.isEmpty() || way == Way.REPLACE) {
       var candidates = new ArrayList<>(holders);
-      candidates.addAll(open(set.choice().targets(claim.piece)));
+      candidates.addAll(targets(way, claim.piece));
       chosen =
           take(claim, found, candidates, Set.of())
               .or(() -> take(claim, found, candidates, surplus));
@@ -138,6 +144,7 @@ final class PieceWrites {
     return way == Way.REPLACE
         ? new PieceWriter.Target(
             to,
+            Manner.WORK,
             to.blobs.replace(id, storedBytes),
             () ->
                 claim.isBlobDeleted()
@@ -150,6 +157,7 @@ final class PieceWrites {
       Way way, OpenDrive to, String id, OptionalLong storedBytes) {
     return new PieceWriter.Target(
         to,
+        Manner.UPLOAD,
         way == Way.BEGIN ? to.blobs.begin(id, storedBytes) : to.blobs.receive(id, storedBytes),
         () -> CompletableFuture.completedFuture(null));
   }
@@ -221,6 +229,13 @@ final class PieceWrites {
               return true;
             })
         .thenApply(found -> new Lookup(piece, found));
+  }
+
+  /** Repair has time, and may need exactly the drive that lags. */
+  private List<OpenDrive> targets(Way way, PieceId piece) {
+    var drives = open(set.choice().targets(piece));
+    drives.removeIf(drive -> way != Way.REPLACE && drive.lags());
+    return drives;
   }
 
   /** Those that are in service, the slow ones last. */

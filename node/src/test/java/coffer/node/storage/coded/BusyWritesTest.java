@@ -112,6 +112,18 @@ final class BusyWritesTest {
   }
 
   @Test
+  void neededNodeIsAwaitedWhileItAnswersOtherCalls() {
+    cluster.node(2).down = true;
+    cluster.node(1).hangs = _ -> true;
+    var upload = cluster.upload(gateway, 100);
+    cluster.pass(Duration.ofSeconds(15));
+    assertFalse(upload.isDone());
+    cluster.node(1).silent = true;
+    cluster.pass(Duration.ofSeconds(10));
+    assertEquals(Failure.UNAVAILABLE, refusal(upload).failure());
+  }
+
+  @Test
   void shardsAreAwaitedLongerWhenAllAreSlow() {
     for (int round = 0; round < 4; round++) {
       cluster.node(1).hangs = _ -> true;

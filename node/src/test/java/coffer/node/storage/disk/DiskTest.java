@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
@@ -116,6 +118,39 @@ final class DiskTest {
             20_000 + number, disk.read(blobs.get(number), 0).toCompletableFuture().join().length);
       }
     }
+  }
+
+  @Test
+  void fullQueueRefusesOnlyNewBlobs() {
+    try (var disk = Disk.open(folder, Clock.systemUTC(), system)) {
+      var large = stored(disk, 900_000);
+      var unknown = OptionalLong.empty();
+      var chunk = new byte[ChunkLayout.CHUNK_BYTES];
+      var underWay = disk.begin(disk.newBlobId(unknown, true), unknown);
+      underWay.append(chunk, chunk.length).toCompletableFuture().join();
+      var gate = new CompletableFuture<byte[]>();
+      var blocking = new ReadTarget(900_000, gate::join);
+      try {
+        // Until the readers have taken a task each, places in the queue become free again.
+        while (!isRefused(disk.begin(disk.newBlobId(unknown, true), unknown).append(chunk, 1))) {
+          IntStream.range(0, 1024).forEach(_ -> disk.read(large, 0, blocking));
+        }
+        write(underWay, 1);
+        assertEquals(
+            2,
+            disk.pieces(List.of(underWay.blobId()))
+                .toCompletableFuture()
+                .join()
+                .getFirst()
+                .chunks());
+      } finally {
+        gate.complete(new byte[900_000]);
+      }
+    }
+  }
+
+  private static boolean isRefused(CompletionStage<?> call) {
+    return call.toCompletableFuture().isCompletedExceptionally();
   }
 
   private static void write(BlobWriter writer, int length) {

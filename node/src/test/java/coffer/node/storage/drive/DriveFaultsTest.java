@@ -133,6 +133,45 @@ final class DriveFaultsTest extends DrivesFixture {
     await(() -> drives.drivesAbsent() == 0);
   }
 
+  /** Starts a copy on each of three drives. */
+  private List<CompletableFuture<Void>> sendCopies(Drives drives) {
+    var blob = newBlob(BlobId.Lane.FILE);
+    return Stream.of(blob, copy(blob, 1), copy(blob, 2))
+        .map(piece -> send(drives.receive(piece, length())))
+        .toList();
+  }
+
+  private static long refused(List<CompletableFuture<Void>> writes) {
+    return writes.stream().filter(CompletableFuture::isCompletedExceptionally).count();
+  }
+
+  @Test
+  void uploadsLeaveOutADriveThatLagsBehindTheOthers() {
+    impatient(Duration.ofSeconds(60));
+    var drives = openSettled("b", "c");
+    hardware.hang(path("b"));
+    var early = sendCopies(drives);
+    await(() -> refused(sendCopies(drives)) == 1 && refused(early) == 1);
+    assertEquals(State.SERVING, status("b").state());
+
+    hardware.release();
+    await(() -> !Objects.requireNonNull(drive("b").open()).lags());
+    sendCopies(drives).forEach(CompletableFuture::join);
+  }
+
+  @Test
+  void uploadsWaitWhileAllDrivesAreSlow() {
+    impatient(Duration.ofSeconds(60));
+    var drives = openSettled("b", "c");
+    Stream.of("data", "b", "c").map(this::path).forEach(hardware::hang);
+    var writes = sendCopies(drives);
+    await(() -> set().inService().stream().allMatch(OpenDrive::isSlow));
+    var later = sendCopies(drives);
+    hardware.release();
+    writes.forEach(CompletableFuture::join);
+    later.forEach(CompletableFuture::join);
+  }
+
   @Test
   void hungDriveFailsItsCallsAndBlocksNeitherCatalogueNorStop() {
     impatient(Duration.ofSeconds(2));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.Folders;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobId.Lane;
 import coffer.node.storage.BlobStore;
@@ -101,6 +102,23 @@ final class BlobFilesTest {
     assertFalse(files.readCached(blob, 2L * CHUNK - 5, read, read.length), "beyond its end");
     files.delete(blob);
     assertFalse(files.readCached(blob, 0, read, read.length));
+  }
+
+  @ParameterizedTest
+  @EnumSource(WriteMode.class)
+  void unfinishedFileIsReadBackAndVerified(WriteMode mode) throws IOException {
+    var bytes = random(3 * CHUNK);
+    try (var file = files.create(newId(), mode)) {
+      for (int chunk = 0; chunk < 3; chunk++) {
+        file.append(part(bytes, chunk), CHUNK);
+        assertArrayEquals(part(bytes, chunk), file.reread(chunk));
+        assertArrayEquals(part(bytes, 0), file.reread(0));
+      }
+      for (var path : Folders.list(folder.resolve("blobs/new"))) {
+        Files.write(path, new byte[3 * CHUNK]);
+      }
+      assertThrows(ChunkStoreException.class, () -> file.reread(1));
+    }
   }
 
   @Test

@@ -60,6 +60,16 @@ final class ChunkHandlerTest {
   }
 
   @Test
+  void piecesUnderWayHaveMoreRoomThanNewOnes() {
+    var small = new ChunkHandler(disk, (_, _) -> {}, () -> nanos, 10);
+    assertInstanceOf(Answer.Whole.class, answer(small, "write/" + TABLE + "/0", new byte[10]));
+    var refused = new Answer.Refused(429, "refused");
+    assertEquals(refused, answer(small, "write/" + RUN + "/0?bytes=11", new byte[11]));
+    assertEquals(refused, answer(small, "write/" + TABLE + "/1", new byte[21]));
+    assertInstanceOf(Answer.Whole.class, answer(small, "write/" + TABLE + "/1", new byte[20]));
+  }
+
+  @Test
   void idleBlobIsAbandoned() {
     ok("write/" + TABLE + "/0", new byte[10]);
     nanos += ChunkHandler.IDLE.toNanos() - 1;
@@ -193,6 +203,10 @@ final class ChunkHandlerTest {
   }
 
   private Answer answer(String path, byte[] body) {
+    return answer(handler, path, body);
+  }
+
+  private static Answer answer(ChunkHandler handler, String path, byte[] body) {
     return handler
         .handle(new Call(new NodeName("cluster", "zone", "node"), path, body))
         .toCompletableFuture()
