@@ -49,6 +49,9 @@ public final class ShardedBuckets implements Buckets {
         String bucket, Function<ActorRef<Reply>, Command> message, Duration timeout);
 
     void tell(String bucket, Command message);
+
+    /** Whether there is evidence, from after the call, that no bucket has a second actor. */
+    CompletionStage<Boolean> exclusive();
   }
 
   /**
@@ -90,12 +93,16 @@ public final class ShardedBuckets implements Buckets {
       return index.findBucket(name);
     }
     long askedAt = leases.now();
-    return unlessSilent(
-        name,
+    var asked =
         actors
             .ask(name, BucketActor.Find::new, READ_TIMEOUT)
-            .thenApply(reply -> keepingLease(reply, askedAt)),
-        () -> index.findBucket(name));
+            .thenApply(reply -> keepingLease(reply, askedAt));
+    if (silent.isSilent(name)) {
+      // No request waits to learn whether the actor is back.
+      unlessSilent(name, asked, () -> CompletableFuture.completedStage(Optional.empty()));
+      return index.findBucket(name);
+    }
+    return unlessSilent(name, asked, () -> index.findBucket(name));
   }
 
   private Reply keepingLease(Reply reply, long askedAt) {
@@ -140,7 +147,7 @@ public final class ShardedBuckets implements Buckets {
     }
     return unlessSilent(
         changed.name(),
-        actors.ask(changed.name(), self -> new BucketActor.Replace(changed, self), WRITE_TIMEOUT),
+        change(changed.name(), self -> new BucketActor.Replace(changed, self)),
         () -> settled(changed.name(), index.replaceBucket(changed)));
   }
 
@@ -152,7 +159,7 @@ public final class ShardedBuckets implements Buckets {
     }
     return unlessSilent(
             bucket.name(),
-            actors.ask(bucket.name(), self -> new BucketActor.Delete(bucket, self), WRITE_TIMEOUT),
+            change(bucket.name(), self -> new BucketActor.Delete(bucket, self)),
             () ->
                 settled(
                     bucket.name(),
@@ -171,17 +178,40 @@ public final class ShardedBuckets implements Buckets {
     return index.quotas().use(bucket);
   }
 
+  /**
+   * Has the actor make a change. It waits only for its own leases, so the answer waits longer while
+   * a node that is cut off or in another cluster may have a second actor.
+   */
+  private CompletionStage<Reply> change(String name, Function<ActorRef<Reply>, Command> message) {
+    return actors
+        .ask(name, message, WRITE_TIMEOUT)
+        .thenCompose(
+            reply -> {
+              var now = CompletableFuture.completedStage(reply);
+              if (!(reply instanceof Known)) {
+                return now;
+              }
+              var later = afterCaches(reply);
+              return actors.exclusive().thenCompose(exclusive -> exclusive ? now : later);
+            });
+  }
+
   /** Completes once no actor can still serve the previous configuration. */
   private <T> CompletionStage<T> settled(String name, CompletionStage<T> change) {
     return change.thenCompose(
         done -> {
           actors.tell(name, new BucketActor.Forget());
-          var later =
-              CompletableFuture.delayedExecutor(
-                  BucketState.CONFIGURATION_LIFE.plus(BucketState.LEASE).toMillis(),
-                  TimeUnit.MILLISECONDS);
-          return CompletableFuture.supplyAsync(() -> done, later);
+          return afterCaches(done);
         });
+  }
+
+  /** Completes when all that was cached before the call has expired. */
+  private static <T> CompletionStage<T> afterCaches(T result) {
+    var later =
+        CompletableFuture.delayedExecutor(
+            BucketState.CONFIGURATION_LIFE.plus(BucketState.LEASE).toMillis(),
+            TimeUnit.MILLISECONDS);
+    return CompletableFuture.supplyAsync(() -> result, later);
   }
 
   private CompletionStage<Optional<Bucket>> unlessSilent(
@@ -191,7 +221,7 @@ public final class ShardedBuckets implements Buckets {
     return asked
         .<CompletionStage<Optional<Bucket>>>handle(
             (reply, failure) -> {
-              // The actor is on a node that is stopping, without an index.
+              // The cluster is away, or the actor is on a node that is stopping, without an index.
               boolean stopping =
                   reply instanceof Refused refused
                       && refused.exception().failure() == Failure.UNAVAILABLE;

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -79,6 +80,11 @@ public final class StandaloneBuckets implements BucketActors {
   @Override
   public void tell(String bucket, Command message) {
     parent.tell(new Deliver(bucket, message));
+  }
+
+  @Override
+  public CompletionStage<Boolean> exclusive() {
+    return CompletableFuture.completedStage(true);
   }
 
   private static final class Parent {

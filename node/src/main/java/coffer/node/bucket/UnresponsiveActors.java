@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * The buckets whose actors have not answered lately. Sharding takes about ten seconds to move the
- * actors of a dead node; meanwhile only an occasional request waits for a timeout.
+ * The buckets whose actors have not answered lately. It takes seconds to notice a dead node, or to
+ * move a shard; meanwhile requests do not wait for a timeout.
  */
 final class UnresponsiveActors {
   private static final long PASSED_BY_NANOS = 2_000_000_000L;
@@ -27,6 +27,11 @@ final class UnresponsiveActors {
     }
     long now = nanoTime.getAsLong();
     return now - end < 0 || !until.replace(bucket, end, now + PASSED_BY_NANOS);
+  }
+
+  /** Whether the actor has not answered since it last failed to. */
+  boolean isSilent(String bucket) {
+    return until.containsKey(bucket);
   }
 
   void silent(String bucket) {

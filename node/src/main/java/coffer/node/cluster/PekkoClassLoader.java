@@ -35,11 +35,13 @@ public final class PekkoClassLoader extends ClassLoader {
    * @param settings that take precedence over {@code application.conf}
    */
   public static BootstrapSetup setup(Config settings) {
-
     return BootstrapSetup.create(
-        Optional.of(SHARED),
-        Optional.of(settings.withFallback(ConfigFactory.load(SHARED))),
-        Optional.empty());
+        Optional.of(SHARED), Optional.of(settings.withFallback(settings())), Optional.empty());
+  }
+
+  /** Those of {@code application.conf} and the libraries. */
+  static Config settings() {
+    return ConfigFactory.load(SHARED);
   }
 
   @Override

@@ -3,111 +3,76 @@ package coffer.node.cluster;
 import coffer.node.cluster.ZoneDecisions.Rounds;
 import coffer.node.cluster.ZoneDecisions.Step;
 import coffer.node.peer.Member;
-import coffer.node.peer.Members;
-import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.peer.PeerHandler.Call;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The bootstrap of a zone's Pekko cluster. It asks the other nodes of the zone every second until
- * this one is a member, and then every ten seconds, to detect a second cluster. It also answers
- * that question.
+ * The bootstrap of one actor system into its zone's Pekko cluster. It asks the other nodes of the
+ * zone in every round until this one is a member, and then in every tenth, to detect a second
+ * cluster. For one thread.
  */
-final class ZoneBootstrap implements PeerHandler, AutoCloseable {
-  static final String PATH = "/zone";
+final class ZoneBootstrap {
+  /** Longest time without membership, after which a new actor system has a better chance. */
+  static final Duration JOINING_MAX = Duration.ofMinutes(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(ZoneBootstrap.class);
-  private static final Duration CALL_TIMEOUT = Duration.ofMillis(800);
   private static final int JOIN_AGAIN_ROUNDS = 5;
+  private static final int GUARD_ROUNDS = 10;
 
   /** This node's view of the Pekko cluster. */
   interface Cluster {
     ZoneAnswer state();
 
+    /** Whether this actor system is out of the cluster for good. */
+    boolean ended();
+
     void join(Member node);
   }
 
-  /** The pauses between two rounds. */
-  record Pace(Duration joining, Duration guarding) {
-    static final Pace USUAL = new Pace(Duration.ofSeconds(1), Duration.ofSeconds(10));
-  }
-
-  private final Members members;
-  private final PeerCalls calls;
+  private final ZoneSurvey survey;
   private final Cluster cluster;
-  private final Runnable onSecondCluster;
-  private final Pace pace;
-  private final Thread loop;
-
-  // Accessed by the loop's thread only.
+  private final LongSupplier nanoTime;
+  private long apartSince;
   private Rounds rounds = Rounds.NONE;
   private Map<String, String> suspects = Map.of();
   private int sinceJoin = JOIN_AGAIN_ROUNDS;
+  private int sinceGuard = GUARD_ROUNDS;
 
-  ZoneBootstrap(
-      Members members, PeerCalls calls, Cluster cluster, Runnable onSecondCluster, Pace pace) {
-    this.members = members;
-    this.calls = calls;
+  ZoneBootstrap(ZoneSurvey survey, Cluster cluster, LongSupplier nanoTime) {
+    this.survey = survey;
     this.cluster = cluster;
-    this.onSecondCluster = onSecondCluster;
-    this.pace = pace;
-    this.loop = Thread.ofVirtual().name("zone-bootstrap").unstarted(this::run);
+    this.nanoTime = nanoTime;
+    apartSince = nanoTime.getAsLong();
   }
 
-  /** Starts the bootstrap; the only node of a zone forms the cluster at once. */
-  void start() {
-    if (others().isEmpty()) {
-      cluster.join(members.self());
+  /** Runs one round, and returns why the actor system must be replaced, if so. Blocks. */
+  Optional<RejoinReason> round() {
+    if (cluster.ended()) {
+      return Optional.of(RejoinReason.DOWNED);
     }
-    loop.start();
-  }
-
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return CompletableFuture.completedFuture(new Answer.Whole(cluster.state().encode()));
-  }
-
-  private void run() {
-    long start = System.nanoTime();
-    try {
-      while (true) {
-        boolean member = cluster.state().member();
-        if (member) {
-          guard();
-        } else {
-          join(Duration.ofNanos(System.nanoTime() - start));
-        }
-        Thread.sleep(member ? pace.guarding : pace.joining);
-      }
-    } catch (InterruptedException closed) {
-      LOG.debug("zone bootstrap stopped");
+    if (cluster.state().member()) {
+      apartSince = nanoTime.getAsLong();
+      return givesWay() ? Optional.of(RejoinReason.SECOND_CLUSTER) : Optional.empty();
     }
+    var waited = Duration.ofNanos(nanoTime.getAsLong() - apartSince);
+    if (waited.compareTo(JOINING_MAX) > 0) {
+      return Optional.of(RejoinReason.STUCK);
+    }
+    join(waited);
+    return Optional.empty();
   }
 
-  private List<Member> others() {
+  private void join(Duration waited) {
+    var members = survey.members();
     var self = members.self();
-    return members.ofZone(self.zone()).stream()
-        .filter(member -> !member.nodeId().equals(self.nodeId()))
-        .toList();
-  }
-
-  private void join(Duration waited) throws InterruptedException {
-    var self = members.self();
-    var others = others();
-    var answers = ask(others);
+    var others = survey.others();
+    var answers = survey.ask(others).join();
     rounds = rounds.then(ZoneDecisions.answering(self.nodeId(), answers));
     var zone = others.stream().map(Member::nodeId).collect(Collectors.toSet());
     zone.add(self.nodeId());
@@ -127,48 +92,21 @@ final class ZoneBootstrap implements PeerHandler, AutoCloseable {
     }
   }
 
-  /**
-   * Reports a second cluster only if two rounds in a row find the same one, since leaders change.
-   */
-  private void guard() throws InterruptedException {
+  /** Only if two surveys in a row find the same second cluster, since leaders change. */
+  private boolean givesWay() {
+    if (++sinceGuard < GUARD_ROUNDS) {
+      return false;
+    }
+    sinceGuard = 0;
     var own = cluster.state();
     var found = new HashMap<String, String>();
-    for (var answer : ask(others())) {
+    for (var answer : survey.ask(survey.others()).join()) {
       if (ZoneDecisions.givesWay(own, answer)) {
         found.put(answer.nodeId(), own.incarnation() + " " + answer.incarnation());
       }
     }
-    if (found.entrySet().stream().anyMatch(suspects.entrySet()::contains)) {
-      LOG.error("the zone has two Pekko clusters; restarting this node to join the larger one");
-      onSecondCluster.run();
-    }
+    boolean again = found.entrySet().stream().anyMatch(suspects.entrySet()::contains);
     suspects = found;
-  }
-
-  private List<ZoneAnswer> ask(List<Member> others) throws InterruptedException {
-    var asked =
-        others.stream()
-            .map(other -> calls.call(other, PATH, new byte[0], CALL_TIMEOUT).toCompletableFuture())
-            .toList();
-    var answers = new ArrayList<ZoneAnswer>();
-    for (int index = 0; index < asked.size(); index++) {
-      try {
-        var answer = ZoneAnswer.decode(asked.get(index).join());
-        if (answer.nodeId().equals(others.get(index).nodeId())) {
-          answers.add(answer);
-        }
-      } catch (CompletionException | IOException silent) {
-        LOG.debug("node {} did not answer", others.get(index).nodeId());
-      }
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
-    }
-    return answers;
-  }
-
-  @Override
-  public void close() {
-    loop.interrupt();
+    return again;
   }
 }

@@ -1,135 +1,189 @@
 package coffer.node.cluster;
 
 import coffer.kms.stage.Reason;
+import coffer.kms.stage.Timeouts;
 import coffer.node.bucket.BucketActor;
 import coffer.node.bucket.BucketActor.Command;
+import coffer.node.bucket.BucketActor.Refused;
 import coffer.node.bucket.BucketActor.Reply;
 import coffer.node.bucket.ShardedBuckets.BucketActors;
 import coffer.node.index.ObjectIndex;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.NodeTls;
-import com.typesafe.config.ConfigFactory;
+import coffer.store.Failure;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.CoordinatedShutdown;
-import org.apache.pekko.actor.PoisonPill;
-import org.apache.pekko.actor.setup.ActorSystemSetup;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.SpawnProtocol;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
-import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
-import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
-import org.apache.pekko.io.Tcp;
 import org.apache.pekko.japi.function.Function;
-import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Pekko cluster of one zone, with the zone in its name, so that a wrong address cannot join
- * two.
+ * A node's membership in the Pekko cluster of its zone. An actor system that has been removed from
+ * its cluster cannot return, so this replaces the {@link ZoneSystem} while the rest of the node
+ * runs on. Meanwhile the buckets' actors are unavailable at once, and requests read the index.
  */
 public final class ZoneCluster implements BucketActors, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneCluster.class);
+  private static final Reply AWAY =
+      new Refused(Failure.UNAVAILABLE.wireName(), "The bucket's actor is unavailable.");
+
+  private final String nodeId;
+  private final Supplier<ZoneSystem> systems;
+  private final Executor requests;
+  private final Map<RejoinReason, Long> rejoins = new ConcurrentHashMap<>();
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile Optional<ZoneSurvey> survey = Optional.empty();
+
+  // Changed under this object's monitor.
+  private volatile Optional<ZoneSystem> current;
+  private Optional<ZoneSystem.Buckets> buckets = Optional.empty();
 
   /**
-   * Longer than the sum of the limits for the phases of leaving, in the actor system's settings.
+   * The pauses of joining.
+   *
+   * @param round between two rounds of the bootstrap
+   * @param rejoin before the first rejoin. It outlasts the leases of the former actors, on which
+   *     {@link #exclusive} relies
    */
-  private static final int CLOSE_SECONDS_MAX = 15;
-
-  private static final Duration TERMINATION_MAX = Duration.ofSeconds(3);
-
-  private final ActorSystem<SpawnProtocol.Command> system;
-  private final ClusterSharding sharding;
-  private volatile boolean closing;
-  private volatile Optional<ZoneBootstrap> bootstrap = Optional.empty();
-
-  /** The events after which a node must be restarted. */
-  public interface Ending {
-    /** The other nodes declared this one dead: it was removed from the cluster for good. */
-    void downed();
-
-    /** The zone has a second cluster, and this node's must give way. */
-    void secondCluster();
+  record Pace(Duration round, Duration rejoin) {
+    static final Pace USUAL = new Pace(Duration.ofSeconds(1), Duration.ofSeconds(3));
   }
 
-  private ZoneCluster(ActorSystem<SpawnProtocol.Command> system) {
-    this.system = system;
-    this.sharding = ClusterSharding.get(system);
+  private ZoneCluster(String nodeId, Supplier<ZoneSystem> systems, Executor requests) {
+    this.nodeId = nodeId;
+    this.systems = systems;
+    this.requests = requests;
+    current = Optional.of(systems.get());
   }
 
   /**
-   * Starts the actor system, not yet as a member of a cluster.
+   * Starts the first actor system, not yet as a member of a cluster.
    *
    * @param host the address to bind, which the others dial and the certificate names
-   * @param port 0 for any
-   * @param tls evaluated once; certificates must be of the same zone
+   * @param tls certificates must be of the same zone
+   * @param requests runs what follows the answers of the buckets' actors
    */
-  public static ZoneCluster start(String zone, String host, int port, Supplier<NodeTls> tls) {
-    var settings =
-        ConfigFactory.parseMap(
-            Map.of(
-                "pekko.remote.artery.canonical.hostname",
-                host,
-                "pekko.remote.artery.canonical.port",
-                port,
-                "pekko.remote.artery.transport",
-                "tls-tcp"));
-    var setup =
-        ActorSystemSetup.create(PekkoClassLoader.setup(settings))
-            .and(SSLEngineProviderSetup.create(classic -> new MutualTls(tls.get())));
-    return new ZoneCluster(ActorSystem.create(SpawnProtocol.create(), "coffer-" + zone, setup));
+  public static ZoneCluster start(
+      String zone, String host, int port, NodeTls tls, Executor requests) {
+    return new ZoneCluster(
+        tls.name().node(), () -> ZoneSystem.start(zone, host, port, tls), requests);
   }
 
-  public ActorSystem<SpawnProtocol.Command> system() {
-    return system;
+  /** Empty between two actor systems. */
+  Optional<ZoneSystem> current() {
+    return current;
   }
 
   /**
-   * Joins the zone's cluster, and watches for a second one. Does not wait for the result; the only
-   * node of a zone joins itself at once.
+   * Joins the zone's cluster, now and whenever that is needed again. Does not wait for the result.
    *
    * @param server receives the other nodes' requests for this one's state
-   * @param ending notified, on any thread, when this node must be restarted
    */
-  public void joinZone(PeerServer server, PeerCalls calls, Members members, Ending ending) {
-    joinZone(server, calls, members, ending, ZoneBootstrap.Pace.USUAL);
+  public void joinZone(PeerServer server, PeerCalls calls, Members members) {
+    joinZone(server, calls, members, Pace.USUAL);
   }
 
-  void joinZone(
-      PeerServer server, PeerCalls calls, Members members, Ending ending, ZoneBootstrap.Pace pace) {
-    // Removed without leaving means downed.
-    org.apache.pekko.cluster.Cluster.get(system)
-        .registerOnMemberRemoved(
-            () -> {
-              if (!closing) {
-                LOG.error(
-                    "the other nodes of the zone declared this node dead and removed it from the"
-                        + " cluster");
-                ending.downed();
-              }
-            });
-    var view = new ZoneView(system, members.self().nodeId());
-    var made = new ZoneBootstrap(members, calls, view, ending::secondCluster, pace);
-    bootstrap = Optional.of(made);
-    server.register(ZoneBootstrap.PATH, made);
-    made.start();
+  void joinZone(PeerServer server, PeerCalls calls, Members members, Pace pace) {
+    var others = new ZoneSurvey(members, calls);
+    survey = Optional.of(others);
+    server.register(
+        ZoneSurvey.PATH,
+        _ -> CompletableFuture.completedFuture(new Answer.Whole(state().encode())));
+    Thread.ofVirtual().name("zone-membership").start(() -> stayJoined(others, pace));
+  }
+
+  private void stayJoined(ZoneSurvey others, Pace pace) {
+    var pause = Duration.ZERO;
+    do {
+      long began = System.nanoTime();
+      var reason = startSystem().flatMap(system -> follow(system, others, pace));
+      pause =
+          ZoneDecisions.backOff(pace.rejoin, pause, Duration.ofNanos(System.nanoTime() - began));
+      if (reason.isPresent() && closed.getCount() > 0) {
+        LOG.warn(
+            "{}; rejoining in {} s, and serving requests meanwhile",
+            reason.get().clause(),
+            pause.toSeconds());
+        rejoins.merge(reason.get(), 1L, Long::sum);
+      }
+      stopSystem();
+    } while (staysOpen(pause));
+  }
+
+  /** Returns when the actor system must be replaced, or with nothing when the node stops. */
+  private Optional<RejoinReason> follow(ZoneSystem system, ZoneSurvey others, Pace pace) {
+    var bootstrap = new ZoneBootstrap(others, system.view(), System::nanoTime);
+    boolean announced = rejoins.isEmpty();
+    do {
+      try {
+        var reason = bootstrap.round();
+        if (reason.isPresent()) {
+          return reason;
+        }
+      } catch (RuntimeException failed) {
+        LOG.warn("cannot check the zone's actor cluster: {}", Reason.of(failed));
+      }
+      if (!announced && member()) {
+        announced = true;
+        LOG.info("rejoined the zone's actor cluster");
+      }
+    } while (staysOpen(pace.round));
+    return Optional.empty();
+  }
+
+  private boolean staysOpen(Duration pause) {
+    try {
+      return !closed.await(pause.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** The running actor system, or a new one; empty if none starts, for example without its port. */
+  private synchronized Optional<ZoneSystem> startSystem() {
+    if (current.isEmpty() && closed.getCount() > 0) {
+      try {
+        var started = systems.get();
+        current = Optional.of(started);
+        buckets.ifPresent(started::startBuckets);
+      } catch (Exception failed) {
+        // Scala throws checked exceptions without declaring them.
+        LOG.error("cannot rejoin the zone's actor cluster, retrying: {}", Reason.of(failed));
+        return Optional.empty();
+      }
+    }
+    return current;
+  }
+
+  private synchronized void stopSystem() {
+    var former = current;
+    current = Optional.empty();
+    former.ifPresent(ZoneSystem::close);
+  }
+
+  private ZoneAnswer state() {
+    return current.map(system -> system.view().state()).orElseGet(() -> ZoneAnswer.none(nodeId));
   }
 
   /** Whether this node is a member of its zone's cluster. */
   public boolean member() {
-    return new ZoneView(system, "").state().member();
+    return state().member();
   }
 
   /**
@@ -137,106 +191,70 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
    * decides who goes on without an unreachable node.
    */
   public int membersUp() {
-    return new ZoneView(system, "").membersUp();
+    return current.map(system -> system.view().membersUp()).orElse(0);
+  }
+
+  /** How often this node has begun to rejoin, by reason. */
+  public Map<String, Long> rejoins() {
+    return Arrays.stream(RejoinReason.values())
+        .collect(Collectors.toMap(RejoinReason::label, reason -> rejoins.getOrDefault(reason, 0L)));
   }
 
   /** Allows buckets' actors on this node. */
   public void startBuckets(ObjectIndex index, Clock clock) {
-    startBuckets(index, clock, BucketActor.IDLE_MAX);
+    startBuckets(new ZoneSystem.Buckets(index, clock, BucketActor.IDLE_MAX));
   }
 
-  /**
-   * @param idle time after which an idle actor is stopped
-   */
-  void startBuckets(ObjectIndex index, Clock clock, Duration idle) {
-    var settings =
-        ClusterShardingSettings.create(system)
-            .withPassivationStrategy(
-                ClusterShardingSettings.PassivationStrategySettings$.MODULE$
-                    .defaults()
-                    .withIdleEntityPassivation(idle));
-    sharding.init(
-        Entity.of(
-                BucketActor.TYPE,
-                entity ->
-                    BucketActor.create(
-                        entity.getEntityId(),
-                        index,
-                        clock,
-                        System::nanoTime,
-                        bootstrap.isPresent()))
-            .withSettings(settings));
+  synchronized void startBuckets(ZoneSystem.Buckets started) {
+    buckets = Optional.of(started);
+    current.ifPresent(system -> system.startBuckets(started));
   }
 
   @Override
   public CompletionStage<Reply> ask(
       String bucket, Function<ActorRef<Reply>, Command> message, Duration timeout) {
-    return sharding
-        .entityRefFor(BucketActor.TYPE, bucket)
-        .ask(message, timeout)
-        // Without this, callers' continuations would run in the JVM's common pool, as for all of
-        // Scala's stages.
-        .thenApplyAsync(reply -> reply, system.executionContext());
+    var actor = current.flatMap(system -> system.actorOf(bucket));
+    if (actor.isEmpty()) {
+      return CompletableFuture.completedFuture(AWAY);
+    }
+    var answer = new CompletableFuture<Reply>();
+    // The ask's own timeout never fires if its actor system terminates first.
+    Timeouts.SHARED.unless(
+        answer, timeout.toNanos(), () -> requests.execute(() -> answer.complete(AWAY)));
+    try {
+      actor
+          .get()
+          .ask(message, timeout)
+          // Without this, callers' continuations would run in the JVM's common pool, as for all of
+          // Scala's stages.
+          .whenCompleteAsync((reply, _) -> answer.complete(reply == null ? AWAY : reply), requests);
+    } catch (IllegalStateException terminated) {
+      answer.complete(AWAY);
+    }
+    return answer;
   }
 
   @Override
   public void tell(String bucket, Command message) {
-    sharding.entityRefFor(BucketActor.TYPE, bucket).tell(message);
+    current.flatMap(system -> system.actorOf(bucket)).ifPresent(actor -> actor.tell(message));
   }
 
-  /**
-   * Leaves the cluster, which hands over the buckets' actors, and terminates the actor system.
-   * Blocks.
-   *
-   * <p>Waits for the phases of leaving, not for the last actor: an Artery connection that is closed
-   * during its TLS handshake may never terminate (seen in 3 of 32 shutdowns on a busy machine; the
-   * streams of TLSActor remain). It has nothing left to hand over, and ends with the process.
-   */
+  @Override
+  public CompletionStage<Boolean> exclusive() {
+    if (survey.isEmpty()) {
+      return CompletableFuture.completedFuture(false);
+    }
+    var others = survey.get().others();
+    return survey
+        .get()
+        .ask(others)
+        .thenApplyAsync(answers -> ZoneDecisions.united(state(), answers, others.size()), requests);
+  }
+
+  /** Leaves the cluster, which hands over the buckets' actors. Blocks. */
   @Override
   public void close() {
-    closing = true;
-    bootstrap.ifPresent(ZoneBootstrap::close);
-    try {
-      CoordinatedShutdown.get(system)
-          .runAll(CoordinatedShutdown.actorSystemTerminateReason())
-          .toCompletableFuture()
-          .get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
-    } catch (ExecutionException | TimeoutException | InterruptedException failed) {
-      LOG.warn("cannot leave the zone's cluster cleanly: {}", Reason.of(failed));
-    }
-    freePorts();
-  }
-
-  /**
-   * Closes the sockets. Artery does so only after its streams have completed, which some never do
-   * when another node has quarantined this one. This process may start the node again, and then
-   * needs the port.
-   */
-  private void freePorts() {
-    var classic = Adapter.toClassic(system);
-    if (!terminates(TERMINATION_MAX)) {
-      // The guardian waits for Artery and stops no actors any more, so stop the owner of the
-      // sockets.
-      var sockets = Tcp.get(classic).manager();
-      sockets.tell(PoisonPill.getInstance(), sockets);
-      if (!terminates(TERMINATION_MAX)) {
-        LOG.warn("the actor system of the zone's cluster did not terminate");
-      }
-    }
-  }
-
-  private boolean terminates(Duration atMost) {
-    try {
-      system
-          .getWhenTerminated()
-          .toCompletableFuture()
-          .get(atMost.toMillis(), TimeUnit.MILLISECONDS);
-      return true;
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      return false;
-    } catch (ExecutionException | TimeoutException running) {
-      return false;
-    }
+    closed.countDown();
+    stopSystem();
   }
 }

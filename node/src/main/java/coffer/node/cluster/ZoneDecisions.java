@@ -2,7 +2,9 @@ package coffer.node.cluster;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -10,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * The decisions by which the nodes of a zone form one Pekko cluster without a designated first
  * node. A wrong decision costs a second cluster, which holds soft state only: the guard detects it,
- * and the nodes of the smaller one restart.
+ * and the nodes of the smaller one rejoin.
  */
 final class ZoneDecisions {
   /** Number of rounds with the same answers before a node founds the cluster. */
@@ -18,6 +20,11 @@ final class ZoneDecisions {
 
   /** Time that the lowest of the answering nodes waits for the others, which may be dead. */
   static final Duration ALONE_AFTER = Duration.ofSeconds(20);
+
+  /** Time after which an actor system counts as having been stable. */
+  static final Duration STABLE_AFTER = Duration.ofMinutes(1);
+
+  private static final int BACK_OFF_FACTOR_MAX = 8;
 
   private ZoneDecisions() {}
 
@@ -100,5 +107,36 @@ final class ZoneDecisions {
     return own.members() == other.members()
         ? own.lowest().compareTo(other.lowest()) > 0
         : own.members() < other.members();
+  }
+
+  /**
+   * Whether all nodes of the zone are in one cluster and agree on its members, so that no bucket
+   * has two actors. A node that was removed while it stood still has an older view, and disagrees.
+   *
+   * @param asked number of the zone's other nodes
+   */
+  static boolean united(ZoneAnswer own, Collection<ZoneAnswer> others, int asked) {
+    return own.member()
+        && own.members() > asked
+        && others.size() == asked
+        && others.stream()
+            .allMatch(
+                other ->
+                    other.incarnation().equals(own.incarnation())
+                        && other.members() == own.members());
+  }
+
+  /**
+   * The pause before a rejoin. It doubles while actor systems do not last, since starting them adds
+   * to the load that ends them.
+   *
+   * @param last the pause before the last rejoin; zero if there was none
+   * @param lived how long the last actor system has run
+   */
+  static Duration backOff(Duration first, Duration last, Duration lived) {
+    if (last.isZero() || lived.compareTo(STABLE_AFTER) >= 0) {
+      return first;
+    }
+    return Collections.min(List.of(last.multipliedBy(2), first.multipliedBy(BACK_OFF_FACTOR_MAX)));
   }
 }

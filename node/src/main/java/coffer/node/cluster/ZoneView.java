@@ -14,18 +14,18 @@ final class ZoneView implements ZoneBootstrap.Cluster {
   private static final String PROTOCOL = "pekko";
 
   private final ActorSystem<?> system;
+  private final Cluster cluster;
   private final String nodeId;
 
   ZoneView(ActorSystem<?> system, String nodeId) {
     this.system = system;
+    this.cluster = Cluster.get(system);
     this.nodeId = nodeId;
   }
 
   @Override
   public ZoneAnswer state() {
-    var cluster = Cluster.get(system);
-    var own = cluster.selfMember().status();
-    if (!own.equals(MemberStatus.up()) && !own.equals(MemberStatus.weaklyUp())) {
+    if (!isMember()) {
       return ZoneAnswer.none(nodeId);
     }
     var up =
@@ -47,9 +47,23 @@ final class ZoneView implements ZoneBootstrap.Cluster {
         .orElseGet(() -> ZoneAnswer.none(nodeId));
   }
 
+  @Override
+  public boolean ended() {
+    return cluster.isTerminated();
+  }
+
+  /** Whether this node is a member, and no member is unreachable. Never blocks. */
+  boolean reachesAll() {
+    return isMember() && cluster.state().unreachable().isEmpty();
+  }
+
+  private boolean isMember() {
+    var own = cluster.selfMember().status();
+    return !ended() && (own.equals(MemberStatus.up()) || own.equals(MemberStatus.weaklyUp()));
+  }
+
   int membersUp() {
-    var cluster = Cluster.get(system);
-    if (!cluster.selfMember().status().equals(MemberStatus.up())) {
+    if (ended() || !cluster.selfMember().status().equals(MemberStatus.up())) {
       return 0;
     }
     int up = 0;
@@ -61,7 +75,6 @@ final class ZoneView implements ZoneBootstrap.Cluster {
 
   @Override
   public void join(Member node) {
-    var cluster = Cluster.get(system);
     var self = nodeId.equals(node.nodeId());
     var address =
         self

@@ -5,7 +5,6 @@ import coffer.kms.stage.Reason;
 import coffer.node.backup.service.BackupService;
 import coffer.node.cluster.IndexCatchUp;
 import coffer.node.cluster.MembershipHandler;
-import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.health.ClusterHealth;
 import coffer.node.cluster.health.RepairProgress;
 import coffer.node.cluster.layout.Layouts;
@@ -168,11 +167,10 @@ final class ClusterServices implements AutoCloseable {
       NodeSettings settings,
       Clock clock,
       NodeClock time,
-      Pacing pacing,
-      ZoneCluster.Ending ending) {
+      Pacing pacing) {
     var peers = new ClusterServices(peering, index, disk, layouts, settings, clock, time, pacing);
     peers.start();
-    peers.joinZone(ending);
+    peers.joinZone();
     return peers;
   }
 
@@ -261,15 +259,15 @@ final class ClusterServices implements AutoCloseable {
    * Joins only once the other nodes of the zone are known, since each might otherwise form a
    * cluster of its own.
    */
-  private void joinZone(ZoneCluster.Ending ending) {
-    catchUp.within(ALONE_AFTER).thenRunAsync(() -> joinKnownZone(ending), thread);
+  private void joinZone() {
+    catchUp.within(ALONE_AFTER).thenRunAsync(this::joinKnownZone, thread);
   }
 
-  private void joinKnownZone(ZoneCluster.Ending ending) {
+  private void joinKnownZone() {
     if (index.known()) {
-      peering.cluster().joinZone(peering.server(), peering.calls(), members, ending);
+      peering.cluster().joinZone(peering.server(), peering.calls(), members);
     } else {
-      thread.schedule(() -> joinKnownZone(ending), KNOWN_PAUSE_MS, TimeUnit.MILLISECONDS);
+      thread.schedule(this::joinKnownZone, KNOWN_PAUSE_MS, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Clock;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.Materializer;
 
 /**
@@ -21,7 +22,7 @@ final class JoinTrial {
   /**
    * @throws StartException as the start would
    */
-  static void run(OpenedFolder opened, PeerEndpoint peering) {
+  static void run(OpenedFolder opened, PeerEndpoint peering, ActorSystem<?> system) {
     var settings = opened.settings();
     requireFree(peering.self().host(), peering.self().raftPort());
     requireFree(settings.host(), settings.port());
@@ -35,7 +36,7 @@ final class JoinTrial {
       opened.authority().endpoint(settings.domains());
     }
     if (!settings.fileSystems().isEmpty()) {
-      var streams = Materializer.matFromSystem(peering.cluster().system());
+      var streams = Materializer.matFromSystem(system);
       try {
         new ServedFolders(settings.account(), settings.fileSystems(), streams, opened.clock())
             .close();

@@ -1,7 +1,6 @@
 package coffer.node.start;
 
 import coffer.node.backup.service.GarbageHold;
-import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.join.JoinReply;
 import coffer.node.cluster.join.JoinServer;
 import coffer.node.cluster.join.RootKeyShare;
@@ -39,8 +38,12 @@ final class MemberStart {
     var clock = opened.clock();
     var restart = opened.restart();
     var authority = opened.authority();
-    var peering = PeerEndpoint.start(opened.settings(), folder, fence, authority, taken);
-    stopWith.accept("actor system", peering.cluster());
+    var system = LocalActorSystem.start(opened.settings().zone());
+    stopWith.accept("actor system", () -> LocalActorSystem.stop(system));
+    var peering =
+        PeerEndpoint.start(
+            opened.settings(), folder, fence, authority, taken, system.executionContext());
+    stopWith.accept("actor cluster", peering.cluster());
     stopWith.accept("calls between nodes", peering);
     var rotation = new RotationWatch(folder, opened.rootKey(), peering.calls(), clock);
     peering.server().register(RotationWatch.PATH, rotation);
@@ -50,12 +53,11 @@ final class MemberStart {
     admission.run();
     var joining = new Joining(opened.settings(), folder, fence, peering);
     if (taken.isPresent()) {
-      JoinTrial.run(opened, peering);
+      JoinTrial.run(opened, peering, system);
       joining.becomeMember();
     }
     peering.keepPlace();
     joining.adoptDrives();
-    var system = peering.cluster().system();
     var index =
         new Refill(opened.parts(), peering)
             .index(() -> opened.index(system, Optional.of(peering.indexSettings())));
@@ -73,8 +75,7 @@ final class MemberStart {
             opened.settings(),
             clock,
             opened.time(),
-            opened.pacing(),
-            new Ended(restart));
+            opened.pacing());
     stopWith.accept("membership", others);
     stopWith.accept("fence", new FenceWatch(fence, index, peering.calls(), restart));
     stopWith.accept("rotation of the root key", rotation);
@@ -119,18 +120,5 @@ final class MemberStart {
             ? Optional.empty()
             : Optional.of(folder.rootCredentials().credentials()),
         index.members().map(Members::all).orElse(List.of()));
-  }
-
-  /** Restarts the node, since its actors cannot return after the other nodes declared it dead. */
-  private record Ended(Runnable restart) implements ZoneCluster.Ending {
-    @Override
-    public void downed() {
-      restart.run();
-    }
-
-    @Override
-    public void secondCluster() {
-      restart.run();
-    }
   }
 }

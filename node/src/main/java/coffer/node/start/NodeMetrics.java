@@ -131,6 +131,11 @@ final class NodeMetrics {
         "coffer_peers_reachable",
         "Other nodes that are not down.",
         others.health()::reached);
+    metrics.counter(
+        "coffer_zone_rejoins_total",
+        "Times that this node had to join its zone's actor cluster again.",
+        "reason",
+        others.peering().cluster()::rejoins);
   }
 
   private static LongSupplier healed(NodeComponents base, ToLongFunction<Progress> field) {

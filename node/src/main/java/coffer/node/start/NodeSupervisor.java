@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The supervisor of a node, which restarts it within the process when the other nodes of its zone
- * have declared it dead, since its actors cannot return otherwise, and when a standalone node must
- * go on from a mirror.
+ * The supervisor of a node, which restarts it within the process when its logs or keys must be
+ * opened again, as after a recovery or a full disk, and when a standalone node must go on from a
+ * mirror.
  */
 public final class NodeSupervisor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeSupervisor.class);

@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -92,16 +93,18 @@ final class PeerEndpoint implements AutoCloseable {
   }
 
   /**
-   * Opens the port between nodes, and the actor system.
+   * Opens the port between nodes, and that of the zone's actor cluster.
    *
    * @param taken the members of the cluster that the node has just joined, if so
+   * @param requests the threads of requests
    */
   static PeerEndpoint start(
       NodeSettings settings,
       DataFolder folder,
       Fence fence,
       ClusterAuthority authority,
-      Optional<List<Member>> taken) {
+      Optional<List<Member>> taken,
+      Executor requests) {
     var kept = folder.place();
     var book = new AddressBook(taken.orElseGet(folder::peers));
     if (kept.isEmpty()
@@ -121,7 +124,7 @@ final class PeerEndpoint implements AutoCloseable {
             .orElseGet(() -> kept.orElseThrow().port());
     var name = new NodeName(folder.clusterId(), settings.zone(), folder.nodeId());
     var tls = new NodeTls(authority, name, List.of(host));
-    var cluster = ZoneCluster.start(settings.zone(), host, port + 2, () -> tls);
+    var cluster = ZoneCluster.start(settings.zone(), host, port + 2, tls, requests);
     PeerServer server;
     try {
       server = PeerServer.bind(tls, host, port);
@@ -360,7 +363,7 @@ final class PeerEndpoint implements AutoCloseable {
     return self;
   }
 
-  /** Closes the calls and the port, but not the actor system, which the node closes. */
+  /** Closes the calls and the port, but not the actor cluster, which the node closes. */
   @Override
   public void close() {
     discovery.close();

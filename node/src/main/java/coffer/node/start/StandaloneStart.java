@@ -36,8 +36,8 @@ final class StandaloneStart {
         CompletableFuture.supplyAsync(
             () -> opened.settings().tls() ? Optional.of(opened.authority()) : Optional.empty(),
             StartupFutures.ASIDE);
-    var actors = StandaloneActorSystem.start(opened.settings().zone());
-    stopWith.accept("actor system", () -> StandaloneActorSystem.stop(actors));
+    var actors = LocalActorSystem.start(opened.settings().zone());
+    stopWith.accept("actor system", () -> LocalActorSystem.stop(actors));
     system = actors;
   }
 

@@ -199,11 +199,27 @@ final class BucketActorTest {
     assertEquals(Optional.of(BUCKET), get(buckets.find("bucket")));
   }
 
+  @Test
+  void changeOutwaitsASecondActorOnlyIfThereMayBeOne() throws Exception {
+    var stored = CompletableFuture.<Reply>completedFuture(Known.unlent(Optional.of(BUCKET)));
+    var united = new ShardedBuckets(new Answering(stored), rows.index(), "zone1-az1", () -> false);
+    assertTrue(united.replace(BUCKET).toCompletableFuture().isDone());
+
+    var apart = new Answering(stored, new AtomicInteger(), false);
+    var buckets = new ShardedBuckets(apart, rows.index(), "zone1-az1", () -> false);
+    long began = System.nanoTime();
+    var deleted = buckets.delete(BUCKET).toCompletableFuture();
+    assertFalse(deleted.isDone());
+    assertEquals(Optional.of(BUCKET), get(buckets.replace(BUCKET)));
+    var cached = BucketState.CONFIGURATION_LIFE.plus(BucketState.LEASE);
+    assertTrue(System.nanoTime() - began >= cached.toNanos());
+  }
+
   /** Actors that all return the same response. */
-  private record Answering(CompletableFuture<Reply> answer, AtomicInteger asked)
+  private record Answering(CompletableFuture<Reply> answer, AtomicInteger asked, boolean united)
       implements ShardedBuckets.BucketActors {
     private Answering(CompletableFuture<Reply> answer) {
-      this(answer, new AtomicInteger());
+      this(answer, new AtomicInteger(), true);
     }
 
     @Override
@@ -215,6 +231,11 @@ final class BucketActorTest {
 
     @Override
     public void tell(String bucket, Command message) {}
+
+    @Override
+    public CompletionStage<Boolean> exclusive() {
+      return CompletableFuture.completedStage(united);
+    }
   }
 
   private CurrentKey current(String requester) {

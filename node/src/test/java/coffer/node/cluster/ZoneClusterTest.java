@@ -19,8 +19,12 @@ import coffer.node.peer.PeerNode;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
+import java.lang.ref.WeakReference;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
@@ -43,6 +48,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ZoneClusterTest {
   private static final Duration ASK = Duration.ofSeconds(5);
+  private static final int REJOINS = Boolean.getBoolean("coffer.long") ? 30 : 2;
+
+  /** Those of one actor system: two pools, the scheduler and the selector. */
+  private static final int THREADS_MAX = 8;
 
   @TempDir private Path folder;
 
@@ -74,7 +83,7 @@ final class ZoneClusterTest {
       var took = Duration.ofNanos(System.nanoTime() - began);
       assertTrue(took.compareTo(Duration.ofSeconds(6)) < 0, took.toString());
       assertEquals("n1", find(there, one).region());
-      assertEquals(0, one.downed.get() + two.downed.get());
+      assertEquals(0, one.rejoins(RejoinReason.DOWNED) + two.rejoins(RejoinReason.DOWNED));
     }
   }
 
@@ -93,7 +102,7 @@ final class ZoneClusterTest {
   }
 
   private static Set<String> activeBuckets(ZoneNode node) {
-    var system = node.cluster.system();
+    var system = node.system();
     CompletionStage<CurrentShardRegionState> asked =
         AskPattern.ask(
             ClusterSharding.get(system).shardState(),
@@ -159,6 +168,7 @@ final class ZoneClusterTest {
     try (var one = new ZoneNode(authority, "n1")) {
       long began = System.nanoTime();
       one.joinZone(List.of(one.member));
+      await(one.cluster::member);
       assertEquals("n1", find("any", one).region());
       var took = Duration.ofNanos(System.nanoTime() - began);
       assertTrue(took.compareTo(Duration.ofSeconds(5)) < 0, took.toString());
@@ -166,19 +176,70 @@ final class ZoneClusterTest {
   }
 
   @Test
-  void downedNodeIsNotified() throws Exception {
+  void downedNodeRejoinsAndLeavesNothingBehind() throws Exception {
+    try (var one = new ZoneNode(authority, "n1");
+        var two = new ZoneNode(authority, "n2")) {
+      var zone = List.of(one.member, two.member);
+      one.joinZone(zone);
+      two.joinZone(zone);
+      await(() -> united(one) && united(two));
+      long threads = actorThreads();
+      var former = new ArrayList<WeakReference<Object>>();
+      for (int rejoins = 1; rejoins <= REJOINS; rejoins++) {
+        former.add(new WeakReference<>(Adapter.toClassic(two.system())));
+        var address = Cluster.get(two.system()).selfMember().address();
+        Cluster.get(one.system()).manager().tell(Down.apply(address));
+        long expected = rejoins;
+        await(() -> two.rejoins(RejoinReason.DOWNED) == expected);
+        await(() -> united(one) && united(two));
+        find("any", two);
+      }
+      assertEquals(0, one.rejoins(RejoinReason.DOWNED));
+      // Pools start their threads on demand.
+      await(() -> actorThreads() <= threads + 2);
+      await(
+          () -> {
+            System.gc();
+            return former.stream().allMatch(system -> system.refersTo(null));
+          });
+    }
+  }
+
+  private static long actorThreads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith("coffer-" + PeerNode.ZONE))
+        .count();
+  }
+
+  @Test
+  void actorsAreUnavailableAtOnceWithoutACluster() throws Exception {
     try (var one = new ZoneNode(authority, "n1")) {
-      one.joinZone(List.of(one.member));
-      await(one.cluster::member);
-      var pekko = Cluster.get(one.cluster.system());
-      pekko.manager().tell(Down.apply(pekko.selfMember().address()));
-      await(() -> one.downed.get() == 1);
-      assertFalse(one.cluster.member());
+      var asked = one.cluster.ask("any", BucketActor.Find::new, ASK).toCompletableFuture();
+      assertTrue(asked.isDone());
+      assertEquals(
+          Failure.UNAVAILABLE, assertInstanceOf(Refused.class, asked.join()).exception().failure());
+      assertFalse(united(one));
     }
   }
 
   @Test
-  void smallerClusterIsNotifiedToRestart() throws Exception {
+  void rejoinWaitsForItsPort() throws Exception {
+    try (var one = new ZoneNode(authority, "n1")) {
+      one.cluster.current().orElseThrow().close();
+      try (var _ = new ServerSocket(one.member.arteryPort(), 1, InetAddress.getLoopbackAddress())) {
+        one.joinZone(List.of(one.member));
+        await(() -> one.rejoins(RejoinReason.DOWNED) == 1);
+        TimeUnit.SECONDS.sleep(1);
+        assertFalse(one.cluster.member());
+      }
+      await(one.cluster::member);
+      assertEquals("n1", find("any", one).region());
+      await(() -> actorThreads() <= THREADS_MAX);
+    }
+  }
+
+  @Test
+  void twoClustersBecomeOne() throws Exception {
     try (var one = new ZoneNode(authority, "n1");
         var two = new ZoneNode(authority, "n2")) {
       one.joinSelf();
@@ -187,9 +248,15 @@ final class ZoneClusterTest {
       var zone = List.of(one.member, two.member);
       one.joinZone(zone);
       two.joinZone(zone);
-      await(() -> one.second.get() + two.second.get() > 0);
-      assertTrue(one.second.get() == 0 || two.second.get() == 0);
+      assertFalse(united(one));
+      await(() -> united(one) && united(two));
+      assertEquals(
+          1, one.rejoins(RejoinReason.SECOND_CLUSTER) + two.rejoins(RejoinReason.SECOND_CLUSTER));
     }
+  }
+
+  private static boolean united(ZoneNode node) {
+    return node.cluster.exclusive().toCompletableFuture().join();
   }
 
   @Test
@@ -201,7 +268,7 @@ final class ZoneClusterTest {
         var two = new ZoneNode(authority, elsewhere)) {
       one.joinSelf();
       await(one.cluster::member);
-      new ZoneView(two.cluster.system(), "n2").join(one.member);
+      new ZoneView(two.system(), "n2").join(one.member);
       TimeUnit.SECONDS.sleep(3);
       assertFalse(two.cluster.member());
       assertEquals(1, members(one));
@@ -209,7 +276,7 @@ final class ZoneClusterTest {
   }
 
   private static int members(ZoneNode node) {
-    return new ZoneView(node.cluster.system(), "").state().members();
+    return new ZoneView(node.system(), "").state().members();
   }
 
   /** Finds a bucket whose actor is on the given node. */

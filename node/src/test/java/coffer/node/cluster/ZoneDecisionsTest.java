@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests of which node founds a cluster, which one is joined, and which of two clusters restarts.
- */
+/** Tests of which node founds a cluster, which one is joined, and which of two clusters rejoins. */
 final class ZoneDecisionsTest {
   private static final Set<String> ZONE = Set.of("a", "b", "c");
   private static final Duration SOON = Duration.ofSeconds(2);
@@ -26,6 +24,33 @@ final class ZoneDecisionsTest {
   private static Step step(String self, List<ZoneAnswer> others, int equal, Duration waited) {
     var rounds = new Rounds(ZoneDecisions.answering(self, others), equal);
     return ZoneDecisions.step(self, ZONE, others, rounds, waited);
+  }
+
+  @Test
+  void zoneIsUnitedOnlyIfAllAnswerAlike() {
+    var own = new ZoneAnswer("a", true, "a#1", 3, "a");
+    var b = new ZoneAnswer("b", true, "a#1", 3, "a");
+    assertTrue(ZoneDecisions.united(own, List.of(b, new ZoneAnswer("c", true, "a#1", 3, "a")), 2));
+    assertFalse(ZoneDecisions.united(own, List.of(b), 2), "one is silent");
+    for (var c :
+        List.of(
+            ZoneAnswer.none("c"),
+            new ZoneAnswer("c", true, "c#1", 3, "a"),
+            new ZoneAnswer("c", true, "a#1", 2, "a"))) {
+      assertFalse(ZoneDecisions.united(own, List.of(b, c), 2), c.toString());
+    }
+    assertFalse(ZoneDecisions.united(ZoneAnswer.none("a"), List.of(), 0));
+  }
+
+  @Test
+  void rejoinsBackOffUntilOneLasts() {
+    var first = ZoneCluster.Pace.USUAL.rejoin();
+    var pause = Duration.ZERO;
+    for (int seconds : List.of(3, 6, 12, 24, 24)) {
+      pause = ZoneDecisions.backOff(first, pause, SOON);
+      assertEquals(Duration.ofSeconds(seconds), pause);
+    }
+    assertEquals(first, ZoneDecisions.backOff(first, pause, ZoneDecisions.STABLE_AFTER));
   }
 
   private static ZoneAnswer none(String nodeId) {

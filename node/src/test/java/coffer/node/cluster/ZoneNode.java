@@ -26,14 +26,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 
 /** A node with only a Pekko cluster; its buckets contain the name of the node that serves them. */
 final class ZoneNode implements AutoCloseable {
-  static final ZoneBootstrap.Pace FAST =
-      new ZoneBootstrap.Pace(Duration.ofMillis(200), Duration.ofMillis(500));
+  static final ZoneCluster.Pace FAST =
+      new ZoneCluster.Pace(Duration.ofMillis(100), Duration.ofMillis(20));
   static final Instant CREATED = Instant.parse("2026-11-21T10:11:12.123456789Z");
 
   final Member member;
@@ -41,8 +41,6 @@ final class ZoneNode implements AutoCloseable {
   final ZoneCluster cluster;
   final PeerServer server;
   final HttpPeerCalls calls;
-  final AtomicInteger downed = new AtomicInteger();
-  final AtomicInteger second = new AtomicInteger();
 
   ZoneNode(ClusterAuthority authority, String nodeId) throws IOException {
     this(authority, PeerNode.member(nodeId, FreePorts.inARow(3)));
@@ -60,33 +58,30 @@ final class ZoneNode implements AutoCloseable {
             new NodeName(PeerNode.CLUSTER, member.zone(), member.nodeId()),
             List.of(member.host()));
     // All zones have the same name here, so that they differ only in their certificates.
-    cluster = ZoneCluster.start(PeerNode.ZONE, member.host(), member.arteryPort(), () -> tls);
+    cluster =
+        ZoneCluster.start(PeerNode.ZONE, member.host(), member.arteryPort(), tls, Runnable::run);
     server = PeerServer.bind(tls, member.host(), member.port());
     calls = new HttpPeerCalls(tls);
-    cluster.startBuckets(index(), Clock.systemUTC(), bucketIdle);
+    cluster.startBuckets(new ZoneSystem.Buckets(index(), Clock.systemUTC(), bucketIdle));
   }
 
   void joinZone(List<Member> zone) {
-    var ending =
-        new ZoneCluster.Ending() {
-          @Override
-          public void downed() {
-            downed.incrementAndGet();
-          }
-
-          @Override
-          public void secondCluster() {
-            second.incrementAndGet();
-          }
-        };
-    cluster.joinZone(server, calls, new Fixed(member, zone), ending, FAST);
+    cluster.joinZone(server, calls, new Fixed(member, zone), FAST);
   }
 
-  private record Fixed(Member self, List<Member> all) implements Members {}
+  ActorSystem<Void> system() {
+    return cluster.current().orElseThrow().system();
+  }
+
+  long rejoins(RejoinReason reason) {
+    return cluster.rejoins().getOrDefault(reason.label(), 0L);
+  }
+
+  record Fixed(Member self, List<Member> all) implements Members {}
 
   /** Forms a cluster with only this node. */
   void joinSelf() {
-    var joined = Cluster.get(cluster.system());
+    var joined = Cluster.get(system());
     joined.manager().tell(Join.create(joined.selfMember().address()));
   }
 

@@ -9,11 +9,14 @@ import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The actor system of a standalone node: without a cluster, and without a port. */
-final class StandaloneActorSystem {
+/**
+ * The actor system that serves requests and runs the actors of keys, storage and the index. It has
+ * no cluster and no port, so it lives as long as the node.
+ */
+final class LocalActorSystem {
   private static final Duration STOP_MAX = Duration.ofSeconds(10);
 
-  private StandaloneActorSystem() {}
+  private LocalActorSystem() {}
 
   static ActorSystem<Void> start(String zone) {
     var settings = ConfigFactory.parseString("pekko.actor.provider = local");

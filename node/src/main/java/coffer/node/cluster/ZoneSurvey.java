@@ -1,0 +1,56 @@
+package coffer.node.cluster;
+
+import coffer.node.peer.Member;
+import coffer.node.peer.Members;
+import coffer.node.peer.PeerCalls;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the other nodes of the zone which Pekko cluster they are in, at the port between nodes. */
+record ZoneSurvey(Members members, PeerCalls calls) {
+  static final String PATH = "/zone";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ZoneSurvey.class);
+  private static final Duration CALL_TIMEOUT = Duration.ofMillis(800);
+
+  List<Member> others() {
+    var self = members.self();
+    return members.ofZone(self.zone()).stream()
+        .filter(member -> !member.nodeId().equals(self.nodeId()))
+        .toList();
+  }
+
+  /** Completes with the answers that arrive in time. Never fails. */
+  CompletableFuture<List<ZoneAnswer>> ask(List<Member> others) {
+    var asked = others.stream().map(this::ask).toList();
+    return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> asked.stream().flatMap(answer -> answer.join().stream()).toList());
+  }
+
+  private CompletableFuture<Optional<ZoneAnswer>> ask(Member other) {
+    return calls
+        .call(other, PATH, new byte[0], CALL_TIMEOUT)
+        .handle((body, _) -> decoded(other, body))
+        .toCompletableFuture();
+  }
+
+  private static Optional<ZoneAnswer> decoded(Member other, byte @Nullable [] body) {
+    if (body == null) {
+      LOG.debug("node {} did not answer", other.nodeId());
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(ZoneAnswer.decode(body))
+          .filter(answer -> answer.nodeId().equals(other.nodeId()));
+    } catch (IOException unreadable) {
+      LOG.debug("cannot read the answer of node {}", other.nodeId());
+      return Optional.empty();
+    }
+  }
+}
