@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -60,6 +61,12 @@ public final class FeatureCheck implements PeerHandler {
    */
   public static final String REPLICATION_GUARDS = "replication-guards";
 
+  /** Groups with five voters, which a leader of release 0.3.0 would reduce to three. */
+  public static final String FIVE_VOTERS = "five-voters";
+
+  /** The features that came without a level of their own. */
+  private static final Set<String> UNLEVELLED = Set.of(REPLICATION_GUARDS, FIVE_VOTERS);
+
   /** Answered with the node's level, in one byte. */
   private static final String LEVEL = "level";
 
@@ -87,7 +94,7 @@ public final class FeatureCheck implements PeerHandler {
       return CompletableFuture.completedFuture(new Answer.Whole(level));
     }
     return CompletableFuture.completedFuture(
-        KNOWN.containsKey(call.path()) || call.path().equals(REPLICATION_GUARDS)
+        KNOWN.containsKey(call.path()) || UNLEVELLED.contains(call.path())
             ? new Answer.Whole(NOTHING)
             : new Answer.Refused(NOT_FOUND, "no such feature"));
   }
@@ -163,7 +170,8 @@ public final class FeatureCheck implements PeerHandler {
     return NOTHING;
   }
 
-  private static boolean isUnknown(Throwable failure) {
+  /** Whether the failure of {@link #ask} says that the node lacks the feature. */
+  public static boolean isUnknown(Throwable failure) {
     return StageFailure.cause(failure) instanceof PeerException refused
         && refused.status() == NOT_FOUND;
   }

@@ -190,7 +190,11 @@ final class ClusterServices implements AutoCloseable {
     var replicas = index.replicas();
     var topology =
         new TopologyKeeper(
-            members, peering::isFenced, replicas.getFirst().log(), replicas.getLast().log());
+            members,
+            peering.calls(),
+            peering::isFenced,
+            replicas.getFirst().log(),
+            replicas.getLast().log());
     parts.push(topology::close);
     parts.push(quarantine::close);
     parts.push(healing::close);

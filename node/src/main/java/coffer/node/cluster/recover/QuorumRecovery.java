@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -186,7 +185,7 @@ final class QuorumRecovery {
                     group.holders().stream()
                         .anyMatch(each -> each.self().nodeId().equals(member.nodeId())))
             .toList();
-    int voters = VoterPolicy.ofZone(holders, List.of(), Set.of()).voters().size();
+    int voters = Math.min(VoterPolicy.FEW, VoterPolicy.planned(holders).size());
     return survivor
         .replica(group.name())
         .filter(replica -> replica.leads() && replica.log().term() >= group.term())

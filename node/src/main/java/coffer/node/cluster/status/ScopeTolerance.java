@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.cluster.topology.VoterPolicy;
 import coffer.node.config.mirror.MirrorStatus;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Margin;
@@ -19,7 +20,6 @@ import java.util.stream.Collectors;
  * towards less. Pure.
  */
 final class ScopeTolerance {
-  private static final int VOTERS = 3;
   private static final String UNREADABLE = "objects could not be read";
   private static final String REFUSED = "new objects would be refused";
 
@@ -142,7 +142,13 @@ final class ScopeTolerance {
 
   /** Notes the limits, and returns the target. */
   private Tolerance cluster(Margin stored) {
-    limit(voters(), "the index has no voter to spare", "the index would have no quorum");
+    var voters = voters();
+    limit(
+        voters,
+        voters.nodes() == 0
+            ? "the index has no voter to spare"
+            : "the index has too few voters to spare",
+        "the index would have no quorum");
     limit(stored, "some objects have too few copies or shards", UNREADABLE);
     var reachable = slots.reachable();
     limit(reachable, "too few nodes or drives are in service", UNREADABLE);
@@ -154,10 +160,20 @@ final class ScopeTolerance {
             node ->
                 needDrives(node, blobs.piecesByNode().getOrDefault(node.nodeId(), 0), UNREADABLE));
     needRoom(nodes);
-    var staying = nodes.stream().filter(node -> node.state() != Member.State.LEAVING).toList();
-    int ofNodes = staying.size() >= VOTERS ? 1 : 0;
-    return new Tolerance(
-        staying.stream().map(Member::zone).distinct().count() >= VOTERS ? 1 : 0, ofNodes, ofNodes);
+    return target(nodes.stream().filter(node -> node.state() != Member.State.LEAVING).toList());
+  }
+
+  /** What the voters give. Beyond one loss, the layout must give it too. */
+  private Tolerance target(List<Member> staying) {
+    var voters =
+        VoterPolicy.planned(staying.stream().map(node -> node.in(Member.State.ACTIVE)).toList());
+    var index =
+        slots.of(
+            voters.stream().collect(Collectors.toMap(Member::nodeId, _ -> 1)),
+            VoterPolicy.majority(voters.size()));
+    var blobs = slots.planned();
+    int nodes = Math.min(index.nodes(), Math.max(1, blobs.nodes()));
+    return new Tolerance(Math.min(index.zones(), Math.max(1, blobs.zones())), nodes, nodes);
   }
 
   /** The worst drive of a node is its data folder, without which the node stops. */

@@ -6,11 +6,9 @@ import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
+import coffer.node.peer.PeerCalls;
 import coffer.node.runtime.dispatch.RepeatedTask;
-import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -27,10 +25,8 @@ public final class TopologyKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TopologyKeeper.class);
   private static final long INTERVAL_MS = 500;
 
-  /** Longest absence of a voter, for a restart or a repair, before another node replaces it. */
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
-
   private final Members members;
+  private final ReplicaChoice choice;
   private final Predicate<Member> fenced;
   private final ReplicatedLog region;
   private final ReplicatedLog zone;
@@ -42,9 +38,14 @@ public final class TopologyKeeper implements AutoCloseable {
    * @param fenced members that a recovery has shut out, and not removed yet
    */
   public TopologyKeeper(
-      Members members, Predicate<Member> fenced, ReplicatedLog region, ReplicatedLog zone) {
+      Members members,
+      PeerCalls calls,
+      Predicate<Member> fenced,
+      ReplicatedLog region,
+      ReplicatedLog zone) {
     this.fenced = fenced;
     this.members = members;
+    this.choice = new ReplicaChoice(calls);
     this.region = region;
     this.zone = zone;
     thread.scheduleWithFixedDelay(
@@ -59,8 +60,8 @@ public final class TopologyKeeper implements AutoCloseable {
     if (!members.all().contains(self)) {
       return;
     }
-    check("region", region, answering(members.all()), true);
-    check("zone", zone, answering(members.ofZone(self.zone())), false);
+    check("region", region, answering(members.all()));
+    check("zone", zone, answering(members.ofZone(self.zone())));
   }
 
   /** Excludes nodes that are not up yet or never will be, since a group would wait for them. */
@@ -70,37 +71,19 @@ public final class TopologyKeeper implements AutoCloseable {
         .toList();
   }
 
-  private void check(String name, ReplicatedLog log, List<Member> candidates, boolean spread) {
+  private void check(String name, ReplicatedLog log, List<Member> candidates) {
     try {
       if (!log.leadership().leader()) {
         return;
       }
       var now = log.members();
-      var present = now.voters().stream().map(LogPeer::id).toList();
-      var silent = silent(log);
-      var wished =
-          spread
-              ? VoterPolicy.ofRegion(candidates, present, silent)
-              : VoterPolicy.ofZone(candidates, present, silent);
-      var change = VoterPolicy.change(now, wished, members.self().raftPeer());
+      var change = choice.next(members.self(), now, candidates, log.silences());
       if (change.isPresent()) {
         change(name, log, now, change.get());
       }
     } catch (RuntimeException failed) {
       LOG.info("cannot change the replicas of {} yet: {}", name, Reason.of(failed));
     }
-  }
-
-  private Set<String> silent(ReplicatedLog log) {
-    var silent = new HashSet<String>();
-    log.silences()
-        .forEach(
-            (peer, silence) -> {
-              if (silence.compareTo(SILENCE_MAX) > 0) {
-                silent.add(peer);
-              }
-            });
-    return silent;
   }
 
   private void change(String name, ReplicatedLog log, LogMembers now, LogMembers wished) {

@@ -5,19 +5,19 @@ import coffer.node.index.log.LogPeer;
 import coffer.node.peer.Member;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * The policy that selects the voters and listeners of a group. Pure functions.
  *
  * <ul>
- *   <li>A zone's group has all its voters in the zone.
- *   <li>The region's has one voter in each of three zones; with fewer zones it spreads them.
+ *   <li>A group has five voters if five of its nodes can vote, otherwise three.
+ *   <li>Voters are spread evenly over the zones. With three zones or more, none has half of them,
+ *       so zones of three, one and one nodes have three voters.
  *   <li>All other members of the zone, or of the cluster, are listeners.
  * </ul>
  *
@@ -26,68 +26,96 @@ import java.util.TreeMap;
  * are on both, and the group needs both to be up.
  */
 public final class VoterPolicy {
-  static final int VOTERS_MAX = 3;
+  /** The number of voters that survives the loss of one. */
+  public static final int FEW = 3;
+
+  static final int MANY = 5;
+
+  private static final int ZONES_TO_LOSE_ONE = 3;
 
   private VoterPolicy() {}
 
-  /**
-   * @param members of the zone
-   * @param present ids of the present voters
-   * @param silent ids of unresponsive peers
-   */
-  public static LogMembers ofZone(List<Member> members, List<String> present, Set<String> silent) {
-    var chosen = new ArrayList<Member>();
-    for (var candidate : inOrder(members, present, silent)) {
-      if (chosen.size() < VOTERS_MAX) {
-        chosen.add(candidate);
-      }
-    }
-    return split(members, chosen);
+  /** The voters that a group of these members has while all run. */
+  public static List<Member> planned(List<Member> members) {
+    return voters(members, Evidence.NONE);
   }
 
   /**
-   * @param members of all zones
-   * @param present ids of the present voters
-   * @param silent ids of unresponsive peers
+   * @param members of the zone, or of all zones
    */
-  public static LogMembers ofRegion(
-      List<Member> members, List<String> present, Set<String> silent) {
-    var byZone = new LinkedHashMap<String, List<Member>>();
-    for (var candidate : inOrder(members, present, silent)) {
-      byZone.computeIfAbsent(candidate.zone(), zone -> new ArrayList<>()).add(candidate);
-    }
-    var chosen = new ArrayList<Member>();
-    // The first node of each zone, then the second of each.
-    for (int round = 0; chosen.size() < VOTERS_MAX && round < members.size(); round++) {
-      for (var ofZone : byZone.values()) {
-        if (round < ofZone.size() && chosen.size() < VOTERS_MAX) {
-          chosen.add(ofZone.get(round));
-        }
-      }
-    }
-    return split(members, chosen);
+  static LogMembers of(List<Member> members, Evidence known) {
+    return split(members, voters(members, known));
   }
 
-  /** The eligible voters in order of preference: responsive voters first, silent newcomers last. */
-  private static List<Member> inOrder(
-      List<Member> members, List<String> present, Set<String> silent) {
-    Comparator<Member> byRank = Comparator.comparingInt(member -> rank(member, present, silent));
-    return members.stream()
-        .filter(member -> member.state() == Member.State.ACTIVE || onlyLeaving(members))
-        .sorted(byRank.thenComparing(Member::nodeId))
-        .toList();
+  private static List<Member> voters(List<Member> members, Evidence known) {
+    var eligible =
+        members.stream()
+            .filter(member -> member.state() == Member.State.ACTIVE || onlyLeaving(members))
+            .toList();
+    boolean zoned = eligible.stream().map(Member::zone).distinct().count() >= ZONES_TO_LOSE_ONE;
+    var few = choose(eligible, FEW, zoned, known);
+    var fit =
+        eligible.stream()
+            .filter(one -> known.votes(one) || !(known.isAway(one) || known.isEarlier(one)))
+            .toList();
+    var many = choose(fit, MANY, zoned, known);
+    // Three that run survive one more loss, and three of five do not.
+    return mayVote(many, known) && spare(many, known) >= spare(few, known) ? many : few;
+  }
+
+  /**
+   * A leader of an earlier release would keep any three of five voters, even two that are down. And
+   * a group does not raise its majority while a voter is missing.
+   */
+  private static boolean mayVote(List<Member> many, Evidence known) {
+    return many.size() == MANY
+        && many.stream().noneMatch(known::isEarlier)
+        && (known.voters().size() >= MANY
+            || many.stream().map(Member::raftPeer).allMatch(known::answers));
+  }
+
+  private static long spare(List<Member> voters, Evidence known) {
+    return voters.stream().filter(voter -> !known.isAway(voter)).count() - majority(voters.size());
+  }
+
+  /** The size of a quorum. */
+  public static int majority(int voters) {
+    return voters / 2 + 1;
+  }
+
+  /**
+   * Up to {@code count} of the candidates.
+   *
+   * @param zoned whether each zone must have less than a majority
+   */
+  private static List<Member> choose(
+      List<Member> candidates, int count, boolean zoned, Evidence known) {
+    int zoneMax = zoned ? count - majority(count) : count;
+    var chosen = new ArrayList<Member>();
+    ToLongFunction<Member> inItsZone =
+        member -> chosen.stream().filter(other -> other.zone().equals(member.zone())).count();
+    var best =
+        Comparator.comparing(known::isAway)
+            .thenComparingLong(inItsZone)
+            .thenComparingInt(known::rank)
+            .thenComparing(Member::nodeId);
+    for (int seat = 0; seat < count; seat++) {
+      candidates.stream()
+          .filter(member -> !chosen.contains(member) && inItsZone.applyAsLong(member) < zoneMax)
+          .min(best)
+          .ifPresent(chosen::add);
+    }
+    return chosen;
   }
 
   private static boolean onlyLeaving(List<Member> members) {
     return members.stream().allMatch(member -> member.state() == Member.State.LEAVING);
   }
 
-  private static int rank(Member member, List<String> present, Set<String> silent) {
-    boolean votes = present.contains(member.raftPeer());
-    if (silent.contains(member.raftPeer())) {
-      return votes ? 2 : 3;
-    }
-    return votes ? 0 : 1;
+  /** Whether the voters would have a quorum at once. A change to others could never commit. */
+  static boolean hasQuorum(LogMembers wished, Evidence known) {
+    return wished.voters().stream().map(LogPeer::id).filter(known::answers).count()
+        >= majority(wished.voters().size());
   }
 
   private static LogMembers split(List<Member> members, List<Member> voters) {

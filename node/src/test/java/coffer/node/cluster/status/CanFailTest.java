@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -80,6 +81,48 @@ final class CanFailTest {
     assertEquals("some objects have too few copies or shards", figure().limit());
     assertEquals(List.of("objects could not be read"), check().zone("za"));
     assertEquals(OK, check().node("c"));
+  }
+
+  @Test
+  void fiveVotersSurviveTwoLossesIfTheLayoutDoes() {
+    var five = fiveNodes(new Code(3, 2));
+    var two = new Tolerance(2, 2, 2);
+    assertEquals(two, figureOf(five).now());
+    assertEquals(two, figureOf(five).target());
+
+    five.voters = ReportingNodes.IDS;
+    assertEquals(ONE, figureOf(five).now());
+    assertEquals(two, figureOf(five).target());
+    assertEquals("the index has too few voters to spare", figureOf(five).limit());
+
+    assertEquals(ONE, figureOf(fiveNodes(new Code(4, 1))).target());
+  }
+
+  @Test
+  void thirdOfFiveVotersMayNotStop() {
+    var five = fiveNodes(new Code(3, 2));
+    five.node("e").applied = 1;
+    assertEquals(OK, new StopCheck(five.status(), true).node("b"));
+    five.node("d").applied = 1;
+    assertEquals(
+        List.of("the index would have no quorum"), new StopCheck(five.status(), true).node("b"));
+  }
+
+  private static ReportingNodes fiveNodes(Code code) {
+    var ids = List.of("a", "b", "c", "d", "e");
+    var five = new ReportingNodes(ids);
+    SlotTable.Entries inTurn = (_, slot) -> ids.get(slot);
+    five.layouts.put(
+        new Scope.Region(),
+        new Layout(
+            1,
+            SlotTable.of(3, inTurn),
+            Optional.of(new Layout.Shards(code, SlotTable.of(5, inTurn)))));
+    return five;
+  }
+
+  private static CanFail figureOf(ReportingNodes nodes) {
+    return Objects.requireNonNull(nodes.status().canFail());
   }
 
   @Test

@@ -28,11 +28,11 @@ final class ReportingNodes {
   static final List<String> IDS = List.of("a", "b", "c");
 
   final Map<String, Node> nodes = new TreeMap<>();
-  final Set<String> emptyGroups = new HashSet<>(Set.of("zone/za", "zone/zb", "zone/zc"));
+  final Set<String> emptyGroups = new HashSet<>();
   final Set<String> out = new HashSet<>();
   final Map<Scope, Layout> layouts = new HashMap<>();
-  List<String> voters = IDS;
   Recency recency = Recency.NONE;
+  List<String> voters;
   Margin margin = Margin.UNLIMITED;
   Safeguards safeguards = Safeguards.ofCluster(0);
   Levels levels = new Levels(3, Map.of("a", 3, "b", 3, "c", 3));
@@ -66,7 +66,13 @@ final class ReportingNodes {
   }
 
   ReportingNodes() {
-    IDS.forEach(id -> nodes.put(id, new Node()));
+    this(IDS);
+  }
+
+  ReportingNodes(List<String> ids) {
+    voters = ids;
+    ids.forEach(id -> nodes.put(id, new Node()));
+    ids.forEach(id -> emptyGroups.add("zone/z" + id));
   }
 
   Node node(String id) {
@@ -75,7 +81,9 @@ final class ReportingNodes {
 
   ClusterMap map() {
     var members =
-        IDS.stream().map(id -> new Member(id, "z" + id, "h", 1, id, node(id).state, id)).toList();
+        nodes.keySet().stream()
+            .map(id -> new Member(id, "z" + id, "h", 1, id, node(id).state, id))
+            .toList();
     return new ClusterMap(members, out, layouts);
   }
 

@@ -4,6 +4,7 @@ import coffer.kms.stage.Timeouts;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * too. So if a majority is still in the leader's term at some time after a read began, no later
  * leader can have acknowledged anything before that read.
  *
- * <p>It asks only as many voters as it needs, starting with the last one that answered, and the
+ * <p>It asks only as many voters as it needs, starting with those that confirmed last, and the
  * others if these are slow or fail.
  */
 public final class LeadershipCheck {
@@ -30,7 +31,7 @@ public final class LeadershipCheck {
 
   private final Function<String, CompletionStage<Long>> termOf;
   private final LongSupplier nanoTime;
-  private volatile @Nullable String answeredLast;
+  private volatile List<String> answeredLast = List.of();
   private volatile long doubtfulUntil;
   private volatile boolean doubtful;
 
@@ -69,12 +70,8 @@ public final class LeadershipCheck {
 
   private List<String> preferred(List<String> others) {
     var last = answeredLast;
-    if (last == null || !others.contains(last)) {
-      return others;
-    }
     var ordered = new ArrayList<>(others);
-    ordered.remove(last);
-    ordered.addFirst(last);
+    ordered.sort(Comparator.comparing(voter -> !last.contains(voter)));
     return ordered;
   }
 
@@ -84,7 +81,7 @@ public final class LeadershipCheck {
     private final int needed;
     private final Queue<String> unasked;
     private final CompletableFuture<Boolean> done = new CompletableFuture<>();
-    private int confirmations;
+    private final List<String> confirmations = new ArrayList<>();
     private int pending;
 
     Round(long term, List<String> others) {
@@ -128,16 +125,18 @@ public final class LeadershipCheck {
       synchronized (this) {
         pending--;
         if (answer != null && answer == term) {
-          confirmations++;
-          answeredLast = voter;
+          confirmations.add(voter);
+          if (confirmations.size() == needed) {
+            answeredLast = List.copyOf(confirmations);
+          }
         }
-        more = confirmations < needed;
+        more = confirmations.size() < needed;
       }
       if (!more) {
         done.complete(true);
       } else if (answer != null && answer > term) {
         done.complete(false);
-      } else if ((answer == null || answer < term) && !askNext() && exhausted()) {
+      } else if (((answer != null && answer == term) || !askNext()) && exhausted()) {
         done.complete(false);
       }
     }

@@ -4,8 +4,11 @@ import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.ProposalException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +163,11 @@ final class MembershipChanges {
       }
     }
     if (target.voters().stream().noneMatch(voter -> voter.id().equals(self))) {
-      var heir = target.voters().getFirst().id();
+      var silences = members.silences();
+      var heir =
+          Collections.min(
+              byId(target.voters()).keySet(),
+              Comparator.comparing(id -> silences.getOrDefault(id, Duration.ofMillis(CHANGE_MS))));
       try {
         transfer(heir).join();
       } catch (CompletionException slow) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ final class LeadershipCheckTest {
   private static final long TERM = 7;
 
   private final Map<String, CompletableFuture<Long>> asked = new TreeMap<>();
+  private final List<String> order = new ArrayList<>();
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
   private final LeadershipCheck check =
       new LeadershipCheck(
@@ -24,6 +26,7 @@ final class LeadershipCheckTest {
             var answer = new CompletableFuture<Long>();
             synchronized (asked) {
               asked.put(voter, answer);
+              order.add(voter);
             }
             return answer;
           },
@@ -63,6 +66,19 @@ final class LeadershipCheckTest {
     assertFalse(yes.isDone());
     answer("b").complete(TERM);
     assertTrue(yes.join());
+  }
+
+  @Test
+  void bothVotersThatConfirmedAreAskedFirst() throws Exception {
+    var first = confirmed("a", "b", "c", "d");
+    answer("c").complete(TERM);
+    answer("d").complete(TERM);
+    assertTrue(first.join());
+    order.clear();
+    confirmed("a", "b", "c", "d");
+    synchronized (asked) {
+      assertEquals(List.of("c", "d"), order.subList(0, 2));
+    }
   }
 
   @Test
