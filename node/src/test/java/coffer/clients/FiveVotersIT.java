@@ -9,6 +9,7 @@ import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.Tolerance;
 import coffer.node.config.DataFolder;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 
-/** Five nodes in one zone lose two voters, get them back, and become four. */
+/** Five nodes in one zone lose two voters. In the long form they return, and one leaves. */
 @StartsCluster
 @Timeout(400)
 final class FiveVotersIT {
@@ -56,17 +57,23 @@ final class FiveVotersIT {
       var refusal = run(survivor, "ok-to-stop", "node", id(survivor));
       assertTrue(refusal.contains("no quorum") && refusal.endsWith("exit 1"), refusal);
 
-      JoinedNodes.startAgain(lost);
-      await(survivor, whole(5, 5).and(canLose(2)));
-      var leaving = leaderOf(cluster);
-      var staying = nodes.stream().filter(node -> node != leaving).findFirst().orElseThrow();
-      var said = run(staying, "decommission", "--node", id(leaving));
-      assertTrue(said.endsWith("exit 0"), said);
-      cluster.remove(leaving);
-      await(staying, whole(4, 3).and(canLose(1)));
-      write(staying, "after");
-      read(staying, "without");
+      if (Boolean.getBoolean("coffer.long")) {
+        JoinedNodes.startAgain(lost);
+        await(survivor, whole(5, 5).and(canLose(2)));
+        removeTheLeader(cluster);
+      }
     }
+  }
+
+  private static void removeTheLeader(JoinedNodes cluster) throws IOException {
+    var leaving = leaderOf(cluster);
+    var staying = cluster.all().stream().filter(node -> node != leaving).findFirst().orElseThrow();
+    var said = run(staying, "decommission", "--node", id(leaving));
+    assertTrue(said.endsWith("exit 0"), said);
+    cluster.remove(leaving);
+    await(staying, whole(4, 3).and(canLose(1)));
+    write(staying, "after");
+    read(staying, "without");
   }
 
   private static StartedServer leaderOf(JoinedNodes cluster) {

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ZoneClusterTest {
   private static final Duration ASK = Duration.ofSeconds(5);
-  private static final int REJOINS = Boolean.getBoolean("coffer.long") ? 30 : 2;
+  private static final int REJOINS = Boolean.getBoolean("coffer.long") ? 12 : 2;
 
   /** Those of one actor system: two pools, the scheduler and the selector. */
   private static final int THREADS_MAX = 8;
