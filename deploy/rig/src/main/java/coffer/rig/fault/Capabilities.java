@@ -119,7 +119,7 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
       case PART_FOREIGN -> "a start with one of these from another store";
       case EMPTY_MOUNT -> "a start with --cluster-id on an empty folder";
       case LOSE_REGION_QUORUM, LOSE_ZONE_QUORUM ->
-          "SIGKILL of two voters, coffer recover, their return, then as for wipe";
+          "SIGKILL of most voters, coffer recover, their return, then as for wipe";
       case DRIVE_GONE -> "a folder renamed, and renamed back";
       case DRIVE_LOST -> "a folder emptied, then coffer drive replace";
       case DRIVE_HUNG -> "an ext4 image, frozen";

@@ -75,9 +75,9 @@ public enum FaultKind {
   PART_FOREIGN(Reach.NODE, After.HEALS),
   /** A node starts with {@code --cluster-id} on an empty data folder. */
   EMPTY_MOUNT(Reach.NODE, After.HEALS),
-  /** Two voters of the region are lost for good, and the quorum is recovered. */
+  /** Most voters of the region are lost for good, and the quorum is recovered. */
   LOSE_REGION_QUORUM(Reach.QUORUM, After.HEALS),
-  /** Two voters of a zone are lost for good, and the quorum is recovered. */
+  /** Most voters of a zone are lost for good, and the quorum is recovered. */
   LOSE_ZONE_QUORUM(Reach.QUORUM, After.HEALS),
   /** A drive's folder vanishes, or an empty one takes its place, and later returns. */
   DRIVE_GONE(Reach.NODE, After.HEALS),
@@ -119,7 +119,7 @@ public enum FaultKind {
     PAIR,
     ZONE,
     ALL,
-    /** Two of the three voters of a group, chosen when the fault begins. */
+    /** A majority of the voters of a group, chosen when the fault begins. */
     QUORUM
   }
 

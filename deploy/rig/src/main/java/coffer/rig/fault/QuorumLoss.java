@@ -10,6 +10,7 @@ import coffer.rig.check.Recovery;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
@@ -18,14 +19,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The fault that takes two of a group's three voters for good, and the way back. The survivor may
- * be cut off first, so that it lacks acknowledged writes. After {@code coffer recover} the old
+ * The fault that takes the majority of a group's voters for good, and the way back. The survivor
+ * may be cut off first, so that it lacks acknowledged writes. After {@code coffer recover} the old
  * members come back with their folders and must be fenced; then they join as empty nodes.
  */
 final class QuorumLoss {
   private static final String REGION = "region";
   private static final String ZONE = "zone/";
-  private static final int VOTERS = 3;
+  private static final Set<Integer> VOTERS = Set.of(3, 5);
 
   /** In a healthy cluster a blob has all its copies after this time. */
   private static final Duration COPIED = Duration.ofSeconds(10);
@@ -81,11 +82,12 @@ final class QuorumLoss {
   /** Goes through the whole accident. The cluster must be healthy. */
   void inject(Fault fault) throws IOException, InterruptedException {
     long copiedUntil = System.nanoTime() - COPIED.toNanos();
-    var victims = new ArrayList<>(operator.voters(fault.parameter("group")));
-    if (victims.size() != VOTERS) {
-      throw new NotInjectedException("the group has the voters " + victims);
+    var voters = operator.voters(fault.parameter("group"));
+    if (!VOTERS.contains(voters.size())) {
+      throw new NotInjectedException("the group has the voters " + voters);
     }
-    var survivor = victims.remove((int) fault.number("survivor"));
+    var survivor = voters.get((int) fault.number("survivor"));
+    var victims = majority(voters, survivor);
     var groups = groupsThatNeed(victims);
     log.accept("%s are lost, and with them the quorum of %s".formatted(victims, groups));
     var positions = lose(victims, survivor, groups, Duration.ofMillis(fault.number("behind-ms")));
@@ -124,6 +126,15 @@ final class QuorumLoss {
     } finally {
       recovering = false;
     }
+  }
+
+  /** Returns a majority without the survivor, and if possible without its zone and its blobs. */
+  static List<NodeId> majority(List<NodeId> voters, NodeId survivor) {
+    return voters.stream()
+        .filter(voter -> !voter.equals(survivor))
+        .sorted(Comparator.comparing(voter -> voter.zone() == survivor.zone()))
+        .limit(voters.size() / 2 + 1)
+        .toList();
   }
 
   /** Returns the groups that have no majority without the nodes. */
@@ -201,7 +212,9 @@ final class QuorumLoss {
     return MonitoringPage.METRICS.read(cluster.network().endpoint(node));
   }
 
-  /** Starts old members at once: two of them are a majority of the group that they remember. */
+  /**
+   * Starts old members at once: together they may be a majority of the group that they remember.
+   */
   private void comeBack(Fault fault, List<NodeId> nodes) throws IOException, InterruptedException {
     for (var node : nodes) {
       cluster.launch(node);

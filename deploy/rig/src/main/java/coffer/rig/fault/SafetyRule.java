@@ -12,8 +12,8 @@ import java.util.Set;
 /**
  * The limit of simultaneous faults that a topology survives, and so that a schedule may inject: one
  * node of a zone or, with three zones or more, one zone. Nodes of two zones are never affected
- * together, since they may hold two of the three voters or replicas that are spread over three
- * zones. A fault counts until its targets have had time to recover.
+ * together, since they may hold a majority of the voters, or two of the replicas that are spread
+ * over three zones. A fault counts until its targets have had time to recover.
  *
  * <p>Kinds that reach {@link Reach#ALL} nodes or a {@link Reach#QUORUM} break this rule on purpose
  * and are injected alone.
@@ -21,6 +21,7 @@ import java.util.Set;
 final class SafetyRule {
   private static final int ZONES_TO_LOSE_ONE = 3;
   private static final int VOTERS = 3;
+  private static final int VOTERS_MAX = 5;
   private static final int DRIVES_MIN = 3;
 
   private final Topology topology;
@@ -114,12 +115,24 @@ final class SafetyRule {
     if (kind == FaultKind.LOSE_ZONE_QUORUM && topology.nodesPerZone() < VOTERS) {
       return Optional.of("needs three nodes in a zone");
     }
+    if (losesThreeHolders(kind)) {
+      return Optional.of("would lose blobs with three of five voters");
+    }
     if (kind.isAccident() && topology.nodesPerZone() == 2) {
       return Optional.of("needs zones of one node, or with a quorum without one");
     }
     return topology.nodesPerZone() == 1 && (kind == FaultKind.WIPE || kind == FaultKind.DAMAGE)
         ? Optional.of("needs a second replica of a zone's directory buckets")
         : Optional.empty();
+  }
+
+  /** Blobs survive three nodes only if a whole zone of three, with a third of each, is spared. */
+  private boolean losesThreeHolders(FaultKind kind) {
+    return kind == FaultKind.LOSE_ZONE_QUORUM
+        ? topology.nodesPerZone() >= VOTERS_MAX
+        : kind == FaultKind.LOSE_REGION_QUORUM
+            && topology.nodes().size() >= VOTERS_MAX
+            && (topology.zones() != ZONES_TO_LOSE_ONE || topology.nodesPerZone() < VOTERS);
   }
 
   private boolean hasRedundancy() {

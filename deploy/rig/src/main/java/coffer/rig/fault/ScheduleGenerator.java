@@ -33,7 +33,7 @@ import java.util.SplittableRandom;
  *   part-*, empty-mount, snapshot, data-folder-lost, new-addresses
  *                 killed     whether the node is stopped with SIGKILL, and not SIGTERM
  *   lose-*-quorum group      region, or zone/NAME
- *                 survivor   which of the three voters survives, from 0
+ *                 survivor   which of the first three voters survives, from 0
  *                 behind-ms  time for which it is cut off before the others are lost
  *                 returning  number of old members that come back
  *   drive*, recode, node-out

@@ -123,6 +123,23 @@ final class ScheduleGeneratorTest {
   }
 
   @Test
+  void threeOfFiveVotersAreLostOnlyWhereAZoneKeepsTheBlobs() {
+    assertTrue(new SafetyRule(new Topology(1, 5)).obstacle(FaultKind.LOSE_ZONE_QUORUM).isPresent());
+    var region = FaultKind.LOSE_REGION_QUORUM;
+    assertTrue(new SafetyRule(new Topology(5, 1)).obstacle(region).isPresent());
+    assertTrue(new SafetyRule(new Topology(3, 3)).obstacle(region).isEmpty());
+    var voters =
+        List.of(
+            new NodeId(1, 1),
+            new NodeId(1, 2),
+            new NodeId(2, 1),
+            new NodeId(2, 2),
+            new NodeId(3, 1));
+    assertEquals(voters.subList(2, 5), QuorumLoss.majority(voters, voters.get(1)));
+    assertEquals(voters.subList(0, 2), QuorumLoss.majority(voters.subList(0, 3), voters.get(2)));
+  }
+
+  @Test
   void onlyOneNodeIsDamaged() {
     for (long seed = 0; seed < SEEDS; seed++) {
       var damaged = new ArrayList<NodeId>();
