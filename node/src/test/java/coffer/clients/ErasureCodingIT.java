@@ -1,12 +1,15 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.peer.placement.PieceId;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -26,6 +30,7 @@ final class ErasureCodingIT {
   private static final String BUCKET = "coded";
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final byte[] LARGE = Bytes.of(1, 16 << 20);
+  private static final byte[] LONG = Bytes.of(3, 40 << 20);
   private static final byte[] ODD = Bytes.of(2, 7_654_321);
 
   @Test
@@ -51,7 +56,8 @@ final class ErasureCodingIT {
       assertArrayEquals(LARGE, get(other, "large"));
 
       put(s3, "odd", ODD);
-      cluster.kill(1, 3);
+      putAround(s3, "interrupted", () -> cluster.kill(1, 3));
+      assertArrayEquals(LONG, get(other, "interrupted"));
       assertArrayEquals(ODD, get(s3, "odd"));
       var range =
           other.getObjectAsBytes(b -> b.bucket(BUCKET).key("odd").range("bytes=1000000-6999999"));
@@ -100,6 +106,23 @@ final class ErasureCodingIT {
 
   private static void put(S3Client s3, String key, byte[] bytes) {
     s3.putObject(b -> b.bucket(BUCKET).key(key), RequestBody.fromBytes(bytes));
+  }
+
+  /** Uploads a stream that cannot be sent again, with an event after more than sockets buffer. */
+  private static void putAround(S3Client s3, String key, Executable event) {
+    int before = 30 << 20;
+    var rest =
+        new ByteArrayInputStream(LONG, before, LONG.length - before) {
+          @Override
+          public synchronized int read(byte[] into, int offset, int length) {
+            if (pos == before) {
+              assertDoesNotThrow(event);
+            }
+            return super.read(into, offset, length);
+          }
+        };
+    var body = new SequenceInputStream(new ByteArrayInputStream(LONG, 0, before), rest);
+    s3.putObject(b -> b.bucket(BUCKET).key(key), RequestBody.fromInputStream(body, LONG.length));
   }
 
   private static byte[] get(S3Client s3, String key) {

@@ -99,7 +99,7 @@ final class CodedBlob implements QuorumWriter {
             turns,
             this::accept);
     var _ = lanes.underWay.thenRun(this::forgetFirst);
-    var _ = lanes.durable.whenComplete((_, failed) -> ended(failed));
+    var _ = lanes.durable.whenComplete((_, failed) -> conclude(failed));
     lookLater();
   }
 
@@ -293,7 +293,7 @@ final class CodedBlob implements QuorumWriter {
     return lanes.durable;
   }
 
-  private void ended(@Nullable Throwable failed) {
+  private void conclude(@Nullable Throwable failed) {
     if (failed == null) {
       intake.release();
     } else {

@@ -44,6 +44,7 @@ public final class ChunkCalls {
   private static final Duration RESEND_PAUSE_MAX = Duration.ofSeconds(2);
 
   private static final long SLOW_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final int SWAMPED_FACTOR = 4;
   private static final byte[] NO_BYTES = {};
 
   private final PeerCalls calls;
@@ -61,7 +62,8 @@ public final class ChunkCalls {
 
   /**
    * @param nanoTime a monotonic clock
-   * @param bytesUnansweredMax limit of chunk bytes in flight to a node before it gets no new blobs
+   * @param bytesUnansweredMax limit of chunk bytes in flight to a node before it gets no new
+   *     copies, unless the other nodes are as busy
    */
   public ChunkCalls(
       PeerCalls calls, LongSupplier nanoTime, Stragglers.Timer timer, long bytesUnansweredMax) {
@@ -83,14 +85,29 @@ public final class ChunkCalls {
   }
 
   /**
-   * Whether the node should be preferred: it is reachable, has answered in time lately, and has few
-   * bytes in flight.
+   * Whether the node should be preferred: it is reachable, has answered in time lately, and has no
+   * backlog that the others lack.
    */
   public boolean usable(Member member) {
     var peer = peer(member);
     return calls.reachable(member)
         && !(peer.slow && nanoTime.getAsLong() - peer.slowUntil < 0)
-        && peer.unanswered.get() <= bytesUnansweredMax;
+        && !isSwamped(peer);
+  }
+
+  /** When all nodes have a backlog, to leave one out would only add the work of repair. */
+  private boolean isSwamped(Peer peer) {
+    long unanswered = peer.unanswered.get();
+    if (unanswered <= bytesUnansweredMax) {
+      return false;
+    }
+    var others =
+        peers.values().stream()
+            .filter(other -> !other.equals(peer))
+            .mapToLong(other -> other.unanswered.get())
+            .sorted()
+            .toArray();
+    return others.length == 0 || unanswered > SWAMPED_FACTOR * others[others.length / 2];
   }
 
   boolean reachable(Member member) {

@@ -111,6 +111,17 @@ final class BusyWritesTest {
     assertCoded(upload);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 3", "false, 2"})
+  void nodeWithABacklogIsLeftOutOnlyIfTheOtherHasNone(boolean both, int copies) {
+    cluster.node(1).hangs = _ -> both;
+    cluster.node(2).hangs = _ -> true;
+    var uploads = Stream.generate(() -> cluster.upload(gateway, CHUNK)).limit(66).toList();
+    cluster.node(1).resume();
+    cluster.node(2).resume();
+    assertEquals(copies, cluster.copies(get(uploads.getLast())));
+  }
+
   @Test
   void neededNodeIsAwaitedWhileItAnswersOtherCalls() {
     cluster.node(2).down = true;
