@@ -3,6 +3,7 @@ package coffer.rig;
 import coffer.lab.cluster.ClusterUnderTest;
 import coffer.lab.cluster.LocalCluster;
 import coffer.lab.cluster.Topology;
+import coffer.rig.check.BusyPeriods;
 import coffer.rig.check.CanaryScan;
 import coffer.rig.check.CutOffZones;
 import coffer.rig.check.DisabledKeys;
@@ -127,6 +128,10 @@ final class ChaosRun {
           DisabledKeys.check(
               operations,
               faults.disabledKeys().stream().map(window -> window.by(history::at)).toList()));
+      findings.add(
+          BusyPeriods.check(
+              operations,
+              faults.busyPeriods().stream().map(window -> window.by(history::at)).toList()));
       findings.add(
           CutOffZones.check(
               operations,

@@ -45,7 +45,8 @@ final class SoakCommand implements Callable<Integer> {
       names = "--faults",
       paramLabel = "KINDS",
       description =
-          "comma-separated kinds to draw from (default: all but can-fail and machine accidents)")
+          "comma-separated kinds to draw from (default: all but can-fail, machine accidents,"
+              + " overload and starvation)")
   private Optional<String> faults = Optional.empty();
 
   @Option(

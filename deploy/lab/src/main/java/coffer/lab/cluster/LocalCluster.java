@@ -231,6 +231,11 @@ public final class LocalCluster implements ClusterUnderTest {
     processes.of(node).resume();
   }
 
+  /** Lets a node run for only a percentage of the time, until the result is closed. */
+  public CpuShare starve(NodeId node, int percent, Duration atMost) throws IOException {
+    return new CpuShare(processes.of(node).pid(), percent, atMost);
+  }
+
   public boolean alive(NodeId node) {
     return processes.of(node).alive();
   }

@@ -69,6 +69,7 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
               disks;
           case DRIVE_GONE, DRIVE_LOST, DRIVE_DAMAGED, DRIVES_SWAPPED, RECODE, NODE_OUT -> "";
           case CAN_FAIL, SNAPSHOT, CLONE, DATA_FOLDER_LOST, NEW_ADDRESSES -> "";
+          case OVERLOAD, OVERLOAD_KILL, CPU_STARVED, CPU_STARVED_KILL -> "";
           case CLOCK_JUMP -> clock;
           case KILL,
               KILL_LEADER,
@@ -132,6 +133,9 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
       case DATA_FOLDER_LOST -> "serve --join with a new token and the other drives";
       case NEW_ADDRESSES ->
           "serve --join at other " + (namespaces.isEmpty() ? "ports" : "host names");
+      case OVERLOAD -> "hundreds of further connections";
+      case CPU_STARVED -> "SIGSTOP and SIGCONT five times a second";
+      case OVERLOAD_KILL, CPU_STARVED_KILL -> "the same, with SIGKILL and a restart";
       case CLOCK_JUMP -> CLOCK;
       case KMS_DISABLE -> "DisableKey and EnableKey";
     };

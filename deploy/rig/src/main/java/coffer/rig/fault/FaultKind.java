@@ -107,7 +107,15 @@ public enum FaultKind {
   /** A node loses its data folder, and its replacement adopts the other drives. */
   DATA_FOLDER_LOST(Reach.NODE, After.HEALS),
   /** All nodes stop, and start at new addresses. */
-  NEW_ADDRESSES(Reach.ALL, After.HEALS);
+  NEW_ADDRESSES(Reach.ALL, After.HEALS),
+  /** Hundreds of further connections send small and large requests. */
+  OVERLOAD(Reach.NODE, After.HEALS),
+  /** A node is killed and restarted during an overload. */
+  OVERLOAD_KILL(Reach.NODE, After.HEALS),
+  /** One node or all get a small share of the CPU. */
+  CPU_STARVED(Reach.NODE, After.HEALS),
+  /** A node is killed and restarted while another or all are starved. */
+  CPU_STARVED_KILL(Reach.NODE, After.HEALS);
 
   /** The nodes that a fault makes unavailable. */
   public enum Reach {
@@ -147,7 +155,10 @@ public enum FaultKind {
     return after;
   }
 
-  /** Whether it needs an operator to end. Such kinds must be requested explicitly. */
+  /**
+   * Whether it needs an operator to end, or is {@link #isOnlyByName}. Such kinds must be requested
+   * explicitly.
+   */
   public boolean isAccident() {
     return switch (this) {
       case PART_MISSING, PART_EMPTY, PART_OLDER, PART_FOREIGN, EMPTY_MOUNT, NODE_OUT -> true;

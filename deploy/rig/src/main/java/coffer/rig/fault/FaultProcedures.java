@@ -51,6 +51,7 @@ final class FaultProcedures {
   private final QuorumLoss quorums;
   private final DriveFaults drives;
   private final ClusterAccidents machines;
+  private final LoadFaults loads;
   private final Capabilities capabilities;
   private Optional<ClaimFaults> claims = Optional.empty();
 
@@ -80,6 +81,7 @@ final class FaultProcedures {
     this.boots = new BootAccidents(cluster, log);
     this.quorums = new QuorumLoss(cluster, partitions, log);
     this.machines = new ClusterAccidents(cluster, log);
+    this.loads = new LoadFaults(cluster, log);
   }
 
   /** Turns {@code can-fail} on. */
@@ -150,6 +152,8 @@ final class FaultProcedures {
       case DRIVES_SWAPPED -> accident(fault, drives::swapped);
       case RECODE -> accident(fault, drives::recode);
       case NODE_OUT -> accident(fault, drives::nodeOut);
+      case OVERLOAD, OVERLOAD_KILL -> accident(fault, loads::overload);
+      case CPU_STARVED, CPU_STARVED_KILL -> accident(fault, loads::starve);
       case CAN_FAIL -> accident(fault, claims.orElseThrow()::inject);
       case SNAPSHOT, CLONE, DATA_FOLDER_LOST, NEW_ADDRESSES ->
           accident(fault, _ -> followed(fault, machines.begin(fault)).end());
@@ -177,19 +181,30 @@ final class FaultProcedures {
     return ending;
   }
 
+  LoadFaults loads() {
+    return loads;
+  }
+
   QuorumLoss quorums() {
     return quorums;
   }
 
   /** Returns the checks of how the cluster behaved in accidents. */
   List<Finding> findings() {
-    var all = Stream.of(boots.finding(), quorums.finding(), drives.finding(), machines.finding());
+    var all =
+        Stream.of(
+            boots.finding(),
+            quorums.finding(),
+            drives.finding(),
+            machines.finding(),
+            loads.finding());
     return Stream.concat(all, claims.map(ClaimFaults::finding).stream()).toList();
   }
 
   /** Returns what the faults do now. For any thread. */
   Disturbance disturbance(boolean active) {
-    return new Disturbance(active, partitions.cuts(), quorums.recovering(), quorums.lostZones());
+    return new Disturbance(
+        active && !loads.onlySlow(), partitions.cuts(), quorums.recovering(), quorums.lostZones());
   }
 
   private static NodeId target(Fault fault) {

@@ -1,5 +1,6 @@
 package coffer.rig.fault;
 
+import coffer.rig.check.BusyPeriods;
 import coffer.rig.check.CutOffZones;
 import coffer.rig.check.DisabledKeys;
 import coffer.rig.check.Finding;
@@ -47,6 +48,11 @@ public interface FaultSchedule extends AutoCloseable {
 
   /** Returns the recoveries of lost quorums, by {@link System#nanoTime}. */
   default List<Recovery> recoveries() {
+    return List.of();
+  }
+
+  /** Returns the periods of overload in which all nodes ran, by {@link System#nanoTime}. */
+  default List<BusyPeriods.Window> busyPeriods() {
     return List.of();
   }
 

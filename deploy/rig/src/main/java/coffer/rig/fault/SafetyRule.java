@@ -101,7 +101,11 @@ final class SafetyRule {
             DRIVE_FULL,
             DRIVE_DAMAGED,
             RECODE,
-            CAN_FAIL -> {
+            CAN_FAIL,
+            OVERLOAD,
+            OVERLOAD_KILL,
+            CPU_STARVED,
+            CPU_STARVED_KILL -> {
           return Optional.empty();
         }
       }

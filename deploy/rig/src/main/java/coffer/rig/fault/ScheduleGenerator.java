@@ -46,6 +46,12 @@ import java.util.SplittableRandom;
  *   data-folder-lost
  *                 returns    whether the old folder is started afterwards
  *   new-addresses seed       selects the order of the nodes
+ *   overload*     connections  their number
+ *   cpu-starved*  percent    share of the time in which a starved node runs
+ *                 all        whether all nodes are starved
+ *   overload*, cpu-starved*
+ *                 ms         how long it lasts, and again as long after a kill
+ *                 leader     whether the region's leader takes the place of the target
  * </pre>
  *
  * A schedule damages only one node, so that undetected damage on different replicas can never
@@ -228,7 +234,11 @@ public final class ScheduleGenerator {
               SNAPSHOT,
               CLONE,
               DATA_FOLDER_LOST,
-              NEW_ADDRESSES ->
+              NEW_ADDRESSES,
+              OVERLOAD,
+              OVERLOAD_KILL,
+              CPU_STARVED,
+              CPU_STARVED_KILL ->
               0;
           case ISOLATE, ISOLATE_LEADER, ISOLATE_ZONE, CUT_PAIR, CUT_ONE_WAY ->
               between(1000, 15_000);
@@ -288,6 +298,24 @@ public final class ScheduleGenerator {
       case SNAPSHOT -> Map.of("killed", truthValue(), "ms", number(1000, 15_000));
       case DATA_FOLDER_LOST -> Map.of("killed", truthValue(), "returns", truthValue());
       case NEW_ADDRESSES -> Map.of("killed", truthValue(), "seed", number(0, Integer.MAX_VALUE));
+      case OVERLOAD, OVERLOAD_KILL ->
+          Map.of(
+              "connections",
+              number(200, 400),
+              "ms",
+              number(15_000, 30_000),
+              "leader",
+              truthValue());
+      case CPU_STARVED, CPU_STARVED_KILL ->
+          Map.of(
+              "percent",
+              number(15, 35),
+              "all",
+              truthValue(),
+              "ms",
+              number(20_000, 40_000),
+              "leader",
+              truthValue());
       case LOSE_REGION_QUORUM -> quorumLoss("region");
       case LOSE_ZONE_QUORUM -> quorumLoss("zone/" + oneOf(topology.zoneNames()));
       case KILL,

@@ -1,6 +1,7 @@
 package coffer.rig.fault;
 
 import coffer.lab.cluster.LocalCluster;
+import coffer.rig.check.BusyPeriods;
 import coffer.rig.check.CutOffZones;
 import coffer.rig.check.DisabledKeys;
 import coffer.rig.check.Finding;
@@ -376,6 +377,11 @@ public final class SeededFaultSchedule implements FaultSchedule {
   @Override
   public List<Recovery> recoveries() {
     return procedures.quorums().recoveries();
+  }
+
+  @Override
+  public List<BusyPeriods.Window> busyPeriods() {
+    return procedures.loads().busyPeriods();
   }
 
   @Override

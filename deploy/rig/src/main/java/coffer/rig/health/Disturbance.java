@@ -6,7 +6,8 @@ import java.util.Set;
 /**
  * What the faults do to a cluster at one moment, as far as processes and disks do not show it.
  *
- * @param active whether any fault is being injected, holds or is being reverted
+ * @param active whether any fault is being injected, holds or is being reverted, except one that
+ *     only makes nodes slow
  * @param cuts pairs of nodes that do not reach each other in either direction
  * @param recovering whether a quorum is being recovered: members change, and data may be lost
  * @param lostZones zones that have lost all their nodes at once, and so their directory buckets

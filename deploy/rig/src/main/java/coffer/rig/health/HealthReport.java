@@ -1,11 +1,15 @@
 package coffer.rig.health;
 
+import coffer.lab.cluster.MonitoringPage;
 import coffer.lab.cluster.NodeId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /**
  * What a node says at {@code /-/status} and {@code /-/ready}.
@@ -28,6 +32,18 @@ record HealthReport(
     OptionalLong lost) {
 
   private static final JsonMapper JSON = new JsonMapper();
+
+  /** Asks a node; empty if it does not answer, for then it says nothing false. */
+  static Optional<HealthReport> ask(NodeId node, URI endpoint, LongSupplier clock) {
+    long asked = clock.getAsLong();
+    try {
+      boolean ready = MonitoringPage.READY.isOk(endpoint);
+      var status = MonitoringPage.STATUS.read(endpoint);
+      return Optional.of(parse(node, asked, clock.getAsLong(), ready, status));
+    } catch (IOException silent) {
+      return Optional.empty();
+    }
+  }
 
   /**
    * Reads a status. One without {@code blobs} has a single number, which counts as degraded blobs.

@@ -1,7 +1,6 @@
 package coffer.rig.health;
 
 import coffer.lab.cluster.LocalCluster;
-import coffer.lab.cluster.MonitoringPage;
 import coffer.lab.cluster.NodeId;
 import coffer.rig.check.Finding;
 import java.io.IOException;
@@ -88,15 +87,7 @@ public final class HealthWatch implements AutoCloseable {
     if (!upgraded()) {
       return;
     }
-    var endpoint = cluster.network().endpoint(node);
-    long asked = clock.getAsLong();
-    try {
-      boolean ready = MonitoringPage.READY.isOk(endpoint);
-      var status = MonitoringPage.STATUS.read(endpoint);
-      reports.add(HealthReport.parse(node, asked, clock.getAsLong(), ready, status));
-    } catch (IOException silent) {
-      // A node that says nothing says nothing false.
-    }
+    HealthReport.ask(node, cluster.network().endpoint(node), clock).ifPresent(reports::add);
   }
 
   /** Earlier versions are not judged, nor what others conclude from their answers. */

@@ -139,7 +139,7 @@ final class CallRecorder {
     return false;
   }
 
-  private static Throwable root(Throwable failed) {
+  static Throwable root(Throwable failed) {
     var cause = failed;
     while (cause.getCause() != null && cause.getCause() != cause) {
       cause = cause.getCause();

@@ -73,7 +73,7 @@ public final class Connection implements AutoCloseable {
         .build();
   }
 
-  private static StaticCredentialsProvider credentials(ClusterUnderTest cluster) {
+  static StaticCredentialsProvider credentials(ClusterUnderTest cluster) {
     var user = cluster.credentials();
     return StaticCredentialsProvider.create(
         AwsBasicCredentials.create(user.accessKey(), user.secretKey()));
