@@ -74,6 +74,12 @@ final class OverloadCommand implements Callable<Integer> {
   @Option(names = "--sdk", paramLabel = "N", description = "connections of the AWS SDK, or 0")
   private int sdkConnections = 300;
 
+  @Option(names = "--freeze", description = "also compares the p99 with one of three nodes frozen")
+  private boolean freezes;
+
+  @Option(names = "--kill", description = "also times the pause of writes after a leader's death")
+  private boolean kills;
+
   @Option(names = "--seconds", paramLabel = "S", description = "length of a run")
   private int seconds = 15;
 
@@ -113,6 +119,8 @@ final class OverloadCommand implements Callable<Integer> {
             saturating.map(given -> NumberRange.check("--saturating", given, 1, 200)),
             multiples.equals("none") ? List.of() : NumberRange.list("--times", multiples, 100),
             NumberRange.check("--sdk", sdkConnections, 0, 2_000),
+            freezes,
+            kills,
             Duration.ofSeconds(NumberRange.check("--warmup", warmUpSeconds, 0, 3_600)),
             Duration.ofSeconds(NumberRange.check("--seconds", seconds, 1, 3_600)),
             logs);

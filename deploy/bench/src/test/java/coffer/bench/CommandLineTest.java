@@ -47,6 +47,7 @@ final class CommandLineTest {
             "overload --nodes 2",
             "overload --state hot",
             "overload --times 0",
+            "overload --times none --sdk 0 --nodes 1 --kill",
             "overload --size 8MB",
             "overload --vs nowhere",
             "cipher fast",

@@ -224,7 +224,7 @@ final class Cluster implements AutoCloseable {
       }
     } while (!processes.get(node).waitFor(POLL) && System.nanoTime() - deadline < 0);
     throw new IOException(
-        "%s did not start: %s%n%s".formatted(store.name(), last, Files.readString(log(node))));
+        "%s is not healthy: %s%n%s".formatted(store.name(), last, Files.readString(log(node))));
   }
 
   /** Fails if the store has taken more of the disk than it may. */

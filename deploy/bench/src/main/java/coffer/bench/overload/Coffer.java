@@ -1,6 +1,8 @@
 package coffer.bench.overload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A built checkout of Coffer. Each node of a cluster is in a zone of its own.
@@ -41,6 +44,30 @@ public record Coffer(String name, Path launcher) implements Store {
         join.add("--token=" + value(printed, "token"));
       }
     }
+    awaitHealthy(cluster);
+  }
+
+  @Override
+  public int leader(Cluster cluster) throws IOException {
+    var status = JSON.readTree(cluster.page(0, statusPath()).text());
+    var leader = find(status.path("groups"), "name", "region").path("leader").asText();
+    var url = find(status.path("nodes"), "id", leader).path("url").asText();
+    return IntStream.range(0, cluster.size())
+        .filter(node -> url.endsWith(":" + cluster.endpoint(node).port()))
+        .findFirst()
+        .orElseThrow(() -> new IOException("the status names no leader"));
+  }
+
+  private static JsonNode find(JsonNode array, String field, String value) {
+    return array
+        .valueStream()
+        .filter(element -> element.path(field).asText().equals(value))
+        .findFirst()
+        .orElse(MissingNode.getInstance());
+  }
+
+  @Override
+  public void awaitHealthy(Cluster cluster) throws IOException, InterruptedException {
     for (int node = 0; node < cluster.size(); node++) {
       cluster.await(node, readyPath(), page -> true);
     }

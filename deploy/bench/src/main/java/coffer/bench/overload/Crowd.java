@@ -141,7 +141,8 @@ final class Crowd {
     awaitAnswers(threads, tally);
   }
 
-  private static void awaitAnswers(List<Thread> threads, Tally tally) throws InterruptedException {
+  /** Waits for connections that begin no further requests; one that goes on is an error. */
+  static void awaitAnswers(List<Thread> threads, Tally tally) throws InterruptedException {
     long deadline = System.nanoTime() + LAST_ANSWER_MAX.toNanos();
     for (var thread : threads) {
       if (!thread.join(Duration.ofNanos(deadline - System.nanoTime()))) {

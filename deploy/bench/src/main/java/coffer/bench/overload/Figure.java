@@ -18,7 +18,11 @@ enum Figure {
   RESIDENT_MIB("resident MiB of a node", 0),
   WRITTEN_PER_BYTE("bytes written per byte", 2),
   PAUSE_SECONDS("longest JVM pause, s", 2),
-  RECOVERY_SECONDS("normal latency after, s", 1);
+  RECOVERY_SECONDS("normal latency after, s", 1),
+  NORMAL_P99_MILLIS("normal p99, ms", 1),
+  FROZEN_P99_MILLIS("p99 while frozen, ms", 1),
+  P99_RATIO("times the normal p99", 2),
+  WRITE_PAUSE_SECONDS("writes resume after, s", 2);
 
   private final String label;
   private final int decimals;

@@ -52,6 +52,16 @@ public record Minio() implements Store {
       words.addAll(drives);
       cluster.launch(words, environment);
     }
+    awaitHealthy(cluster);
+  }
+
+  @Override
+  public int leader(Cluster cluster) {
+    return 0;
+  }
+
+  @Override
+  public void awaitHealthy(Cluster cluster) throws IOException, InterruptedException {
     for (int node = 0; node < cluster.size(); node++) {
       cluster.await(node, statusPath(), page -> true);
     }

@@ -37,20 +37,33 @@ public record Overload(OverloadPlan plan, Setup setup, PrintStream out) {
   private void measure(Store store, int nodes, Map<String, List<Run>> cells)
       throws IOException, InterruptedException {
     try (var runs = new StoreRuns(plan, setup, store, nodes, out)) {
+      var shape = (nodes == 1 ? "1 node" : nodes + " nodes") + (setup.tls() ? ", HTTPS" : ", HTTP");
       for (boolean warm : plan.warm()) {
+        var name = shape + (warm ? ", warm, " : ", cold, ");
         for (var transfers : plan.transfers()) {
-          var cell =
-              "%s, %s, %s, %s"
-                  .formatted(
-                      nodes == 1 ? "1 node" : nodes + " nodes",
-                      warm ? "warm" : "cold",
-                      transfers,
-                      setup.tls() ? "HTTPS" : "HTTP");
-          out.println(store.name() + ": " + cell);
-          var measured = runs.measure(transfers, warm);
-          cells.computeIfAbsent(cell, any -> new ArrayList<>()).addAll(measured);
+          if (plan.overloads()) {
+            add(cells, store, name + transfers, () -> runs.measure(transfers, warm));
+          }
+          if (warm && nodes > 1 && plan.freezes()) {
+            add(cells, store, name + transfers + ", a node frozen", () -> runs.freeze(transfers));
+          }
+        }
+        if (warm && nodes > 1 && plan.kills()) {
+          add(cells, store, name + "the leader killed", runs::killLeader);
         }
       }
     }
+  }
+
+  @FunctionalInterface
+  private interface Cell {
+    List<Run> measure() throws IOException, InterruptedException;
+  }
+
+  private void add(Map<String, List<Run>> cells, Store store, String name, Cell cell)
+      throws IOException, InterruptedException {
+    out.println(store.name() + ": " + name);
+    var measured = cell.measure();
+    cells.computeIfAbsent(name, any -> new ArrayList<>()).addAll(measured);
   }
 }

@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param saturating the connections that saturate a store; empty to search for them
  * @param multiples of these connections
  * @param sdkConnections 0 for no run with the AWS SDK
+ * @param freezes whether warm clusters have a run with a frozen node
+ * @param kills whether they have a run whose leader is killed
  * @param logs a folder for copies of the nodes' logs
  */
 public record OverloadPlan(
@@ -24,6 +26,20 @@ public record OverloadPlan(
     Optional<Integer> saturating,
     List<Integer> multiples,
     int sdkConnections,
+    boolean freezes,
+    boolean kills,
     Duration warmUp,
     Duration length,
-    Optional<Path> logs) {}
+    Optional<Path> logs) {
+  public OverloadPlan {
+    boolean fails = (freezes || kills) && nodes.contains(3) && warm.contains(true);
+    if (multiples.isEmpty() && sdkConnections == 0 && !fails) {
+      throw new IllegalArgumentException("these options select no run");
+    }
+  }
+
+  /** Whether any run has too many connections. */
+  boolean overloads() {
+    return !multiples.isEmpty() || sdkConnections > 0;
+  }
+}

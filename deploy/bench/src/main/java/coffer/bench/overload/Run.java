@@ -1,7 +1,9 @@
 package coffer.bench.overload;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The result of one load on one store.
@@ -18,7 +20,26 @@ record Run(String store, String name, Kind kind, Map<Figure, Double> figures, Li
     /** Has a multiple of the connections that saturate the store. */
     OVERLOAD,
     /** Uses the AWS SDK. */
-    SDK
+    SDK,
+    /** Has one node frozen. */
+    FROZEN,
+    /** Has its leader killed. */
+    KILLED;
+
+    /** Returns the rows of its table. */
+    Set<Figure> rows() {
+      return switch (this) {
+        case BEST, OVERLOAD, SDK -> EnumSet.range(Figure.CONNECTIONS, Figure.RECOVERY_SECONDS);
+        case FROZEN ->
+            EnumSet.of(
+                Figure.SLOW_DOWNS,
+                Figure.OTHER_ERRORS,
+                Figure.NORMAL_P99_MILLIS,
+                Figure.FROZEN_P99_MILLIS,
+                Figure.P99_RATIO);
+        case KILLED -> EnumSet.of(Figure.WRITE_PAUSE_SECONDS);
+      };
+    }
   }
 
   Run {

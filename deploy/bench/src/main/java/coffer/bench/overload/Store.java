@@ -12,6 +12,12 @@ public sealed interface Store permits Coffer, Minio {
   /** Starts the processes, and waits until they serve. */
   void start(Cluster cluster) throws IOException, InterruptedException;
 
+  /** Waits until all nodes report that nothing is wrong. */
+  void awaitHealthy(Cluster cluster) throws IOException, InterruptedException;
+
+  /** Returns the number of the node that orders writes; any node if there is no such. */
+  int leader(Cluster cluster) throws IOException;
+
   String readyPath();
 
   String statusPath();

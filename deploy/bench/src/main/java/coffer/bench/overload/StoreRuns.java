@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoreRuns implements AutoCloseable {
   private static final Duration SEARCH_STEP = Duration.ofSeconds(3);
+  private static final int SMALL_BYTES = 4 << 10;
   private static final int WARM_UP_CONNECTIONS = 12;
 
   private final OverloadPlan plan;
@@ -69,6 +71,27 @@ final class StoreRuns implements AutoCloseable {
       runs.add(run(cluster, transfers, "SDK", Run.Kind.SDK, plan.sdkConnections(), baseline));
     }
     return runs;
+  }
+
+  /** Measures the p99 while a node is frozen. */
+  List<Run> freeze(Transfers transfers) throws IOException, InterruptedException {
+    return printed(failures(transfers).freeze());
+  }
+
+  /** Measures the pause of small writes after the leader is killed. */
+  List<Run> killLeader() throws IOException, InterruptedException {
+    return printed(failures(new Transfers(true, SMALL_BYTES)).killLeader());
+  }
+
+  private NodeFailures failures(Transfers transfers) throws IOException, InterruptedException {
+    var cluster = cluster(transfers, true);
+    store.awaitHealthy(cluster);
+    return new NodeFailures(cluster, transfers, plan.length());
+  }
+
+  private List<Run> printed(Run run) {
+    out.println("  " + Table.line(run));
+    return List.of(run);
   }
 
   private Saturation saturation(Transfers transfers) throws IOException, InterruptedException {
@@ -172,17 +195,24 @@ final class StoreRuns implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (var cluster = running) {
-      running = null;
-      warmed.clear();
-      if (cluster != null && plan.logs().isPresent()) {
-        var parent = Files.createDirectories(plan.logs().get());
-        var copies = Files.createTempDirectory(parent, store.name() + "-" + nodes + "-");
-        try (var logs = Files.newDirectoryStream(cluster.folder(), "*.log")) {
-          for (var log : logs) {
-            Files.copy(log, copies.resolve(log.getFileName()));
-          }
+    var cluster = running;
+    running = null;
+    warmed.clear();
+    if (cluster != null) {
+      try (cluster) {
+        if (plan.logs().isPresent()) {
+          copyLogs(cluster, plan.logs().get());
         }
+      }
+    }
+  }
+
+  private void copyLogs(Cluster cluster, Path parent) throws IOException {
+    var prefix = store.name() + "-" + nodes + "-";
+    var copies = Files.createTempDirectory(Files.createDirectories(parent), prefix);
+    try (var logs = Files.newDirectoryStream(cluster.folder(), "*.log")) {
+      for (var log : logs) {
+        Files.copy(log, copies.resolve(log.getFileName()));
       }
     }
   }

@@ -27,7 +27,7 @@ final class Table {
     var text = new StringBuilder();
     text.append(row("", "", runs, run -> run.store() + " "));
     text.append(row("", "target", runs, run -> run.name() + " "));
-    for (var figure : Figure.values()) {
+    for (var figure : runs.getFirst().kind().rows()) {
       text.append(
           row(
               figure.label(),

@@ -1,6 +1,5 @@
 package coffer.bench.overload;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +35,17 @@ record Verdict(long budgetMib) {
       case READY_SECONDS, STATUS_SECONDS -> atMost(1);
       case RESIDENT_MIB -> atMost((double) budgetMib);
       case RECOVERY_SECONDS -> atMost(10);
-      case CONNECTIONS, RATE, SLOW_DOWNS, WRITTEN_PER_BYTE, PAUSE_SECONDS -> Optional.empty();
+      case P99_RATIO -> atMost(2);
+      // The rig's limit for a killed node.
+      case WRITE_PAUSE_SECONDS -> atMost(3);
+      case NORMAL_P99_MILLIS,
+          FROZEN_P99_MILLIS,
+          CONNECTIONS,
+          RATE,
+          SLOW_DOWNS,
+          WRITTEN_PER_BYTE,
+          PAUSE_SECONDS ->
+          Optional.empty();
     };
   }
 
@@ -46,7 +55,7 @@ record Verdict(long budgetMib) {
 
   /** Returns the figures that miss their targets, or that have one and were not measured. */
   List<Figure> missed(Run run) {
-    return Arrays.stream(Figure.values())
+    return run.kind().rows().stream()
         .filter(figure -> applies(figure, run.kind()))
         .filter(
             figure -> {
@@ -64,6 +73,7 @@ record Verdict(long budgetMib) {
           figure != Figure.FAILED_TRANSFERS
               && figure != Figure.SHARE_OF_BEST
               && figure != Figure.RECOVERY_SECONDS;
+      case FROZEN, KILLED -> true;
       case OVERLOAD -> figure != Figure.FAILED_TRANSFERS;
       // The SDK takes much of the CPU time that the other client leaves to the nodes.
       case SDK -> figure != Figure.SHARE_OF_BEST;

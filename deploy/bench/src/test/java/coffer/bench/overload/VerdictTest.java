@@ -66,6 +66,17 @@ final class VerdictTest {
   }
 
   @Test
+  void judgesRunsWithAFailedNodeByTheirOwnFigures() {
+    assertEquals(List.of(), VERDICT.missed(run(Run.Kind.FROZEN, Map.of(Figure.P99_RATIO, 2.0))));
+    assertEquals(
+        List.of(Figure.P99_RATIO),
+        VERDICT.missed(run(Run.Kind.FROZEN, Map.of(Figure.P99_RATIO, 2.1))));
+    assertEquals(
+        List.of(Figure.WRITE_PAUSE_SECONDS),
+        VERDICT.missed(run(Run.Kind.KILLED, Map.of(Figure.WRITE_PAUSE_SECONDS, 3.1))));
+  }
+
+  @Test
   void acceptsOnlyConditionsOfABusyStore() {
     assertFalse(Verdict.isFalse("OVERLOADED"));
     assertFalse(Verdict.isFalse("NODES_SLOW"));
