@@ -67,6 +67,13 @@ final class ShortRunIT {
     assertSurvivesEach(kinds, 1, new Topology(1, 3, 3), false, FOLDER.resolve("machines"));
   }
 
+  @Test
+  @EnabledIfSystemProperty(named = "coffer.long", matches = "true")
+  void zoneSurvivesOverloadAndStarvation() throws Exception {
+    var kinds = List.of("overload", "overload-kill", "cpu-starved", "cpu-starved-kill");
+    assertSurvivesEach(kinds, 1, new Topology(1, 3), false, FOLDER.resolve("busy"));
+  }
+
   private static void assertSurvivesEach(
       List<String> kinds, long seed, Topology topology, boolean events, Path folder)
       throws IOException, InterruptedException {
