@@ -200,12 +200,31 @@ final class BucketActorTest {
   }
 
   @Test
+  void noRequestWaitsForAnActorThatHasBeenSilent() throws Exception {
+    var answer = CompletableFuture.<Reply>failedFuture(new TimeoutException());
+    var actors = new Answering(new AtomicReference<>(answer), new AtomicInteger(), true);
+    var buckets = new ShardedBuckets(actors, rows.index(), "zone1-az1", () -> false);
+    rows.rows.put("bucket", BUCKET);
+    get(buckets.find("bucket"));
+    var retry = new CompletableFuture<Reply>();
+    actors.answer.set(retry);
+    while (actors.asked.get() < 2) {
+      assertTrue(buckets.find("bucket").toCompletableFuture().isDone());
+      TimeUnit.MILLISECONDS.sleep(20);
+    }
+    retry.complete(Known.unlent(Optional.of(BUCKET)));
+    int reads = rows.reads.get();
+    assertEquals(Optional.of(BUCKET), get(buckets.find("bucket")));
+    assertEquals(reads, rows.reads.get(), "the actor answers again");
+  }
+
+  @Test
   void changeOutwaitsASecondActorOnlyIfThereMayBeOne() throws Exception {
     var stored = CompletableFuture.<Reply>completedFuture(Known.unlent(Optional.of(BUCKET)));
     var united = new ShardedBuckets(new Answering(stored), rows.index(), "zone1-az1", () -> false);
     assertTrue(united.replace(BUCKET).toCompletableFuture().isDone());
 
-    var apart = new Answering(stored, new AtomicInteger(), false);
+    var apart = new Answering(new AtomicReference<>(stored), new AtomicInteger(), false);
     var buckets = new ShardedBuckets(apart, rows.index(), "zone1-az1", () -> false);
     long began = System.nanoTime();
     var deleted = buckets.delete(BUCKET).toCompletableFuture();
@@ -216,17 +235,18 @@ final class BucketActorTest {
   }
 
   /** Actors that all return the same response. */
-  private record Answering(CompletableFuture<Reply> answer, AtomicInteger asked, boolean united)
+  private record Answering(
+      AtomicReference<CompletableFuture<Reply>> answer, AtomicInteger asked, boolean united)
       implements ShardedBuckets.BucketActors {
     private Answering(CompletableFuture<Reply> answer) {
-      this(answer, new AtomicInteger(), true);
+      this(new AtomicReference<>(answer), new AtomicInteger(), true);
     }
 
     @Override
     public CompletionStage<Reply> ask(
         String bucket, Function<ActorRef<Reply>, Command> message, Duration timeout) {
       asked.incrementAndGet();
-      return answer;
+      return answer.get();
     }
 
     @Override
