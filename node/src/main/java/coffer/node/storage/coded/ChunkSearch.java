@@ -110,7 +110,8 @@ final class ChunkSearch {
   private void locate() {
     boolean pending = lookups.goOn();
     if (!pending && !retried && excluded.removeIf(lookups::hasReached)) {
-      // One call that failed must not break a download, if its node answers again.
+      // One call that failed must not break a download, if its node answers again. The second
+      // is a checked one, which also waits for a drive that lags.
       retried = true;
       next();
     } else if (!pending) {
@@ -191,7 +192,7 @@ final class ChunkSearch {
     long begun = resources.nanoTime().getAsLong();
     return Turns.attempt(
             () ->
-                isShard && doubts.checked()
+                retried || (isShard && doubts.checked())
                     ? parts.pieces().readChecked(node, piece.text(), cell.index())
                     : parts.pieces().read(node, piece.text(), cell.index(), into))
         .thenApply(

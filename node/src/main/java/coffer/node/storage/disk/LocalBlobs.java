@@ -59,7 +59,7 @@ public interface LocalBlobs {
   String newBlobId(OptionalLong storedBytes, boolean files);
 
   /**
-   * Reads one chunk.
+   * Reads one chunk. Fails with CLOSED rather than wait for a drive that lags behind the others.
    *
    * @return the stored bytes, unless the disk has changed them; the receiver owns the array
    */
@@ -71,7 +71,10 @@ public interface LocalBlobs {
   /** As {@link coffer.node.storage.BlobReader#readCached}. */
   boolean readCached(String blobId, long from, byte[] into, int length);
 
-  /** As {@link #read}; fails with DAMAGED when the disk has changed the bytes. */
+  /**
+   * As {@link #read}; waits for any drive, and fails with DAMAGED when the disk has changed the
+   * bytes.
+   */
   CompletionStage<byte[]> readVerified(String blobId, int chunk);
 
   /** Number of chunks of each blob: 0 when it is missing or incomplete here. */

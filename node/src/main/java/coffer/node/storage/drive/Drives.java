@@ -14,6 +14,7 @@ import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.drive.DriveStatus.State;
+import coffer.node.storage.drive.OpenDrive.Manner;
 import coffer.node.storage.file.WriteMode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -194,27 +195,28 @@ public final class Drives implements LocalBlobs, AutoCloseable {
 
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk) {
-    return search(blobId, drive -> drive.read(blobId, chunk));
+    return search(blobId, Manner.REQUEST, drive -> drive.read(blobId, chunk));
   }
 
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into) {
-    return search(blobId, drive -> drive.read(blobId, chunk, into));
+    return search(blobId, Manner.REQUEST, drive -> drive.read(blobId, chunk, into));
   }
 
   @Override
   public CompletionStage<byte[]> readVerified(String blobId, int chunk) {
-    return search(blobId, drive -> drive.readVerified(blobId, chunk));
+    return search(blobId, Manner.WORK, drive -> drive.readVerified(blobId, chunk));
   }
 
   @Override
   public CompletionStage<ShardSums> sums(String shardId) {
-    return search(shardId, drive -> drive.sums(shardId));
+    return search(shardId, Manner.WORK, drive -> drive.sums(shardId));
   }
 
-  private <T> CompletionStage<T> search(String id, Function<LocalBlobs, CompletionStage<T>> read) {
+  private <T> CompletionStage<T> search(
+      String id, Manner manner, Function<LocalBlobs, CompletionStage<T>> read) {
     var disk = only();
-    return disk != null ? read.apply(disk) : reads.read(id, read);
+    return disk != null ? read.apply(disk) : reads.read(id, manner, read);
   }
 
   @Override

@@ -47,8 +47,8 @@ final class OpenDrive {
   enum Manner {
     /** Until the drive is out of service. */
     WORK(true, true),
-    /** As WORK, for a new blob; not for long while the drive {@link #lags}. */
-    UPLOAD(true, true),
+    /** As WORK, for a client; not for long while the drive {@link #lags}. */
+    REQUEST(true, true),
     /** Until the drive stalls. */
     TRY(true, false),
     /** As TRY, for the catalogue. */
@@ -204,9 +204,9 @@ final class OpenDrive {
   }
 
   /**
-   * Whether it has a backlog while other drives answer at once. Uploads then leave it out: their
-   * chunks would fill the memory, and the connections that the other drives need. Under a load that
-   * slows all drives, none lags.
+   * Whether it has a backlog while other drives answer at once. Clients' requests then leave it
+   * out: their chunks would fill the memory, and the connections that the other drives need. Under
+   * a load that slows all drives, none lags.
    */
   boolean lags() {
     return lagging;
@@ -243,7 +243,7 @@ final class OpenDrive {
     lagging = (slow || backlog >= BACKLOG_CALLS) && hasPromptOthers();
     if (lagging) {
       calls.stream()
-          .filter(call -> call.manner() == Manner.UPLOAD && now - call.since() > stall)
+          .filter(call -> call.manner() == Manner.REQUEST && now - call.since() > stall)
           .forEach(call -> call.result().completeExceptionally(away()));
     }
     stalled = slow && silent > stall && !overdue.isEmpty();
@@ -281,7 +281,7 @@ final class OpenDrive {
     }
   }
 
-  private ChunkStoreException away() {
+  ChunkStoreException away() {
     return new ChunkStoreException(Kind.CLOSED, drive + " does not answer");
   }
 }

@@ -59,10 +59,14 @@ final class PieceReads {
     return Math.floorMod(id.hashCode(), REMEMBERED);
   }
 
-  <T> CompletionStage<T> read(String id, Function<LocalBlobs, CompletionStage<T>> read) {
+  /**
+   * @param waiting how it waits for a drive that has stalled, if no other has the piece
+   */
+  <T> CompletionStage<T> read(
+      String id, Manner waiting, Function<LocalBlobs, CompletionStage<T>> read) {
     var piece = BlobId.parse(id);
     var first = likeliest(piece);
-    var search = new Search<>(piece, read);
+    var search = new Search<>(piece, waiting, read);
     search.ask(first == null ? List.of() : List.of(first), Manner.TRY, search::askOthers);
     return search.result;
   }
@@ -103,12 +107,14 @@ final class PieceReads {
   private final class Search<T> {
     private final BlobId piece;
     private final String id;
+    private final Manner waiting;
     private final Function<LocalBlobs, CompletionStage<T>> read;
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private final Map<OpenDrive, Throwable> failures = new ConcurrentHashMap<>();
     private final Searches.Generation running = set.searches.begin();
 
-    Search(BlobId piece, Function<LocalBlobs, CompletionStage<T>> read) {
+    Search(BlobId piece, Manner waiting, Function<LocalBlobs, CompletionStage<T>> read) {
+      this.waiting = waiting;
       this.piece = piece;
       this.read = read;
       id = piece.hex();
@@ -125,8 +131,7 @@ final class PieceReads {
       boolean guess = drives.size() == 1 && failures.isEmpty();
       for (var drive : drives) {
         var _ =
-            drive
-                .call(manner, id, read)
+            call(drive, manner)
                 .whenComplete(
                     (value, failure) -> {
                       if (failure != null) {
@@ -145,6 +150,12 @@ final class PieceReads {
       }
     }
 
+    private CompletableFuture<T> call(OpenDrive drive, Manner manner) {
+      return waiting == Manner.REQUEST && drive.lags()
+          ? CompletableFuture.failedFuture(drive.away())
+          : drive.call(manner, id, read);
+    }
+
     void askOthers() {
       var others = set.inService();
       others.removeAll(failures.keySet());
@@ -158,7 +169,7 @@ final class PieceReads {
               Optional.ofNullable(failures.get(drive))
                   .filter(failure -> !OpenDrive.is(Kind.CLOSED, failure))
                   .isPresent());
-      ask(stalled, Manner.WORK, this::fail);
+      ask(stalled, waiting, this::fail);
     }
 
     private void fail() {

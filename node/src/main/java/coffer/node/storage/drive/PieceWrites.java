@@ -157,7 +157,7 @@ final class PieceWrites {
       Way way, OpenDrive to, String id, OptionalLong storedBytes) {
     return new PieceWriter.Target(
         to,
-        Manner.UPLOAD,
+        Manner.REQUEST,
         way == Way.BEGIN ? to.blobs.begin(id, storedBytes) : to.blobs.receive(id, storedBytes),
         () -> CompletableFuture.completedFuture(null));
   }

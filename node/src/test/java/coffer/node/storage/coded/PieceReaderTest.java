@@ -215,7 +215,7 @@ final class PieceReaderTest {
     var blob = written(LENGTH);
     IntStream.range(5, 9).forEach(node -> cluster.node(node).down = true);
     var failures = new AtomicInteger(1);
-    cluster.node(1).refuses = path -> path.endsWith("/1") && failures.getAndDecrement() > 0;
+    cluster.node(1).refuses = path -> path.contains("/1") && failures.getAndDecrement() > 0;
     get(download(blob));
     assertTrue(failures.get() < 0);
   }

@@ -80,6 +80,15 @@ final class SlowHoldersTest {
   }
 
   @Test
+  void driveThatLagsIsReadIfNothingElseHasTheChunk() {
+    var blob = cluster.write(LENGTH);
+    cluster.node(2).down = true;
+    gateway.disk.blobs.remove(cluster.shard(blob, 0));
+    cluster.node(1).refuses = path -> path.matches("read/.*050401/0");
+    get(cluster.download(gateway, blob, LENGTH));
+  }
+
+  @Test
   void secondReadsThatLoseHaveABudget() {
     var times = new ReadTimes(() -> 0);
     for (int hedge = 0; hedge < ReadTimes.HEDGES_MAX; hedge++) {

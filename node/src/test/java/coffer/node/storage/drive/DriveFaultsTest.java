@@ -119,7 +119,7 @@ final class DriveFaultsTest extends DrivesFixture {
     pieces.add(astray);
 
     hardware.hang(path("b"));
-    var waiting = drives.read(stuck.getFirst(), 0).toCompletableFuture();
+    var waiting = drives.readVerified(stuck.getFirst(), 0).toCompletableFuture();
     assertReadable(pieces);
     assertEquals(pieces.size(), DriveSet.await(drives.pieces(pieces)).size());
     assertEquals(1, drives.drivesAbsent());
@@ -146,12 +146,15 @@ final class DriveFaultsTest extends DrivesFixture {
   }
 
   @Test
-  void uploadsLeaveOutADriveThatLagsBehindTheOthers() {
+  void requestsLeaveOutADriveThatLagsBehindTheOthers() {
     impatient(Duration.ofSeconds(60));
     var drives = openSettled("b", "c");
+    var stuck = on("b", spread("b")).getFirst();
     hardware.hang(path("b"));
     var early = sendCopies(drives);
-    await(() -> refused(sendCopies(drives)) == 1 && refused(early) == 1);
+    var read = drives.read(stuck, 0).toCompletableFuture();
+    await(() -> refused(sendCopies(drives)) == 1 && refused(early) == 1 && read.isDone());
+    assertEquals(Kind.CLOSED, failure(read));
     assertEquals(State.SERVING, status("b").state());
 
     hardware.release();
