@@ -23,6 +23,7 @@ import coffer.node.cluster.status.Readiness;
 import coffer.node.cluster.status.RecentReports;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.Safeguards;
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
@@ -160,6 +161,8 @@ public final class ClusterHealth implements NodeHealth {
     startScrubs();
     repeat(watching, "calling the other nodes", () -> watch(server), Reachability.TICK);
     repeat(thread, "watching the health", this::tick, TICK);
+    // The first status loads hundreds of classes, which takes seconds on a busy machine.
+    thread.execute(() -> StatusPage.json(status(reports(own.last(), reachability.heard()))));
   }
 
   private void startScrubs() {
