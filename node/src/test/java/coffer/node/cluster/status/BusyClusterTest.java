@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.census.Census;
-import coffer.node.peer.Member;
-import coffer.node.peer.Members;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Scope;
 import java.nio.charset.StandardCharsets;
@@ -131,19 +129,7 @@ final class BusyClusterTest {
   }
 
   private RecentReports recentReports() {
-    var members =
-        new Members() {
-          @Override
-          public Member self() {
-            return all().getFirst();
-          }
-
-          @Override
-          public List<Member> all() {
-            return cluster.map().members();
-          }
-        };
-    return new RecentReports(ClusterView.hashed(members), () -> true, () -> nanos);
+    return new RecentReports(ClusterView.hashed(cluster.members()), () -> true, () -> nanos);
   }
 
   private ClusterStatus status(RecentReports recent) {

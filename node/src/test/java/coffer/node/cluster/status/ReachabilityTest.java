@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.Contact;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
-import coffer.node.peer.Members;
 import coffer.node.peer.PeerException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,19 +29,7 @@ final class ReachabilityTest {
   private Contact contact = Contact.ANSWERING;
 
   ReachabilityTest() {
-    reachability = new Reachability(new Three(), new Calls(), _ -> {}, () -> nanos);
-  }
-
-  private final class Three implements Members {
-    @Override
-    public Member self() {
-      return all().getFirst();
-    }
-
-    @Override
-    public List<Member> all() {
-      return cluster.map().members();
-    }
+    reachability = new Reachability(cluster.members(), new Calls(), _ -> {}, () -> nanos);
   }
 
   private final class Calls implements FakePeerCalls {

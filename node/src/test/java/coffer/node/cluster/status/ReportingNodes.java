@@ -4,6 +4,7 @@ import coffer.node.cluster.census.Census;
 import coffer.node.cluster.census.Holding.State;
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
+import coffer.node.peer.Members;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Layout;
@@ -85,6 +86,21 @@ final class ReportingNodes {
             .map(id -> new Member(id, "z" + id, "h", 1, id, node(id).state, id))
             .toList();
     return new ClusterMap(members, out, layouts);
+  }
+
+  /** The members as {@code a} knows them. */
+  Members members() {
+    return new Members() {
+      @Override
+      public Member self() {
+        return all().getFirst();
+      }
+
+      @Override
+      public List<Member> all() {
+        return map().members();
+      }
+    };
   }
 
   Reports reports() {
