@@ -104,6 +104,7 @@ final class ShardLanes {
     var silent = live(lane -> lane.isSending() && !reachable.test(lane.node));
     int left = live(lane -> lane.isFlushed() || reachable.test(lane.node)).size();
     if (!silent.isEmpty() && !durable.isDone() && left >= quorum.code().data()) {
+      LOG.debug("blob {}: dropped the shards of silent nodes", blobId);
       silent.forEach(ShardLane::abandon);
       settle();
     }
@@ -214,6 +215,7 @@ final class ShardLanes {
 
   private void giveUp(List<ShardLane> silent) {
     if (!underWay.isDone()) {
+      LOG.debug("blob {}: the first stripe has not reached its quorum in time", blobId);
       lose(silent);
     }
   }

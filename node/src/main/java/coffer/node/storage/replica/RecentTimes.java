@@ -11,14 +11,21 @@ public final class RecentTimes {
 
   private final long[] latest = new long[KEPT];
   private int next;
+  private int known;
 
   /** Adds a call, in place of the oldest. */
   public synchronized void add(long nanos) {
     latest[next] = nanos;
     next = (next + 1) % KEPT;
+    known = Math.min(known + 1, KEPT);
   }
 
-  /** Zero until half as many calls as are kept have been added. */
+  /** Whether enough calls were added for a median. */
+  synchronized boolean hasMedian() {
+    return known > KEPT / 2;
+  }
+
+  /** Zero until more than half as many calls as are kept have been added. */
   public long medianNanos() {
     long[] sorted;
     synchronized (this) {

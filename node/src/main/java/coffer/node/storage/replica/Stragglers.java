@@ -69,8 +69,8 @@ public final class Stragglers {
       }
     }
 
-    boolean isRecent(long now) {
-      return now - answeredAt < IMPATIENCE.toNanos();
+    boolean isKnown(long now) {
+      return calls.hasMedian() && now - answeredAt < IMPATIENCE.toNanos();
     }
   }
 
@@ -88,13 +88,13 @@ public final class Stragglers {
   public boolean isSlow(Member node) {
     long now = nanoTime.getAsLong();
     var pace = paces.get(node.nodeId());
-    long usual = pace == null || !pace.isRecent(now) ? 0 : pace.calls.medianNanos();
+    long usual = pace == null || !pace.isKnown(now) ? 0 : pace.calls.medianNanos();
     if (usual < PATIENCE.toNanos()) {
       return false;
     }
     var others =
         paces.values().stream()
-            .filter(other -> !other.equals(pace) && other.isRecent(now))
+            .filter(other -> !other.equals(pace) && other.isKnown(now))
             .mapToLong(other -> other.calls.medianNanos())
             .sorted()
             .toArray();
