@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
@@ -42,6 +43,9 @@ final class ConnectionRegistry {
   /** New connections may be about to send: clients open hundreds of connections at once. */
   private static final Duration GRACE = Duration.ofMillis(250);
 
+  /** Among hundreds of TLS handshakes each takes seconds, and closing one only repeats it. */
+  private static final Duration GRACE_WHILE_BUSY = Duration.ofSeconds(10);
+
   /** Authenticated clients that have been idle for less may be about to send the next request. */
   private static final Duration IDLE_MIN = Duration.ofSeconds(5);
 
@@ -50,6 +54,7 @@ final class ConnectionRegistry {
 
   private final int connectionsMax;
   private final LongSupplier nanoTime;
+  private final BooleanSupplier busy;
   private final Executor soon;
   private final Executor later;
   private final Map<InetSocketAddress, TrackedConnection> connections = new ConcurrentHashMap<>();
@@ -72,15 +77,23 @@ final class ConnectionRegistry {
     this(
         connectionsMax,
         System::nanoTime,
+        ProcessLoad.ofThisProcess()::isBusy,
         CompletableFuture.delayedExecutor(CROWDED_CHECK_MS, TimeUnit.MILLISECONDS),
         CompletableFuture.delayedExecutor(REGULAR_CHECK_MS, TimeUnit.MILLISECONDS));
   }
 
   /**
+   * @param busy whether this process is at work, rather than waiting for its clients
    * @param soon runs tasks after a short delay
    * @param later runs tasks after some seconds
    */
-  ConnectionRegistry(int connectionsMax, LongSupplier nanoTime, Executor soon, Executor later) {
+  ConnectionRegistry(
+      int connectionsMax,
+      LongSupplier nanoTime,
+      BooleanSupplier busy,
+      Executor soon,
+      Executor later) {
+    this.busy = busy;
     this.connectionsMax = connectionsMax;
     this.nanoTime = nanoTime;
     this.soon = soon;
@@ -96,6 +109,7 @@ final class ConnectionRegistry {
     private volatile long idleSince = since;
     private volatile boolean authenticated;
     private volatile boolean active;
+    private volatile boolean reading;
     private volatile boolean lost;
     private volatile boolean refused;
 
@@ -151,9 +165,14 @@ final class ConnectionRegistry {
       };
     }
 
-    /** Whether a request with a valid signature has arrived. */
-    boolean isAuthenticated() {
-      return authenticated;
+    /** Called when an operation begins to read the body of its request. */
+    void bodyOpened() {
+      reading = true;
+    }
+
+    /** Whether a body is being read, and a request with a valid signature has arrived. */
+    boolean readsSignedBody() {
+      return authenticated && reading;
     }
 
     /** Whether a request found no place; the connection should end with its response. */
@@ -178,6 +197,7 @@ final class ConnectionRegistry {
     void requestCompleted() {
       idleSince = nanoTime.getAsLong();
       active = false;
+      reading = false;
     }
 
     /** Closes the connection immediately. */
@@ -295,9 +315,10 @@ final class ConnectionRegistry {
     int others = connections.size() - unauthenticated.size();
     int quota = Math.clamp(connectionsMax - 2L * reserved() - others, 0, connectionsMax / 4);
     int excess = crowded() ? unauthenticated.size() - quota : 0;
+    var grace = excess > 0 && busy.getAsBoolean() ? GRACE_WHILE_BUSY : GRACE;
     unauthenticated.sort(Comparator.comparingLong(connection -> connection.since - now));
     for (var connection : unauthenticated) {
-      boolean isExcess = excess > 0 && now - connection.since >= GRACE.toNanos();
+      boolean isExcess = excess > 0 && now - connection.since >= grace.toNanos();
       if (isExcess || now - connection.idleSince >= SILENCE_MAX.toNanos()) {
         excess--;
         // No longer counted, although closing takes a moment.

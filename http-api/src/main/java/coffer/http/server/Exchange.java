@@ -81,8 +81,8 @@ final class Exchange {
 
   CompletionStage<HttpResponse> handle(HttpRequest request) {
     var requestId = newRequestId();
-    var entity = new IncomingEntity(request, materializer);
     var connection = connections.of(request);
+    var entity = new IncomingEntity(request, materializer, connection::bodyOpened);
     var received = receive(request, entity, connection, requestId);
     var observed =
         listener.map(one -> new ObservedExchange(one, request, received.request(), entity));

@@ -29,7 +29,10 @@ final class IncomingEntity {
   private final Entity body;
   private final Materializer materializer;
 
-  IncomingEntity(HttpRequest request, Materializer materializer) {
+  /**
+   * @param whenOpened runs when the body begins to be read
+   */
+  IncomingEntity(HttpRequest request, Materializer materializer, Runnable whenOpened) {
     this.request = request;
     this.materializer = materializer;
     if (request.entity() instanceof HttpEntity.Strict strict) {
@@ -39,14 +42,17 @@ final class IncomingEntity {
       var entity = request.entity();
       this.body =
           new Entity.Streamed(
-              entity.getContentLengthOption(), lazily(entity.getDataBytes()), materializer);
+              entity.getContentLengthOption(),
+              lazily(entity.getDataBytes(), whenOpened),
+              materializer);
     }
   }
 
-  private Source<ByteString, ?> lazily(Source<ByteString, ?> data) {
+  private Source<ByteString, ?> lazily(Source<ByteString, ?> data, Runnable whenOpened) {
     return Source.lazySource(
         () -> {
           opened.set(true);
+          whenOpened.run();
           return data.via(new DrainOnCancel(ended));
         });
   }

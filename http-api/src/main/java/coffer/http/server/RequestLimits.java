@@ -202,10 +202,13 @@ final class RequestLimits
           });
     }
 
-    /** Long reads are cheaper, and for signed clients only: they are held like all others. */
+    /**
+     * Long reads are cheaper, and are held like all others: so a request that waits for admission
+     * gets none.
+     */
     private boolean mayReadMuch() {
       return connection != null
-          && connection.isAuthenticated()
+          && connection.readsSignedBody()
           && memory.hasAmpleSpace(ReadSize.BYTES_MAX);
     }
 

@@ -24,8 +24,9 @@ final class ConnectionRegistryTest {
   private final List<Integer> cutOff = new ArrayList<>();
   private final List<Integer> ended = new ArrayList<>();
   private long now;
+  private boolean busy;
   private final ConnectionRegistry room =
-      new ConnectionRegistry(PLACES, () -> now, soon::add, later::add);
+      new ConnectionRegistry(PLACES, () -> now, () -> busy, soon::add, later::add);
   private int entered;
 
   private TrackedConnection register() {
@@ -59,6 +60,17 @@ final class ConnectionRegistryTest {
     if (due != null) {
       due.run();
     }
+  }
+
+  @Test
+  void newConnectionsGetLongerWhileTheProcessIsBusy() {
+    busy = true;
+    register(PLACES);
+    after(Duration.ofSeconds(9));
+    assertEquals(List.of(), cutOff);
+    busy = false;
+    after(Duration.ofMillis(100));
+    assertEquals(PLACES - PLACES / 4, cutOff.size());
   }
 
   @Test

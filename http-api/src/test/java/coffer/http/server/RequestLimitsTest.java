@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.impl.engine.server.HttpAttributes;
 import org.apache.pekko.http.javadsl.Http;
@@ -180,8 +181,29 @@ final class RequestLimitsTest {
     assertEquals(ReadSize.USUAL_BYTES, nextRead(true, 1_000_000, new ReadBufferBudget(300_000)));
   }
 
-  /** The size of the read after the head of a request. */
+  @Test
+  void aRequestThatWaitsGetsNoLongRead() throws Exception {
+    assertEquals(
+        ReadSize.USUAL_BYTES,
+        nextRead(connection -> connection.admit(true), 1_000_000, new ReadBufferBudget(1 << 30)));
+  }
+
   private static int nextRead(boolean signed, int bodyBytes, ReadBufferBudget memory)
+      throws Exception {
+    return nextRead(
+        connection -> {
+          connection.admit(signed);
+          connection.bodyOpened();
+        },
+        bodyBytes,
+        memory);
+  }
+
+  /** The size of the read after the head of a request. */
+  private static int nextRead(
+      Consumer<ConnectionRegistry.TrackedConnection> handler,
+      int bodyBytes,
+      ReadBufferBudget memory)
       throws Exception {
     var size = new ReadSize();
     var connections = new ConnectionRegistry(100);
@@ -199,7 +221,7 @@ final class RequestLimitsTest {
                   return Source.empty();
                 }))
         .via(new RequestLimits(memory, connections))
-        .to(Sink.foreach(passed -> connections.of(request).admit(signed)))
+        .to(Sink.foreach(passed -> handler.accept(connections.of(request))))
         .addAttributes(Attributes.apply(size).and(new HttpAttributes.RemoteAddress(client)))
         .run(system);
     return next.get(10, TimeUnit.SECONDS);
