@@ -23,10 +23,13 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -120,6 +123,91 @@ final class TlsIT {
       }
       s3.deleteObject(b -> b.bucket(bucket).key("a/b c"));
       s3.deleteBucket(b -> b.bucket(bucket));
+    }
+  }
+
+  private SSLContext trusting() throws GeneralSecurityException {
+    var context = SSLContext.getInstance("TLS");
+    context.init(null, trust(), null);
+    return context;
+  }
+
+  private SSLSocket connect(SSLContext context) throws IOException {
+    var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", server.port());
+    socket.setSoTimeout(30_000);
+    socket.setTcpNoDelay(true);
+    return socket;
+  }
+
+  private byte[] head(String method, String target, String more) {
+    var head = new StringBuilder(method + " " + target + " HTTP/1.1\r\n" + more);
+    new RawClient(server.endpoint())
+        .unsignedPayload(method, target)
+        .forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
+    return (head + "\r\n").getBytes(StandardCharsets.US_ASCII);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+  void aConnectionOutlivesNewKeysAndEndsAfterItsLastByte(String protocol) throws Exception {
+    String bucket;
+    try (var s3 = s3(server.endpoint())) {
+      bucket = DirectoryBuckets.create(s3, "records" + protocol.charAt(protocol.length() - 1));
+    }
+    var content = Bytes.of(7, 3_000_000);
+    try (var socket = connect(trusting())) {
+      socket.setEnabledProtocols(new String[] {protocol});
+      var out = socket.getOutputStream();
+      socket.startHandshake();
+      // A key update in TLS 1.3, and a renegotiation in 1.2.
+      socket.startHandshake();
+      out.write(head("PUT", "/" + bucket + "/k", "Content-Length: " + content.length + "\r\n"));
+      for (int at = 0; at < 100; at++) {
+        out.write(content[at]);
+      }
+      out.write(content, 100, content.length - 100);
+      out.write(head("GET", "/" + bucket + "/k", "Connection: close\r\n"));
+      var answers = socket.getInputStream().readAllBytes();
+      assertArrayEquals(
+          content, Arrays.copyOfRange(answers, answers.length - content.length, answers.length));
+    }
+  }
+
+  @Test
+  void uploadsThatWaitForAdmissionDoNotExhaustTheHeap() throws Exception {
+    var context = trusting();
+    var sockets = new ArrayList<Socket>();
+    var body = new byte[8 << 20];
+    try (var s3 = s3(server.endpoint());
+        var senders = Executors.newVirtualThreadPerTaskExecutor()) {
+      var bucket = DirectoryBuckets.create(s3, "waiting");
+      var head = head("PUT", "/" + bucket + "/k", "Content-Length: 100000000\r\n");
+      try {
+        for (int i = 0; i < 550; i++) {
+          // Closing the plain socket ends a write that blocks.
+          var plain = new Socket(InetAddress.getLoopbackAddress(), server.port());
+          plain.setSendBufferSize(1 << 16);
+          sockets.add(plain);
+          var out =
+              context
+                  .getSocketFactory()
+                  .createSocket(plain, "127.0.0.1", server.port(), true)
+                  .getOutputStream();
+          out.write(head);
+          var _ =
+              senders.submit(
+                  () -> {
+                    out.write(body, 0, 1_000_000);
+                    return null;
+                  });
+        }
+        assertEquals(0, s3.listObjectsV2(b -> b.bucket(bucket)).keyCount());
+      } finally {
+        for (var socket : sockets) {
+          socket.close();
+        }
+      }
+      s3.putObject(b -> b.bucket(bucket).key("after"), RequestBody.fromBytes(body));
     }
   }
 

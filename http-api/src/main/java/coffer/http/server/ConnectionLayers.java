@@ -4,8 +4,10 @@ import coffer.http.server.socket.Acceptor;
 import coffer.http.server.socket.SocketStage;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.impl.engine.HttpConnectionIdleTimeoutBidi;
@@ -15,9 +17,7 @@ import org.apache.pekko.http.impl.engine.server.MasterServerTerminator;
 import org.apache.pekko.http.impl.engine.server.ServerTerminator;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.scaladsl.ConnectionContext;
 import org.apache.pekko.http.scaladsl.Http$;
-import org.apache.pekko.http.scaladsl.HttpsConnectionContext;
 import org.apache.pekko.http.scaladsl.settings.ServerSettings;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
@@ -39,26 +39,24 @@ final class ConnectionLayers implements Acceptor.Handler {
   /** The materialized value: the end of the requests, and the means to bring it about. */
   private final Flow<ByteString, ByteString, Pair<CompletionStage<Done>, ServerTerminator>> layers;
 
-  private final boolean secure;
   private final Attributes cancellation;
   private final Materializer materializer;
   private final MasterServerTerminator terminators;
 
   ConnectionLayers(
       LimitedHttp http,
-      ConnectionContext context,
+      Optional<SSLContext> tls,
       ServerSettings settings,
       Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
     var system = http.actors();
-    secure = context instanceof HttpsConnectionContext;
     cancellation =
         Http$.MODULE$.cancellationStrategyAttributeForDelay(settings.streamCancellationDelay());
     materializer = SystemMaterializer.get(system).materializer();
     terminators = new MasterServerTerminator(system.log());
     var protocol =
         GracefulTerminatorStage.apply(system, settings)
-            .atop(http.serverLayer(settings, Option.empty(), system.log(), secure))
-            .atop(http.sslTlsServerStage(context))
+            .atop(http.serverLayer(settings, Option.empty(), system.log(), tls.isPresent()))
+            .atop(http.transport(tls))
             .atop(
                 HttpConnectionIdleTimeoutBidi.apply(
                     settings.timeouts().idleTimeout(), Option.empty()));
@@ -85,8 +83,7 @@ final class ConnectionLayers implements Acceptor.Handler {
         layers
             .watchTermination(Keep.both())
             .join(socket)
-            // TLS runs in an actor of its own, with buffers of several reads.
-            .addAttributes(secure ? attributes : attributes.and(socket.readSize()))
+            .addAttributes(attributes.and(socket.readSize()))
             .run(materializer);
     var terminator = running.first().second();
     terminators.registerConnection(terminator, materializer.executionContext());

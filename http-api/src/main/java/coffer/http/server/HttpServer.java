@@ -14,7 +14,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.http.scaladsl.ConnectionContext;
 
 /**
  * The HTTP/1.1 server, which converts between HTTP messages and {@link S3Request} and {@link
@@ -92,15 +91,10 @@ public final class HttpServer {
       Function<S3Request, CompletionStage<S3Response>> handler,
       Optional<ExchangeListener> listener) {
     var classic = system.classicSystem();
-    var context =
-        settings
-            .tls()
-            .<ConnectionContext>map(ConnectionContext::httpsServer)
-            .orElseGet(ConnectionContext::noEncryption);
     var http = LimitedHttp.of(classic);
     var exchange = new Exchange(system, settings, http.connections(), handler, listener);
     var wire = (org.apache.pekko.http.scaladsl.settings.ServerSettings) WireSettings.of(classic);
-    var layers = new ConnectionLayers(http, context, wire, exchange::handle);
+    var layers = new ConnectionLayers(http, settings.tls(), wire, exchange::handle);
     try {
       var address = new InetSocketAddress(settings.host(), settings.port());
       return CompletableFuture.completedFuture(

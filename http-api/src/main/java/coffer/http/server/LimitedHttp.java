@@ -2,8 +2,11 @@ package coffer.http.server;
 
 import coffer.http.server.socket.Acceptor;
 import coffer.http.server.socket.SocketSelector;
+import coffer.http.server.socket.TlsStage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
@@ -67,10 +70,9 @@ final class LimitedHttp extends HttpExt {
     return traffic;
   }
 
-  @Override
-  public BidiFlow<
-          TLSProtocol.SslTlsOutbound, ByteString, ByteString, TLSProtocol.SslTlsInbound, NotUsed>
-      sslTlsServerStage(ConnectionContext context) {
+  /** The layers below the HTTP parser. */
+  BidiFlow<TLSProtocol.SslTlsOutbound, ByteString, ByteString, TLSProtocol.SslTlsInbound, NotUsed>
+      transport(Optional<SSLContext> tls) {
     var limits =
         BidiFlow.fromFlows(
             Flow.of(TLSProtocol.SslTlsOutbound.class).map(traffic::sending).asScala(),
@@ -78,7 +80,9 @@ final class LimitedHttp extends HttpExt {
                 .map(traffic::receiving)
                 .via(new RequestLimits(memory, connections))
                 .asScala());
-    return limits.atop(super.sslTlsServerStage(context));
+    return tls.isPresent()
+        ? limits.atop(new TlsStage(tls.get()))
+        : limits.atop(sslTlsServerStage(ConnectionContext.noEncryption()));
   }
 
   ActorSystem actors() {
