@@ -62,7 +62,7 @@ final class LoadFaults {
     } finally {
       onlySlow = false;
     }
-    awaitKilled(fault, subject);
+    awaitAll(fault);
   }
 
   /** Returns what is wrong with the outcomes of a crowd whose nodes all ran. */
@@ -107,7 +107,7 @@ final class LoadFaults {
         share.close();
       }
     }
-    awaitKilled(fault, subject);
+    awaitAll(fault);
   }
 
   /** Kills a node, and starts it again while the others are still slow. */
@@ -124,13 +124,11 @@ final class LoadFaults {
     }
   }
 
-  private void awaitKilled(Fault fault, NodeId victim) throws IOException, InterruptedException {
-    if (kills(fault)) {
-      if (!cluster.alive(victim)) {
-        add(fault, List.of(victim + " did not start beside the slow nodes"));
-      }
-      cluster.restart(victim);
-    }
+  /** Waits until all nodes serve. One that has ended would keep the next faults waiting. */
+  private void awaitAll(Fault fault) throws IOException, InterruptedException {
+    var ended = nodes().stream().filter(node -> !cluster.alive(node));
+    add(fault, ended.map(node -> node + " does not run after the fault; see its log").toList());
+    cluster.restart(nodes());
   }
 
   private static boolean kills(Fault fault) {
