@@ -50,7 +50,7 @@ final class RecoveryIT {
       cluster.kill(1, 2);
       assertSays(recover(cluster.data(1, 1), "yes"), "does not answer", "exit 1");
       assertKeepsLogWithoutQuorum(cluster.data(1, 1));
-      awaitRestart(cluster, 3);
+      awaitDowned(cluster, 3);
       assertSays(recover(survivor, "no"), "What may be lost", "not confirmed", "exit 1");
       assertFalse(Files.exists(survivor.resolve("fenced")));
       assertSays(
@@ -88,14 +88,12 @@ final class RecoveryIT {
     assertEquals(voter, Files.readString(data.resolve("raft/peer")));
   }
 
-  /**
-   * A node that has lost its zone's majority restarts, and may be silent for longer than the short
-   * wait of these recoveries.
-   */
-  private static void awaitRestart(StartedCluster cluster, int node) {
+  /** A node that has lost its zone's majority leaves the actor cluster, and keeps running. */
+  private static void awaitDowned(StartedCluster cluster, int node) {
     var log = cluster.data(1, node).resolveSibling("node" + node + ".log");
     HealthPages.await(
-        () -> textOf(log), text -> text.contains("restarting the node") && answers(cluster, node));
+        () -> textOf(log), text -> text.contains("rejoining in") && answers(cluster, node));
+    assertFalse(textOf(log).contains("restarting the node"));
   }
 
   private static String textOf(Path file) {
