@@ -128,9 +128,7 @@ final class NodeMetrics {
 
   private static void register(Metrics metrics, ClusterServices others) {
     metrics.gauge(
-        "coffer_peers_reachable",
-        "Other nodes that are not down.",
-        others.health()::reached);
+        "coffer_peers_reachable", "Other nodes that are not down.", others.health()::reached);
     metrics.counter(
         "coffer_zone_rejoins_total",
         "Times that this node had to join its zone's actor cluster again.",
