@@ -33,7 +33,7 @@ class LatencyLimitTest {
   @Test
   void followsANodeThatBecomesSlowerWithinTwoSeconds() {
     saturate(20, running -> running * MILLI);
-    saturate(8, running -> running * 10 * MILLI);
+    saturate(8, running -> running * MILLI * 10);
     assertLimit(9, 11);
   }
 
@@ -45,7 +45,7 @@ class LatencyLimitTest {
 
   @Test
   void staysAtTheFloorWhereEvenThatIsTooSlow() {
-    saturate(100, running -> running * 200 * MILLI);
+    saturate(100, running -> running * MILLI * 200);
     assertEquals(4, limit.value());
   }
 

@@ -27,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.Materializer;
@@ -46,7 +47,7 @@ class LoadControlTest {
   private static final Materializer STREAMS = Materializer.matFromSystem(SYSTEM);
 
   private final Deque<Runnable> ticks = new ArrayDeque<>();
-  private volatile long now;
+  private final AtomicLong now = new AtomicLong();
   private double cpuLoad = 1;
   private LoadControl load = withHeap(1 << 30);
 
@@ -58,7 +59,7 @@ class LoadControlTest {
   private LoadControl withHeap(long bytes) {
     return new LoadControl(
         new LoadControl.Resources(2, bytes, CONNECTIONS),
-        new Lane.Scheduler(() -> now, Runnable::run, ticks::add),
+        new Lane.Scheduler(now::get, Runnable::run, ticks::add),
         () -> cpuLoad);
   }
 
@@ -117,7 +118,7 @@ class LoadControlTest {
 
   private void pass(Duration time) {
     for (long period = 0; period < time.dividedBy(Period.SHORTEST); period++) {
-      now += Period.SHORTEST.toNanos();
+      now.addAndGet(Period.SHORTEST.toNanos());
       var due = List.copyOf(ticks);
       ticks.clear();
       due.forEach(Runnable::run);
@@ -248,9 +249,9 @@ class LoadControlTest {
     var lane =
         new Lane(
             new Lane.Limits("large", 4, 1, 100),
-            new Lane.Scheduler(() -> now, Runnable::run, ticks::add),
+            new Lane.Scheduler(now::get, Runnable::run, ticks::add),
             (_, _) -> {});
-    var applicant = new Applicant("a", "b", 0, now, Connection.UNCOUNTED);
+    var applicant = new Applicant("a", "b", 0, now.get(), Connection.UNCOUNTED);
     IntStream.range(0, 20).forEach(_ -> lane.enter(applicant, 0));
     for (int period = 0; period < 60; period++) {
       // 12 MiB a second, however many share them.

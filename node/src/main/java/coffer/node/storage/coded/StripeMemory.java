@@ -56,6 +56,7 @@ final class StripeMemory {
   }
 
   /** Takes a result of {@link #reserve} out of the queue, unless it has been granted. */
+  @SuppressWarnings("UndefinedEquals") // the same future is meant
   void withdraw(CompletableFuture<Void> reservation) {
     boolean waited;
     synchronized (this) {
