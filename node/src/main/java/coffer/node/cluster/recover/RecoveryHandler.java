@@ -84,15 +84,19 @@ public final class RecoveryHandler implements PeerHandler {
 
   private Survivor holdings() {
     var members = index.members().orElseThrow();
+    var self = members.self().raftPeer();
     var replicas =
         index.replicas().stream()
             .map(
-                each ->
-                    new Survivor.Replica(
-                        each.group(),
-                        each.log().leadership().leader(),
-                        each.log().tail(each.rows().applied()),
-                        each.log().doubts().rolledBack().contains(members.self().raftPeer())))
+                each -> {
+                  var log = each.log();
+                  var tail = log.tail(each.rows().applied());
+                  boolean leads =
+                      log.leadership().leader()
+                          && Survivor.hearsQuorum(self, tail.voters(), log.silences());
+                  return new Survivor.Replica(
+                      each.group(), leads, tail, log.doubts().rolledBack().contains(self));
+                })
             .toList();
     return new Survivor(members.self(), members.all(), replicas, fence.ids());
   }

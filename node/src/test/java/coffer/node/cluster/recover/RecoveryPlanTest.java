@@ -11,8 +11,10 @@ import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.LogTail;
 import coffer.node.peer.Member;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -69,6 +71,16 @@ final class RecoveryPlanTest {
 
   private static String sourceOfRegion(RecoveryPlan plan) {
     return plan.lost().getFirst().source().self().nodeId();
+  }
+
+  @Test
+  void aLeaderThatHasYetToStepDownShowsNoQuorum() {
+    var voters = List.of(List.of("a", "b", "c"));
+    var silent = Duration.ofMillis(1100);
+    assertFalse(Survivor.hearsQuorum("a", voters, Map.of("b", silent, "c", silent)));
+    assertFalse(Survivor.hearsQuorum("a", voters, Map.of("listener", Duration.ZERO)));
+    assertTrue(Survivor.hearsQuorum("a", voters, Map.of("b", silent, "c", Duration.ofMillis(250))));
+    assertTrue(Survivor.hearsQuorum("a", List.of(List.of("a")), Map.of()));
   }
 
   @Test
