@@ -35,6 +35,7 @@ record ReplicationSteps(ConsoleBrowser browser, S3Client s3, URI endpoint) {
     browser.see("to copy at north, without delete markers");
     leaveOutAVersion();
     browser.open("buckets");
+    browser.heading("Buckets").waitFor();
     browser.open("buckets/" + BUCKET + "?tab=properties");
     browser.see("1 not sent: under SSE-KMS");
     browser.button("Edit Replication").scrollIntoViewIfNeeded();
