@@ -40,10 +40,13 @@ final class Lane {
    */
   record Scheduler(LongSupplier nanoTime, Executor threads, Executor afterPeriod) {}
 
-  /** The receiver of signs of overload. Called under the lane's lock. */
+  /** The receiver of signs of overload. */
   interface Pressure {
+    /** Requests are waiting. Called once in each period, and not under the lane's lock. */
+    void measure();
+
     /**
-     * A request has waited long, or is refused.
+     * A request has waited long, or is refused. Called under the lane's lock.
      *
      * @param memory whether memory is short, rather than the latency too high
      */
@@ -195,11 +198,13 @@ final class Lane {
   }
 
   private void tick() {
+    pressure.measure();
     var answers = new ArrayList<Runnable>();
     synchronized (this) {
       long now = scheduler.nanoTime.getAsLong();
       var waiting = new ArrayList<Entry>();
       all.collect(waiting);
+      boolean notable = false;
       for (var entry : waiting) {
         long waited = now - entry.applicant().arrivedAt();
         if (entry.applicant().connection().isClosed()) {
@@ -207,8 +212,11 @@ final class Lane {
         } else if (waited >= WAIT_NANOS_MAX) {
           refuse(entry, "the request has waited too long", answers);
         } else if (waited >= NOTABLE_WAIT_NANOS) {
-          pressure.report(!fits(all.next()), false);
+          notable = true;
         }
+      }
+      if (notable) {
+        pressure.report(!fits(all.next()), false);
       }
       adjust(now);
       admit(now, answers);

@@ -11,7 +11,7 @@ final class OverloadWatch implements Lane.Pressure {
   /** An overload lasts this long after its last sign, so that polls of the status see it. */
   static final long LASTING_NANOS = Duration.ofSeconds(5).toNanos();
 
-  private static final long CPU_PERIOD_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long CPU_PERIOD_NANOS = Duration.ofMillis(500).toNanos();
   private static final double CPU_BUSY = 0.85;
 
   private final LongSupplier nanoTime;
@@ -20,7 +20,7 @@ final class OverloadWatch implements Lane.Pressure {
   private long signAt;
   private long refused;
   private long cpuAt;
-  private boolean cpuBusy;
+  private volatile Cause measured = Cause.CONNECTIONS;
 
   /**
    * @param cpuLoad the share of the available CPU time that was used since the last call
@@ -46,15 +46,29 @@ final class OverloadWatch implements Lane.Pressure {
     signAt = nanoTime.getAsLong();
   }
 
+  /** Before the first measurement, only a full queue can have refused a request. */
   private Cause slowPart() {
+    return nanoTime.getAsLong() - cpuAt < LASTING_NANOS ? measured : Cause.CONNECTIONS;
+  }
+
+  @Override
+  public void measure() {
     long now = nanoTime.getAsLong();
-    if (now - cpuAt >= CPU_PERIOD_NANOS) {
-      double load = cpuLoad.getAsDouble();
-      // The first reading covers the quiet time before, and CPU is the usual cause.
-      cpuBusy = now - cpuAt >= LASTING_NANOS || load >= CPU_BUSY;
+    long passed;
+    synchronized (this) {
+      passed = now - cpuAt;
+      if (passed < CPU_PERIOD_NANOS) {
+        return;
+      }
       cpuAt = now;
     }
-    return cpuBusy ? Cause.CPU : Cause.STORAGE;
+    double load = cpuLoad.getAsDouble();
+    // The first reading covers the quiet time before.
+    if (passed >= LASTING_NANOS) {
+      measured = Cause.CONNECTIONS;
+    } else {
+      measured = load >= CPU_BUSY ? Cause.CPU : Cause.STORAGE;
+    }
   }
 
   private boolean isOverloaded() {
