@@ -25,7 +25,9 @@ jvm_options=(
   --enable-native-access=ALL-UNNAMED
   --sun-misc-unsafe-memory-access=allow
   --add-opens java.base/jdk.internal.misc=ALL-UNNAMED
-  -Xmx512m
+  -Xmx768m
+  # Most of the heap is for buffers that outlive collections of the young generation under load.
+  -XX:NewRatio=3
   # For Raft logs, other nodes' connections, and the buffers of threads that use sockets and disks.
   -XX:MaxDirectMemorySize=1280m
   -XX:+UseParallelGC
@@ -91,6 +93,7 @@ size_jvm() {
   # Beyond 4 GiB nothing uses more heap; and below 32 the JVM keeps the pointers that the cache was made for.
   local heap=$((share < 512 ? 128 : share > 16384 ? 4096 : share / 4))
   local direct=$((heap * 5 / 2 > 4096 ? 4096 : heap * 5 / 2))
+  ((share < usual_share || heap > 768)) || heap=768
   jvm_options+=("-Xmx${heap}m" "-XX:MaxDirectMemorySize=${direct}m" "-Dcoffer.memory-mib=$share")
 }
 

@@ -1,5 +1,6 @@
 package coffer.http.server;
 
+import coffer.store.HeapShare;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,12 +34,9 @@ final class ReadBufferBudget {
     this.bytesMax = bytesMax;
   }
 
-  /**
-   * Creates a budget of an eighth of the maximum heap size; the chunk buffers of uploads may take a
-   * quarter.
-   */
+  /** Creates the budget of this process. */
   static ReadBufferBudget ofHeap() {
-    return new ReadBufferBudget(Runtime.getRuntime().maxMemory() / 8);
+    return new ReadBufferBudget(HeapShare.ofConnections(Runtime.getRuntime().maxMemory()));
   }
 
   /** Sets the amount held by a connection, counted as held from now on. */

@@ -3,6 +3,7 @@ package coffer.http.wire;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.kms.stage.Timeouts;
+import coffer.store.HeapShare;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,9 +29,9 @@ public final class BodyBufferBudget {
   /** The largest buffered body has 2 MiB, and unverified senders get half of the budget. */
   private static final long BYTES_MIN = 4L * 1024 * 1024;
 
-  /** The budget of this process: a sixteenth of the maximum heap size. */
+  /** The budget of this process. */
   public static final BodyBufferBudget SHARED =
-      new BodyBufferBudget(Math.max(Runtime.getRuntime().maxMemory() / 16, BYTES_MIN), WAIT_MAX);
+      new BodyBufferBudget(Math.max(HeapShare.BODIES.bytes(), BYTES_MIN), WAIT_MAX);
 
   /** Whether the sender of a body is authenticated before the body is read. */
   public enum Sender {

@@ -2,6 +2,7 @@ package coffer.node.object;
 
 import coffer.kms.stage.Timeouts;
 import coffer.store.Failure;
+import coffer.store.HeapShare;
 import coffer.store.StoreException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -46,7 +47,7 @@ final class StreamBufferBudget {
 
   /** What admission control allows to large and medium transfers, and a little for small ones. */
   static StreamBufferBudget ofHeap() {
-    return new StreamBufferBudget(Runtime.getRuntime().maxMemory() / 3, WAIT_MAX);
+    return new StreamBufferBudget(HeapShare.TRANSFERS.bytes(), WAIT_MAX);
   }
 
   /** Reserves memory without waiting, if it is available and nobody else waits for it. */

@@ -8,10 +8,23 @@ import io.netty.buffer.PooledByteBufAllocator;
  * once, but only 512 bytes of memory outside the heap.
  */
 final class HeapBuffers extends PooledByteBufAllocator {
+  private static final int PAGE_BYTES = 8192;
+
+  /** Arenas grow by 1 MiB. With Netty's 4 MiB, half-empty ones took a seventh of a small heap. */
+  private static final int ORDER = 7;
+
   static final HeapBuffers POOL = new HeapBuffers();
 
   private HeapBuffers() {
-    super(false);
+    super(
+        false,
+        defaultNumHeapArena(),
+        0,
+        PAGE_BYTES,
+        ORDER,
+        defaultSmallCacheSize(),
+        defaultNormalCacheSize(),
+        defaultUseCacheForAllThreads());
   }
 
   @Override

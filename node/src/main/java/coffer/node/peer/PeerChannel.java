@@ -196,8 +196,12 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
         return new Turned(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "", false);
       }
       if (!calls.reserve(traffic, length)) {
-        return new Turned(
-            HttpResponseStatus.SERVICE_UNAVAILABLE, "too many calls at once", taken.lasting());
+        // To the writer of a chunk 503 means that the piece is lost, and 429 that it should wait.
+        var busy =
+            traffic == Traffic.CHUNKS
+                ? HttpResponseStatus.TOO_MANY_REQUESTS
+                : HttpResponseStatus.SERVICE_UNAVAILABLE;
+        return new Turned(busy, "too many calls at once", taken.lasting());
       }
     }
     return decided;

@@ -5,6 +5,7 @@ import coffer.node.peer.Admission.Turned;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
+import coffer.store.HeapShare;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -41,10 +42,10 @@ public final class PeerServer implements AutoCloseable {
 
   /** Limit of the bodies of all current calls with chunks, and again of those of other calls. */
   private static final long BODIES_BYTES_MAX =
-      Math.min(512L << 20, Runtime.getRuntime().maxMemory() / 4);
+      Math.clamp(HeapShare.PEER_CHUNKS.bytes(), PeerCalls.BODY_BYTES_MAX, 512L << 20);
 
-  /** Several TLS records at once, which is cheaper for long bodies. */
-  private static final int READ_BYTES_MAX = 256 * 1024;
+  /** Several TLS records at once, which is cheaper for long bodies. Each call may hold as much. */
+  private static final int READ_BYTES_MAX = Math.clamp(BODIES_BYTES_MAX / 256, 32 << 10, 256 << 10);
 
   private static final String FENCED = "fenced";
 

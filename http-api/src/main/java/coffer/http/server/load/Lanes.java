@@ -1,5 +1,6 @@
 package coffer.http.server.load;
 
+import coffer.store.HeapShare;
 import java.util.List;
 
 /**
@@ -15,9 +16,9 @@ record Lanes(Lane reads, Lane writes, Lane medium, Lane large) {
   private static final int MEDIUM_FLOOR = 8;
   private static final int LARGE_FLOOR = 4;
 
-  /** Transfers may wait on half of the connections, so that small requests find one. */
+  /** Transfers leave some memory and some connections to small requests. */
   static Lanes of(LoadControl.Resources node, Lane.Scheduler scheduler, Lane.Pressure pressure) {
-    long heap = node.heapBytes();
+    long memory = HeapShare.TRANSFERS.of(node.heapBytes());
     int connections = node.connections();
     int cores = node.cores();
     var lanes =
@@ -25,8 +26,9 @@ record Lanes(Lane reads, Lane writes, Lane medium, Lane large) {
                 new Lane.Limits("read", Math.max(SMALL_FLOOR, cores), 0, connections),
                 new Lane.Limits("write", Math.max(SMALL_FLOOR, cores), 0, connections),
                 new Lane.Limits(
-                    "medium", Math.max(MEDIUM_FLOOR, cores), heap / 16, connections / 2),
-                new Lane.Limits("large", Math.max(LARGE_FLOOR, cores), heap / 4, connections / 2))
+                    "medium", Math.max(MEDIUM_FLOOR, cores), memory * 3 / 16, connections / 3),
+                new Lane.Limits(
+                    "large", Math.max(LARGE_FLOOR, cores), memory * 3 / 4, connections / 2))
             .stream()
             .map(limits -> new Lane(limits, scheduler, pressure))
             .toList();

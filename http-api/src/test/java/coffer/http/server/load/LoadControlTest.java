@@ -250,7 +250,7 @@ class LoadControlTest {
         new Lane(
             new Lane.Limits("large", 4, 1, 100),
             new Lane.Scheduler(now::get, Runnable::run, ticks::add),
-            (_, _) -> {});
+            new OverloadWatch(now::get, () -> cpuLoad));
     var applicant = new Applicant("a", "b", 0, now.get(), Connection.UNCOUNTED);
     IntStream.range(0, 20).forEach(_ -> lane.enter(applicant, 0));
     for (int period = 0; period < 60; period++) {
@@ -263,7 +263,7 @@ class LoadControlTest {
 
   @Test
   void stalledClientsAreNoLoadAndOnlyMemoryLimitsThem() throws Exception {
-    load = withHeap(128 << 20);
+    load = withHeap(238 << 20);
     var calls = puts("a", 40);
     var reading = new ArrayList<Call>();
     for (int period = 0; period < 6; period++) {
@@ -295,7 +295,11 @@ class LoadControlTest {
     var metrics = new Metrics();
     load.register(metrics);
     var calls = puts("a", 10);
-    pass(Duration.ofSeconds(3));
+    cpuLoad = 0.2;
+    pass(Duration.ofSeconds(1));
+    assertEquals(Optional.of(new Overload(Overload.Cause.STORAGE, 6, 0)), load.overload());
+    cpuLoad = 1;
+    pass(Duration.ofSeconds(2));
     assertEquals(Optional.of(new Overload(Overload.Cause.CPU, 6, 0)), load.overload());
     cpuLoad = 0.2;
     pass(Duration.ofSeconds(17));

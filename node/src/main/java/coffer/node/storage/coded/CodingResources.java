@@ -3,6 +3,7 @@ package coffer.node.storage.coded;
 import coffer.kms.stage.Timeouts;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.replica.Stragglers;
+import coffer.store.HeapShare;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -42,16 +43,15 @@ record CodingResources(
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("coffer-coder-", 1).daemon().factory());
     threads.allowCoreThreadTimeOut(true);
-    long heap = Runtime.getRuntime().maxMemory();
     return new CodingResources(
         threads,
         System::nanoTime,
         (end, nanos, otherwise) ->
             (nanos < SHORT_NANOS ? Timeouts.SHORT : Timeouts.SHARED).unless(end, nanos, otherwise),
         CiphertextBuffers.ofHeap(),
-        new StripeMemory(heap / 4),
-        new StripeMemory(heap / 12),
-        new StripeMemory(heap / 10),
+        new StripeMemory(HeapShare.STRIPES.bytes()),
+        new StripeMemory(HeapShare.DECODING.bytes()),
+        new StripeMemory(HeapShare.READ_AHEAD.bytes()),
         new CodingCounts());
   }
 }

@@ -10,6 +10,7 @@ import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.erasure.Stripes;
 import coffer.node.storage.replica.Pieces;
+import coffer.store.HeapShare;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ import java.util.stream.IntStream;
 /**
  * The building of pieces on this node's drives. One thread keeps many steps in flight, so that
  * small blobs share flushes and large ones wait neither for the network nor for the drives. Safe
- * for use by several threads, which together take an eighth of the heap at most.
+ * for use by several threads, which together stay within {@link HeapShare#REBUILDING}.
  */
 public final class Rebuilder {
   private static final int CHUNK = BlobStore.CHUNK_BYTES;
@@ -43,7 +44,7 @@ public final class Rebuilder {
   private final Throttle throttle;
   private final Executor coders;
   private final Consumer<Source> damaged;
-  private final Window.Memory memory = new Window.Memory(Runtime.getRuntime().maxMemory() / 8);
+  private final Window.Memory memory = new Window.Memory(HeapShare.REBUILDING.bytes());
 
   /**
    * Bytes beyond those expected, of blobs whose length was unknown; the next step pays for them.

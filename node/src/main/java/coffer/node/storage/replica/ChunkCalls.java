@@ -11,6 +11,7 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.store.HeapShare;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,10 +74,10 @@ public final class ChunkCalls {
     this.bytesUnansweredMax = bytesUnansweredMax;
   }
 
-  /** Uses the system clock; up to an eighth of the heap may be in flight to each node. */
+  /** Uses the system clock; a node like this one gets as much as it takes for new pieces. */
   public static ChunkCalls over(PeerCalls calls) {
     return new ChunkCalls(
-        calls, System::nanoTime, Timeouts.SHARED::unless, Runtime.getRuntime().maxMemory() / 8);
+        calls, System::nanoTime, Timeouts.SHARED::unless, HeapShare.PEER_CHUNKS.bytes() / 2);
   }
 
   /** The calls of a standalone node, which reach nobody. */

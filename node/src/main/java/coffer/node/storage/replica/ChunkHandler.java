@@ -21,6 +21,7 @@ import coffer.node.storage.replica.ChunkRequest.Read;
 import coffer.node.storage.replica.ChunkRequest.Sums;
 import coffer.node.storage.replica.ChunkRequest.Verify;
 import coffer.node.storage.replica.ChunkRequest.Write;
+import coffer.store.HeapShare;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -98,10 +99,9 @@ public final class ChunkHandler implements PeerHandler {
     this.bytesMax = bytesMax;
   }
 
-  /** Uses the system clock; up to an eighth of the heap may wait for the disk. */
+  /** Uses the system clock and the budget of this process. */
   public static ChunkHandler over(LocalBlobs local, DamageReports suspects) {
-    return new ChunkHandler(
-        local, suspects, System::nanoTime, Runtime.getRuntime().maxMemory() / 8);
+    return new ChunkHandler(local, suspects, System::nanoTime, HeapShare.PEER_CHUNKS.bytes() / 2);
   }
 
   @Override

@@ -20,6 +20,12 @@ final class Delivery {
   /** Number of replicas that it was meant for. */
   int copies;
 
+  /** Number of replicas that it is queued for, or whose call has not ended. */
+  int holders;
+
+  /** Whether its writer has gone on, and no longer counts its memory. */
+  boolean lags;
+
   private final byte @Nullable [] bytes;
   private final int length;
   private final Consumer<byte[]> reuse;
@@ -38,6 +44,10 @@ final class Delivery {
   /** The end of a blob of so many chunks, if its last chunk was not known to be that. */
   static Delivery end(int chunks) {
     return new Delivery(chunks, null, 0, true, bytes -> {});
+  }
+
+  int length() {
+    return length;
   }
 
   CompletionStage<Void> sendTo(PieceWriter copy) {

@@ -75,12 +75,6 @@ final class ReplicatedBlob implements QuorumWriter {
       this.writer = writer;
     }
 
-    private void stop() {
-      dropped = true;
-      waiting.clear();
-      patience.end();
-    }
-
     private Member member() {
       return member;
     }
@@ -190,6 +184,7 @@ final class ReplicatedBlob implements QuorumWriter {
 
   private void queue(Copy copy, Delivery delivery) {
     delivery.copies++;
+    delivery.holders++;
     copy.waiting.add(delivery);
     send(copy);
   }
@@ -211,12 +206,15 @@ final class ReplicatedBlob implements QuorumWriter {
     synchronized (this) {
       copy.sending = false;
       copy.patience.answered();
+      if (copy.dropped) {
+        letGo(delivery);
+      }
       if (copy.abandoned) {
         effects.add(copy.writer::abandon);
       } else if (failed != null) {
         failed(copy, delivery, StageFailure.cause(failed));
       } else if (!copy.dropped) {
-        copy.waiting.poll();
+        letGo(copy.waiting.remove());
         delivery.acks.add(copy.member);
         if (replay == null || delivery.last) {
           delivery.release();
@@ -237,6 +235,10 @@ final class ReplicatedBlob implements QuorumWriter {
       if (enough(delivery.acks) && !awaitsStraggler(delivery)) {
         deliveries.remove();
         acknowledged = true;
+        if (delivery.holders > 0) {
+          delivery.lags = true;
+          stragglers.lagging(delivery.length());
+        }
         effects.add(() -> delivery.done.complete(null));
       }
     }
@@ -245,20 +247,23 @@ final class ReplicatedBlob implements QuorumWriter {
   /**
    * Begins to wait for the replicas that are too far behind a delivery, or drops them. The last
    * delivery waits only for a node with a backlog, which would otherwise grow with each new blob,
-   * and for the further drives of a node.
+   * and for the further drives of a node. Without memory for stragglers, none may be behind.
    */
   private boolean awaitsStraggler(Delivery delivery) {
     boolean awaits = false;
+    boolean full = !stragglers.hasRoomFor(delivery.length());
     for (var copy : copies) {
       var oldest = copy.waiting.peek();
+      if (oldest == null) {
+        continue;
+      }
+      int lag = delivery.number - oldest.number;
       boolean behind =
-          oldest != null
-              && (delivery.last
-                  ? copy.writer.backlogged() || hasSibling(copy)
-                  : delivery.number - oldest.number >= BEHIND_MAX);
+          (full && lag >= 0)
+              || (delivery.last ? copy.writer.backlogged() || hasSibling(copy) : lag >= BEHIND_MAX);
       if (behind && copy.patience.await(delivery.last, () -> tooLate(copy))) {
         awaits = true;
-      } else if (behind && !delivery.last) {
+      } else if (behind && (!delivery.last || (full && lag > 0))) {
         dropSlow(copy);
       }
     }
@@ -291,7 +296,7 @@ final class ReplicatedBlob implements QuorumWriter {
     LOG.debug(
         "blob {}: replica on node {} failed: {}", blobId, copy.member.nodeId(), Reason.of(cause));
     causes.add(cause);
-    copy.stop();
+    stop(copy);
     if (failure != null) {
       abandon(copy);
       return;
@@ -365,8 +370,23 @@ final class ReplicatedBlob implements QuorumWriter {
     deliveries.forEach(delivery -> queue(copy, delivery));
   }
 
+  private void stop(Copy copy) {
+    copy.dropped = true;
+    // The one that is being sent is held until its answer.
+    copy.waiting.stream().skip(copy.sending ? 1 : 0).forEach(this::letGo);
+    copy.waiting.clear();
+    copy.patience.end();
+  }
+
+  private void letGo(Delivery delivery) {
+    if (--delivery.holders == 0 && delivery.lags) {
+      delivery.lags = false;
+      stragglers.lagging(-delivery.length());
+    }
+  }
+
   private void drop(Copy copy) {
-    copy.stop();
+    stop(copy);
     abandon(copy);
   }
 

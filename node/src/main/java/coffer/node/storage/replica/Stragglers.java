@@ -1,12 +1,14 @@
 package coffer.node.storage.replica;
 
 import coffer.node.peer.Member;
+import coffer.store.HeapShare;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -43,6 +45,8 @@ public final class Stragglers {
 
   private final LongSupplier nanoTime;
   private final Timer timer;
+  private final long laggingBytesMax;
+  private final AtomicLong laggingBytes = new AtomicLong();
   private final RecentTimes all = new RecentTimes();
   private final Map<String, Pace> paces = new ConcurrentHashMap<>();
 
@@ -75,8 +79,25 @@ public final class Stragglers {
   }
 
   public Stragglers(LongSupplier nanoTime, Timer timer) {
+    this(nanoTime, timer, HeapShare.LAGGING.bytes());
+  }
+
+  /**
+   * @param laggingBytesMax the memory for chunks that only stragglers need
+   */
+  Stragglers(LongSupplier nanoTime, Timer timer, long laggingBytesMax) {
     this.nanoTime = nanoTime;
     this.timer = timer;
+    this.laggingBytesMax = laggingBytesMax;
+  }
+
+  /** Counts memory that only stragglers need; negative when they no longer do. */
+  void lagging(long moreBytes) {
+    laggingBytes.addAndGet(moreBytes);
+  }
+
+  boolean hasRoomFor(long bytes) {
+    return laggingBytes.get() + bytes <= laggingBytesMax;
   }
 
   /** The time that a call may take under the present load without being slow. */

@@ -117,6 +117,7 @@ final class LauncherTest {
     machine(262_144, "0::/");
 
     assertEquals(sized(4096, 1024, 2560), options("serve", "4 GiB"));
+    assertEquals(sized(2560, 768, 1600), options("serve", "2560MiB"));
     assertEquals(sized(768, 192, 480), options("cluster", "768Mi"));
     assertTrue(options("serve", "1.5G").contains("expected a whole number of MiB or GiB"));
   }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 final class ReplicatedBlobTest {
   private static final int CHUNK_BYTES = 10;
   private static final int BACKLOG_CHUNKS = 5;
+  private static final int LAGGING_CHUNKS = 12;
   private static final List<Member> NODES =
       Stream.of("a", "b", "c")
           .map(id -> new Member(id.repeat(32), "zone", "h", 1, "r", Member.State.ACTIVE, ""))
@@ -39,7 +40,8 @@ final class ReplicatedBlobTest {
       (end, nanos, otherwise) -> alarms.add(new Alarm(end, now + nanos, otherwise));
   private final ChunkCalls calls =
       new ChunkCalls(new Calls(), () -> now, timer, 4 * BACKLOG_CHUNKS * CHUNK_BYTES);
-  private final Stragglers stragglers = new Stragglers(() -> now, timer);
+  private final Stragglers stragglers =
+      new Stragglers(() -> now, timer, LAGGING_CHUNKS * CHUNK_BYTES);
 
   private final class Calls implements FakePeerCalls {
     @Override
@@ -114,6 +116,32 @@ final class ReplicatedBlobTest {
     assertTrue(append(lagging()).isDone());
     pass(Stragglers.IMPATIENCE);
     assertFalse(append(lagging()).isDone());
+  }
+
+  @Test
+  void stragglersOfAllBlobsShareOneBudget() {
+    for (int round = 0; round < 2; round++) {
+      for (int chunk = 0; chunk < LAGGING_CHUNKS; chunk++) {
+        assertTrue(append(blob(1_000)).isDone());
+      }
+      var next = append(blob(1_000));
+      assertFalse(next.isDone());
+      answerAll();
+      assertTrue(next.isDone());
+    }
+  }
+
+  @Test
+  void replicasThatFailOrAreDroppedGiveTheirMemoryBack() {
+    lagging();
+    unanswered.remove().completeExceptionally(new IllegalStateException());
+    append(lagging());
+    pass(Stragglers.PATIENCE);
+    assertTrue(stragglers.hasRoomFor((LAGGING_CHUNKS - 1L) * CHUNK_BYTES));
+    assertFalse(stragglers.hasRoomFor(LAGGING_CHUNKS * CHUNK_BYTES));
+    answerAll();
+    assertTrue(stragglers.hasRoomFor(LAGGING_CHUNKS * CHUNK_BYTES));
+    assertFalse(stragglers.hasRoomFor(LAGGING_CHUNKS * CHUNK_BYTES + 1));
   }
 
   @Test

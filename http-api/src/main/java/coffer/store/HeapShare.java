@@ -1,0 +1,49 @@
+package coffer.store;
+
+/**
+ * The division of the heap among the buffers of a node. Each kind has a budget of its own, so that
+ * none waits for another, and together they fit into the heap when all are full.
+ */
+public enum HeapShare {
+  /** The buffers of uploads and downloads. */
+  TRANSFERS(30),
+  /** Chunks that a quorum has stored, and that further replicas have yet to. */
+  LAGGING(10),
+  /** The stripes of uploads that are being erasure-coded. */
+  STRIPES(18),
+  /** Chunks that other nodes have sent, until they are on a drive. */
+  PEER_CHUNKS(16),
+  /** The cells of reads that decode. */
+  DECODING(6),
+  /** Chunks that were decoded before their download needs them. */
+  READ_AHEAD(7),
+  /** The stripes of repairs and conversions. */
+  REBUILDING(9),
+  /** Request bodies that are read whole. */
+  BODIES(4);
+
+  /** What a node holds without any transfer: its objects, the Raft logs' caches, Netty's arenas. */
+  static final long RESIDENT_BYTES = 64L << 20;
+
+  private final int percent;
+
+  HeapShare(int percent) {
+    this.percent = percent;
+  }
+
+  /** What clients' connections may hold of unread requests. Their number follows the whole heap. */
+  public static long ofConnections(long heapBytes) {
+    return heapBytes / 8;
+  }
+
+  /** The budget in this process. */
+  public long bytes() {
+    return of(Runtime.getRuntime().maxMemory());
+  }
+
+  /** The budget in a heap of this size. */
+  public long of(long heapBytes) {
+    long rest = heapBytes - ofConnections(heapBytes) - RESIDENT_BYTES;
+    return Math.max(rest, heapBytes / 4) * percent / 100;
+  }
+}
