@@ -8,15 +8,22 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The close of connections whose clients may still be sending, in stages (RFC 9112, 9.6): output
- * ends at once, and input is discarded for a moment. A plain close would answer such input with a
+ * ends at once, and input is discarded while it flows. A plain close would answer such input with a
  * reset, and a client that is busy with a refused upload would miss the refusal: nginx then answers
  * 502. Thread-safe.
  */
 final class LingeringClose {
-  private static final Duration TIME_MAX = Duration.ofSeconds(2);
+  private static final Duration PERIOD = Duration.ofSeconds(2);
+  private static final int BYTES_PER_PERIOD_MIN = 64 << 10;
+
+  /** An overloaded node refuses many uploads at once, and needs seconds to take them all. */
+  private static final Duration TIME_MAX = Duration.ofSeconds(20);
+
+  private static final int READS_PER_TURN = 16;
   private static final int BYTES_MAX = 64 << 20;
 
   /** These sockets are beyond the limit of connections. More are closed at once. */
@@ -50,8 +57,10 @@ final class LingeringClose {
       ended.complete(null);
       return;
     }
+    var discarding = new Discarding(socket, key, ended);
     Timeouts.SHARED.unless(ended, TIME_MAX.toNanos(), () -> ended.complete(null));
-    key.attach(new Discarding(socket, key, ended));
+    discarding.endIfSlow();
+    key.attach(discarding);
     selector.await(key, SelectionKey.OP_READ);
   }
 
@@ -59,7 +68,8 @@ final class LingeringClose {
     private final SocketChannel socket;
     private final SelectionKey key;
     private final CompletableFuture<Void> ended;
-    private int bytes;
+
+    private final AtomicInteger bytes = new AtomicInteger();
 
     private Discarding(SocketChannel socket, SelectionKey key, CompletableFuture<Void> ended) {
       this.socket = socket;
@@ -67,12 +77,29 @@ final class LingeringClose {
       this.ended = ended;
     }
 
+    private void endIfSlow() {
+      int before = bytes.get();
+      Timeouts.SHARED.unless(
+          ended,
+          PERIOD.toNanos(),
+          () -> {
+            if (bytes.get() - before < BYTES_PER_PERIOD_MIN) {
+              ended.complete(null);
+            } else {
+              endIfSlow();
+            }
+          });
+    }
+
     @Override
     public void ready(int operations) {
       try {
-        int count = socket.read(discarded.clear());
-        bytes += count;
-        if (count < 0 || bytes > BYTES_MAX) {
+        int count = 1;
+        for (int reads = 0; reads < READS_PER_TURN && count > 0; reads++) {
+          count = socket.read(discarded.clear());
+          bytes.addAndGet(count);
+        }
+        if (count < 0 || bytes.get() > BYTES_MAX) {
           ended.complete(null);
         } else {
           selector.await(key, SelectionKey.OP_READ);

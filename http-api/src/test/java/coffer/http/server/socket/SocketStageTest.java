@@ -141,6 +141,17 @@ final class SocketStageTest {
   }
 
   @Test
+  void refusedUploadMayTakeSeconds() throws Exception {
+    try (var client = connect()) {
+      serve(Source.empty(), Sink.ignore());
+      for (int write = 0; write < 25; write++) {
+        assertDoesNotThrow(() -> client.getOutputStream().write(new byte[256 << 10]));
+        Thread.sleep(100);
+      }
+    }
+  }
+
+  @Test
   void clientThatSendsWithoutEndIsCutOff() throws Exception {
     try (var client = connect()) {
       serve(Source.empty(), Sink.ignore());
