@@ -228,8 +228,10 @@ public final class ClusterHealth implements NodeHealth {
 
   @Override
   public CompletionStage<ClusterStatus> status() {
+    // An overloaded node is late enough with its answer. Reports that are old count as slow.
+    long wait = overload.get().isPresent() ? 0 : Reachability.WAIT.toMillis();
     return CompletableFuture.allOf(reachability.askAll(), own.fresh().toCompletableFuture())
-        .completeOnTimeout(null, Reachability.WAIT.toMillis(), TimeUnit.MILLISECONDS)
+        .completeOnTimeout(null, wait, TimeUnit.MILLISECONDS)
         .thenApply(_ -> status(reports(own.last(), reachability.heard())));
   }
 
