@@ -24,8 +24,8 @@ public final class S3Exception extends RuntimeException {
 
   /**
    * @param details further elements of the XML body, for example {@code ArgumentName}, {@code
-   *     BucketName}, {@code Key}; {@code Allow}, {@code Last-Modified} and names beginning with
-   *     {@code x-amz-} become headers instead
+   *     BucketName}, {@code Key}; {@code Allow}, {@code Last-Modified}, {@code Retry-After} and
+   *     names beginning with {@code x-amz-} become headers instead
    */
   public S3Exception(S3Error error, String message, Map<String, String> details) {
     super(message, null, false, false);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -48,6 +49,9 @@ final class ConnectionRegistry {
 
   /** Authenticated clients that have been idle for less may be about to send the next request. */
   private static final Duration IDLE_MIN = Duration.ofSeconds(5);
+
+  /** A refused connection has not waited, and the next costs as much as many small requests. */
+  private static final int RETRY_SECONDS_MIN = 8;
 
   private static final int CROWDED_CHECK_MS = 100;
   private static final int REGULAR_CHECK_MS = 2_000;
@@ -127,7 +131,11 @@ final class ConnectionRegistry {
           throw new S3Exception(
               S3Error.SlowDown,
               S3Error.SlowDown.message()
-                  + " This node is overloaded: too many connections are in use.");
+                  + " This node is overloaded: too many connections are in use.",
+              Map.of(
+                  "Retry-After",
+                  Integer.toString(
+                      RETRY_SECONDS_MIN + ThreadLocalRandom.current().nextInt(RETRY_SECONDS_MIN))));
         }
         authenticated = signed;
       }

@@ -5,6 +5,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Response;
 import coffer.store.event.Origin;
 import coffer.store.text.XmlWriter;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -14,6 +15,8 @@ import java.util.TreeMap;
 public final class ErrorResponse {
   /** Short, since an overloaded node has made the request wait already. */
   private static final String RETRY_AFTER_SECONDS = "1";
+
+  private static final Set<String> HEADERS = Set.of("Allow", "Last-Modified", "Retry-After");
 
   private ErrorResponse() {}
 
@@ -29,7 +32,7 @@ public final class ErrorResponse {
     var headers = new TreeMap<>(refused.details());
     headers.keySet().removeIf(name -> !isHeader(name));
     if (refused.error() == S3Error.SlowDown) {
-      headers.put("Retry-After", RETRY_AFTER_SECONDS);
+      headers.putIfAbsent("Retry-After", RETRY_AFTER_SECONDS);
     }
     if (head || status == 304) {
       return S3Response.empty(status).withAll(headers);
@@ -39,7 +42,7 @@ public final class ErrorResponse {
   }
 
   private static boolean isHeader(String detail) {
-    return detail.startsWith("x-amz-") || detail.equals("Allow") || detail.equals("Last-Modified");
+    return detail.startsWith("x-amz-") || HEADERS.contains(detail);
   }
 
   /** Builds the XML document only. */

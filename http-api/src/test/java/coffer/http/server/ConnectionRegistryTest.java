@@ -145,6 +145,9 @@ final class ConnectionRegistryTest {
     var oneMore = register();
     var refused = assertThrows(S3Exception.class, () -> oneMore.admit(true));
     assertEquals(S3Error.SlowDown, refused.error());
+    int seconds =
+        Integer.parseInt(ErrorResponse.of(refused, false, "/", "id").headers().get("Retry-After"));
+    assertTrue(seconds >= 8 && seconds <= 15, seconds + " s");
     after(Duration.ofMillis(300));
     assertEquals(List.of(PLACES - PLACES / 16), cutOff, "nor for who stays there");
   }
