@@ -9,6 +9,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -26,6 +28,12 @@ public final class Acceptor {
 
   /** After a failure, such as too many open files, the same connection would be ready at once. */
   private static final int PAUSE_MS = 100;
+
+  /**
+   * On a busy node each task waits for milliseconds. One connection for each would leave a health
+   * check in the backlog for many seconds.
+   */
+  private static final int BATCH_MAX = 128;
 
   /**
    * @param backlog number of connections that may wait to be accepted
@@ -100,22 +108,33 @@ public final class Acceptor {
   }
 
   private void accept() {
-    SocketChannel socket;
+    var sockets = new ArrayList<SocketChannel>();
     try {
-      socket = port.accept();
+      if (acceptInto(sockets)) {
+        awaitClient();
+      }
     } catch (ClosedChannelException unbound) {
-      return;
+      LOG.trace("the port is closed", unbound);
     } catch (IOException failed) {
       LOG.warn("cannot accept a connection: {}", failed.getMessage());
       CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS).execute(this::awaitClient);
-      return;
     }
-    if (socket == null || places.decrementAndGet() > 0) {
-      awaitClient();
+    sockets.forEach(socket -> serve(socket).whenComplete((ended, failed) -> leave()));
+  }
+
+  /** Takes connections out of the backlog, and returns whether there is a place for more. */
+  private boolean acceptInto(List<SocketChannel> sockets) throws IOException {
+    while (sockets.size() < BATCH_MAX) {
+      var socket = port.accept();
+      if (socket == null) {
+        break;
+      }
+      sockets.add(socket);
+      if (places.decrementAndGet() == 0) {
+        return false;
+      }
     }
-    if (socket != null) {
-      serve(socket).whenComplete((ended, failed) -> leave());
-    }
+    return true;
   }
 
   private CompletionStage<?> serve(SocketChannel socket) {

@@ -19,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -58,11 +59,15 @@ final class SocketStageTest {
   }
 
   private Acceptor bind(int port) throws IOException {
+    return bind(port, SYSTEM.getDispatcher());
+  }
+
+  private Acceptor bind(int port, Executor threads) throws IOException {
     return Acceptor.bind(
         selector,
         new InetSocketAddress(LOOPBACK, port),
         new Acceptor.Limits(8, 2),
-        SYSTEM.getDispatcher(),
+        threads,
         (client, socket) -> {
           var connection = new Accepted(socket, new CompletableFuture<>());
           accepted.add(connection);
@@ -248,6 +253,19 @@ final class SocketStageTest {
       served.ended.completeExceptionally(new IOException("broken"));
       serve(Source.single(ByteString.fromString("x")), Sink.ignore());
       assertEquals('x', third.getInputStream().read());
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try")
+  void oneTaskAcceptsAllWhoWait() throws Exception {
+    var tasks = new LinkedBlockingQueue<Runnable>();
+    acceptor = bind(0, tasks::add);
+    try (var first = connect();
+        var second = connect();
+        var third = connect()) {
+      tasks.take().run();
+      assertEquals(2, accepted.size());
     }
   }
 
