@@ -9,13 +9,12 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +30,9 @@ public final class Acceptor {
 
   /**
    * On a busy node each task waits for milliseconds. One connection for each would leave a health
-   * check in the backlog for many seconds.
+   * check in the backlog for many seconds, and all at once would make admitted requests time out.
    */
-  private static final int BATCH_MAX = 128;
+  private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /**
    * @param backlog number of connections that may wait to be accepted
@@ -107,34 +106,40 @@ public final class Acceptor {
     selector.await(key, SelectionKey.OP_ACCEPT);
   }
 
+  /** Accepts connections for a while, and then waits in line with the requests in progress. */
   private void accept() {
-    var sockets = new ArrayList<SocketChannel>();
+    long end = System.nanoTime() + BURST_NANOS;
+    var socket = next();
+    while (socket != null) {
+      // The last one is served while another thread may accept again.
+      SocketChannel following = null;
+      if (places.decrementAndGet() > 0) {
+        if (System.nanoTime() - end < 0) {
+          following = next();
+        } else {
+          awaitClient();
+        }
+      }
+      serve(socket).whenComplete((ended, failed) -> leave());
+      socket = following;
+    }
+  }
+
+  /** Takes a connection out of the backlog. If there is none, it waits for the next client. */
+  private @Nullable SocketChannel next() {
     try {
-      if (acceptInto(sockets)) {
+      var socket = port.accept();
+      if (socket == null) {
         awaitClient();
       }
+      return socket;
     } catch (ClosedChannelException unbound) {
-      LOG.trace("the port is closed", unbound);
+      return null;
     } catch (IOException failed) {
       LOG.warn("cannot accept a connection: {}", failed.getMessage());
       CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS).execute(this::awaitClient);
+      return null;
     }
-    sockets.forEach(socket -> serve(socket).whenComplete((ended, failed) -> leave()));
-  }
-
-  /** Takes connections out of the backlog, and returns whether there is a place for more. */
-  private boolean acceptInto(List<SocketChannel> sockets) throws IOException {
-    while (sockets.size() < BATCH_MAX) {
-      var socket = port.accept();
-      if (socket == null) {
-        break;
-      }
-      sockets.add(socket);
-      if (places.decrementAndGet() == 0) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private CompletionStage<?> serve(SocketChannel socket) {
