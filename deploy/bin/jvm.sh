@@ -31,6 +31,8 @@ jvm_options=(
   # For Raft logs, other nodes' connections, and the buffers of threads that use sockets and disks.
   -XX:MaxDirectMemorySize=1280m
   -XX:+UseParallelGC
+  # Otherwise loading classes causes several full collections in a node's first minute under load.
+  -XX:MetaspaceSize=256m
   # Calls between nodes wait on virtual threads: who finds an answer wakes the one that waits, not another that does.
   -Djdk.pollerMode=1
   -XX:+ExitOnOutOfMemoryError
