@@ -27,7 +27,7 @@ final class LingeringClose {
   private static final int BYTES_MAX = 64 << 20;
 
   /** These sockets are beyond the limit of connections. More are closed at once. */
-  private static final int SOCKETS_MAX = 256;
+  private static final int SOCKETS_MAX = 1024;
 
   private final SocketSelector selector;
   private final Semaphore places = new Semaphore(SOCKETS_MAX);
