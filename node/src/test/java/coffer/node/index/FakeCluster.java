@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** A cluster of nodes in one process, whose region group shares a single log. */
@@ -40,6 +41,10 @@ public final class FakeCluster implements AutoCloseable {
 
   /** Number of calls that are executed, but whose responses are lost. */
   public int answersToLose;
+
+  /** Answers from node 0 arrive when this has completed. */
+  public volatile CompletableFuture<Void> firstNodeAnswers =
+      CompletableFuture.completedFuture(null);
 
   /** Number of entries that are applied on all nodes, but not acknowledged. */
   public int acknowledgementsToLose;
@@ -249,7 +254,15 @@ public final class FakeCluster implements AutoCloseable {
           .get(number(to))
           .handler
           .handle(new Call(caller, path.substring("/index/".length()), body))
-          .thenApply(this::answer);
+          .thenCombine(
+              number(to) == 0 ? firstNodeAnswers : CompletableFuture.<Void>completedFuture(null),
+              (answer, _) -> answer(answer))
+          .toCompletableFuture()
+          .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
+          .thenApply(
+              answer ->
+                  Optional.ofNullable(answer)
+                      .orElseThrow(() -> new PeerException(Kind.UNKNOWN, 0, "too late")));
     }
 
     private byte[] answer(Answer answer) {

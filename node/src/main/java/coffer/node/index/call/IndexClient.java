@@ -43,7 +43,17 @@ public final class IndexClient implements IndexCalls {
   static final int CALLS_MAX = 4096;
 
   private static final Logger LOG = LoggerFactory.getLogger(IndexClient.class);
+
+  /** After this an attempt is given up, if its node is unreachable or another one leads. */
   private static final Duration ATTEMPT = Duration.ofMillis(1500);
+
+  /**
+   * For a leader that is only busy. Giving up costs its connection, and the next attempt begins
+   * behind all others, so none might ever succeed.
+   */
+  private static final Duration BUSY_ATTEMPT = Duration.ofSeconds(7);
+
+  private static final Duration RECHECK = Duration.ofMillis(250);
 
   /** For large calls, and for local ones, which only a slow disk delays. */
   private static final Duration LONG_ATTEMPT = Duration.ofSeconds(4);
@@ -279,11 +289,13 @@ public final class IndexClient implements IndexCalls {
         encoded = body;
       }
       var attempt = body.length > SMALL_BYTES ? LONG_ATTEMPT : ATTEMPT;
-      var timeout = Duration.ofNanos(Math.min(left, attempt.toNanos()));
-      parts
-          .calls()
-          .call(to, PATH + group, body, timeout)
-          .whenComplete(
+      var limit = stillLeads(to) ? BUSY_ATTEMPT : attempt;
+      var timeout = Duration.ofNanos(Math.min(left, limit.toNanos()));
+      var sending =
+          parts.calls().call(to, PATH + group, body, timeout).toCompletableFuture().copy();
+      giveUpOnFormerLeader(to, sending, attempt);
+      var _ =
+          sending.whenComplete(
               (reply, failure) -> {
                 try {
                   if (failure == null) {
@@ -298,6 +310,30 @@ public final class IndexClient implements IndexCalls {
                   answer.completeExceptionally(fault);
                 }
               });
+    }
+
+    private void giveUpOnFormerLeader(
+        Member to, CompletableFuture<byte[]> sending, Duration after) {
+      Timeouts.SHARED.unless(
+          sending,
+          after.toNanos(),
+          () -> {
+            if (stillLeads(to)) {
+              giveUpOnFormerLeader(to, sending, RECHECK);
+            } else {
+              sending.completeExceptionally(
+                  new PeerException(PeerException.Kind.UNKNOWN, 0, "no answer in time"));
+            }
+          });
+    }
+
+    /** By this node's replica of the group; without one, by the last answer. */
+    private boolean stillLeads(Member node) {
+      var here = parts.replicas().get(group);
+      return parts.calls().reachable(node)
+          && (here == null
+              ? address(node).equals(answering.get(group))
+              : here.leader().filter(node.raftPeer()::equals).isPresent());
     }
 
     private void failedThere(Member to, Throwable why) {

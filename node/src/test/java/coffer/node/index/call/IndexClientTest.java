@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -138,6 +140,19 @@ final class IndexClientTest {
     cluster.answersToLose = 2;
     var reply = assertInstanceOf(IndexReply.Info.class, call(1, append(0)));
     assertEquals(1, reply.info().size());
+    assertEquals(1, size());
+  }
+
+  @Test
+  void slowLeaderIsWaitedForUntilAnotherLeads() {
+    call(0, new IndexCall.CreateBucket(BUCKET));
+    cluster.sent = 0;
+    cluster.firstNodeAnswers = new CompletableFuture<>();
+    var write = send(1, append(0)).toCompletableFuture();
+    assertThrows(TimeoutException.class, () -> write.get(2, TimeUnit.SECONDS));
+    assertEquals(1, cluster.sent);
+    cluster.lead(2);
+    assertInstanceOf(IndexReply.Info.class, get(write));
     assertEquals(1, size());
   }
 
