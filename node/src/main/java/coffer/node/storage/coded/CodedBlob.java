@@ -113,7 +113,7 @@ final class CodedBlob implements QuorumWriter {
   }
 
   private void look() {
-    lanes.dropSilent(writers::reachable);
+    lanes.dropSilent(writers::reachable, /* idleToo= */ intake.hasHandedOver());
     if (!lanes.durable.isDone()) {
       if (!ended && held.isEmpty() && encoded == bytes / stripeBytes() && lanes.isIdle()) {
         intake.foundIdle();

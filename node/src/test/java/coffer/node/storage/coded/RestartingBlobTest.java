@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RestartingBlobTest {
   private static final long LENGTH = 17L * CHUNK + 1;
@@ -87,6 +88,23 @@ final class RestartingBlobTest {
     cluster.node(1).disk.open.clear();
     cluster.node(2).down = true;
     assertOnlyCopies(cluster, get(cluster.upload(writer, 16, LENGTH)), LENGTH);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5, 12})
+  void slowUploadOutlivesARollingRestartBetweenTwoChunks(int chunks) {
+    var writer = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
+    get(cluster.append(writer, 0, chunks, LENGTH));
+    cluster.node(1).down = true;
+    cluster.node(1).silent = true;
+    cluster.node(1).disk.open.clear();
+    cluster.look(2);
+    cluster.node(1).down = false;
+    cluster.node(1).silent = false;
+    cluster.node(2).down = true;
+    cluster.node(2).silent = true;
+    var blob = get(cluster.upload(writer, chunks, LENGTH));
+    get(cluster.download(cluster.node(1), blob, LENGTH));
   }
 
   @Test
