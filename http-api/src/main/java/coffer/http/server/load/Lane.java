@@ -19,13 +19,15 @@ final class Lane {
   static final long WAIT_NANOS_MAX = Duration.ofSeconds(20).toNanos();
 
   /** Shorter waits are part of ordinary bursts. */
-  private static final long NOTABLE_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
+  static final long NOTABLE_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** Long transfers may hold all places for minutes. So long without a departure shows that. */
   private static final long STANDSTILL_NANOS = Duration.ofSeconds(2).toNanos();
 
   /** Then one more is admitted at this interval, while a step takes less than it. */
   private static final long CREEP_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final int RUNNING_FEW = 2;
 
   /**
    * @param name in metrics
@@ -140,8 +142,10 @@ final class Lane {
     return all.running() < limit.value() * (entry.share().running() == 0 ? 2 : 1);
   }
 
+  /** Slow clients hold memory for hours, so the last eighth is for accounts that have little. */
   private boolean fits(Entry entry) {
-    return bytes == 0 || bytes + entry.bytes() <= limits.bytesMax;
+    long kept = entry.share().runningInParent() < RUNNING_FEW ? 0 : limits.bytesMax / 8;
+    return bytes == 0 || bytes + entry.bytes() <= limits.bytesMax - kept;
   }
 
   private boolean standsStill(Entry entry, long now) {

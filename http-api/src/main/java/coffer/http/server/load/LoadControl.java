@@ -70,7 +70,8 @@ public final class LoadControl {
     var ticket = new Ticket(lanes, Applicant.of(request, account, nanoTime.getAsLong()));
     return ticket
         .begin(request)
-        .thenCompose(admitted -> operation.apply(ticket.timed(request), ticket))
+        .thenCompose(
+            admitted -> operation.apply(ticket.timed(request, nanoTime.getAsLong()), ticket))
         .thenApply(ticket::ending)
         .whenComplete(
             (response, failure) -> {

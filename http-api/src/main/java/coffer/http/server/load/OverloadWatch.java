@@ -34,7 +34,10 @@ final class OverloadWatch implements Lane.Pressure {
 
   @Override
   public synchronized void report(boolean memory, boolean refusal) {
-    report(memory ? Cause.MEMORY : slowPart(), refusal);
+    var now = memory ? Cause.MEMORY : slowPart();
+    if (refusal || now != Cause.CONNECTIONS) {
+      report(now, refusal);
+    }
   }
 
   synchronized void report(Cause now, boolean refusal) {

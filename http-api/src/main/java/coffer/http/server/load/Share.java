@@ -54,6 +54,11 @@ final class Share {
     return running;
   }
 
+  /** For the share of a bucket, those of its account. */
+  int runningInParent() {
+    return parent == null ? running : parent.running;
+  }
+
   void enqueue(Entry entry) {
     entries.add(entry);
     count(1, 0);

@@ -1,5 +1,7 @@
 package coffer.http.server.load;
 
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
 import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -9,7 +11,12 @@ import coffer.store.object.Plaintext;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +29,12 @@ final class Ticket implements Turn {
 
   /** The chunk that is being sent, and two that are read ahead. */
   private static final long DOWNLOAD_BYTES_MAX = 3_073 << 10;
+
+  private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
+
+  /** The time for the end of a connection to show, once the bytes before it have been read. */
+  private static final Executor AFTER_NEXT_READ =
+      CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
 
   private final Lanes lanes;
   private final Applicant applicant;
@@ -37,13 +50,23 @@ final class Ticket implements Turn {
     long length =
         switch (request.entity()) {
           case Entity.Whole(var content) -> content.size();
-          case Entity.Streamed body -> body.length().orElse(Long.MAX_VALUE);
+          case Entity.Streamed body -> body.length().orElseGet(() -> decodedLength(request));
         };
     if (length > Lanes.SMALL_BYTES_MAX) {
       return enter(lanes.forTransfer(length), uploadBytes(length));
     }
     boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
     return enter(reads ? lanes.reads() : lanes.writes(), 0);
+  }
+
+  /** Over HTTPS, boto3 declares only this length. A body that is longer fails. */
+  private static long decodedLength(S3Request request) {
+    return request
+        .headers()
+        .first("x-amz-decoded-content-length")
+        .filter(LENGTH.asMatchPredicate())
+        .map(Long::parseLong)
+        .orElse(Long.MAX_VALUE);
   }
 
   private static long uploadBytes(long length) {
@@ -84,13 +107,32 @@ final class Ticket implements Turn {
   }
 
   /** The admitted request, with a body that is timed. */
-  S3Request timed(S3Request request) {
+  S3Request timed(S3Request request, long now) {
     if (request.entity() instanceof Entity.Streamed(var length, var bytes, var materializer)) {
-      var timed = bytes.via(TimedBody.upload(admitted()));
+      boolean mayHaveLeft =
+          admitted().holdsMemory() && now - applicant.arrivedAt() >= Lane.NOTABLE_WAIT_NANOS;
+      var timed = (mayHaveLeft ? whileConnected(bytes) : bytes).via(TimedBody.upload(admitted()));
       return request.with(
           request.contentLength(), new Entity.Streamed(length, timed, materializer));
     }
     return request;
+  }
+
+  /**
+   * A client that gave up in the queue may have left its whole body in the socket, which hides that
+   * it has gone. That body would overwrite what the client has written since.
+   */
+  private Source<ByteString, ?> whileConnected(Source<ByteString, ?> body) {
+    Supplier<ByteString> end =
+        () -> {
+          if (applicant.connection().isClosed()) {
+            throw new S3Exception(S3Error.IncompleteBody, "The client left while it was waiting.");
+          }
+          return ByteString.emptyByteString();
+        };
+    return body.concatLazy(
+        Source.lazyCompletionStage(() -> CompletableFuture.supplyAsync(end, AFTER_NEXT_READ))
+            .filter(ByteString::nonEmpty));
   }
 
   /** The response, with whose end the request leaves. */

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LoadControlTest {
   private static final long LARGE = 8 << 20;
@@ -142,6 +144,62 @@ class LoadControlTest {
     assertTrue(
         List.of(get("b"), put("a", "b", 4096, Map.of()), put("a", "b", 1 << 20, Map.of())).stream()
             .allMatch(Call::started));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4096, true", "8388608, false", "-1, false", "99999999999999999999, false"})
+  void chunkedBodiesGoByTheirDecodedLength(String decoded, boolean starts) {
+    puts("a", 40);
+    var body = new Entity.Streamed(OptionalLong.empty(), Source.never(), STREAMS);
+    var head = Samples.request("PUT", "/b/k", Map.of("x-amz-decoded-content-length", decoded));
+    assertEquals(starts, new Call("a", head.with(OptionalLong.empty(), body)).started());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void bodyThatHasWaitedFailsIfItsClientIsGoneAtItsEnd(boolean leaves) throws Exception {
+    var closed = new AtomicBoolean();
+    var connection =
+        new Connection() {
+          @Override
+          public void admit(boolean signed) {}
+
+          @Override
+          public boolean isClosed() {
+            return closed.get();
+          }
+        };
+    var others = puts("a", LARGE_FLOOR);
+    var known = OptionalLong.of(LARGE);
+    var body = new Entity.Streamed(known, Source.single(ByteString.fromString("all")), STREAMS);
+    var head = Samples.request("PUT", "/b/k", Map.of());
+    var call =
+        new Call(
+            "a",
+            new S3Request(
+                "PUT",
+                head.rawPath(),
+                "",
+                head.query(),
+                head.headers(),
+                head.bucket(),
+                head.key(),
+                known,
+                body,
+                "",
+                false,
+                "id",
+                connection,
+                head.tlsVersion(),
+                head.facts(),
+                head.via()));
+    pass(Duration.ofSeconds(1));
+    others.getFirst().finish();
+    closed.set(leaves);
+
+    var read = call.admitted.entity().bytes().runWith(Sink.ignore(), STREAMS);
+
+    assertEquals(leaves, read.handle((_, failed) -> failed != null).toCompletableFuture().get());
   }
 
   @Test
@@ -275,8 +333,9 @@ class LoadControlTest {
       }
       pass(Period.SHORTEST);
     }
-    assertEquals(30, started(calls));
-    assertEquals(Optional.of(new Overload(Overload.Cause.MEMORY, 10, 0)), load.overload());
+    assertEquals(26, started(calls));
+    assertTrue(put("another", "b", LARGE, Map.of()).started());
+    assertEquals(Optional.of(new Overload(Overload.Cause.MEMORY, 14, 0)), load.overload());
   }
 
   /** Returns once the body has been asked for its first bytes. */
