@@ -91,15 +91,55 @@ final class LongRunningResponsesTest {
       ActorSystem system, Function<S3Request, CompletionStage<S3Response>> operation)
       throws Exception {
     var answers = new LongRunningResponses(INTERVAL_MAX);
+    return bind(system, request -> answers.keepAlive(request, operation.apply(request)));
+  }
+
+  private static int bind(
+      ActorSystem system, Function<S3Request, CompletionStage<S3Response>> operation)
+      throws Exception {
     return HttpServer.bind(
             system,
             new HttpServer.Settings(
                 "127.0.0.1", 0, List.of(), Optional.empty(), TrustedProxies.NONE),
-            request -> answers.keepAlive(request, operation.apply(request)),
+            operation::apply,
             Optional.empty())
         .toCompletableFuture()
         .get(10, TimeUnit.SECONDS)
         .port();
+  }
+
+  /** An upload that has waited for admission is dropped then. */
+  @Test
+  void connectionIsClosedOnceALongBodyHasBeenRead() throws Exception {
+    var system = ActorSystem.create("long-body-test");
+    var read = new CompletableFuture<Connection>();
+    try {
+      int port =
+          bind(
+              system,
+              request -> {
+                request.connection().admit(true);
+                request
+                    .entity()
+                    .bytes()
+                    .run(system)
+                    .thenRun(() -> read.complete(request.connection()));
+                return new CompletableFuture<>();
+              });
+      try (var client = new Socket(InetAddress.getLoopbackAddress(), port)) {
+        var head = "PUT /b/k HTTP/1.1\r\nHost: h\r\nContent-Length: 1100000\r\n\r\n";
+        client.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+        client.getOutputStream().write(new byte[1_100_000]);
+      }
+      var connection = read.get(10, TimeUnit.SECONDS);
+      long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
+      while (!connection.isClosed() && System.nanoTime() < deadline) {
+        Thread.onSpinWait();
+      }
+      assertTrue(connection.isClosed());
+    } finally {
+      system.terminate();
+    }
   }
 
   /** A copy must end if its client has disconnected, and only then. */

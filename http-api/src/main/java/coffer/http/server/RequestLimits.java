@@ -257,8 +257,16 @@ final class RequestLimits
         updateTimer();
         if (ended) {
           completeStage();
+        } else if (hasPassedBody() && !hasBeenPulled(in)) {
+          // The parser asks for no more until the response, and would miss that the client has
+          // left.
+          pull(in);
         }
       }
+    }
+
+    private boolean hasPassedBody() {
+      return connection != null && connection.readsSignedBody() && framing.bodyBytesLeft() == 0;
     }
 
     /** Adds the next bytes to the buffered request. */

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -123,16 +124,16 @@ final class Ticket implements Turn {
    * it has gone. That body would overwrite what the client has written since.
    */
   private Source<ByteString, ?> whileConnected(Source<ByteString, ?> body) {
-    Supplier<ByteString> end =
-        () -> {
-          if (applicant.connection().isClosed()) {
-            throw new S3Exception(S3Error.IncompleteBody, "The client left while it was waiting.");
-          }
-          return ByteString.emptyByteString();
-        };
+    Supplier<Source<ByteString, NotUsed>> end =
+        () ->
+            applicant.connection().isClosed()
+                ? Source.failed(
+                    new S3Exception(
+                        S3Error.IncompleteBody, "The client left while it was waiting."))
+                : Source.empty();
     return body.concatLazy(
-        Source.lazyCompletionStage(() -> CompletableFuture.supplyAsync(end, AFTER_NEXT_READ))
-            .filter(ByteString::nonEmpty));
+        Source.lazyCompletionStageSource(
+            () -> CompletableFuture.supplyAsync(end, AFTER_NEXT_READ)));
   }
 
   /** The response, with whose end the request leaves. */

@@ -171,7 +171,15 @@ class LoadControlTest {
         };
     var others = puts("a", LARGE_FLOOR);
     var known = OptionalLong.of(LARGE);
-    var body = new Entity.Streamed(known, Source.single(ByteString.fromString("all")), STREAMS);
+    var late =
+        Source.single(ByteString.fromString("all"))
+            .initialDelay(Duration.ofMillis(100))
+            .map(
+                bytes -> {
+                  closed.set(leaves);
+                  return bytes;
+                });
+    var body = new Entity.Streamed(known, late, STREAMS);
     var head = Samples.request("PUT", "/b/k", Map.of());
     var call =
         new Call(
@@ -195,7 +203,6 @@ class LoadControlTest {
                 head.via()));
     pass(Duration.ofSeconds(1));
     others.getFirst().finish();
-    closed.set(leaves);
 
     var read = call.admitted.entity().bytes().runWith(Sink.ignore(), STREAMS);
 
