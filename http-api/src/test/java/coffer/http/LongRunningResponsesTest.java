@@ -101,7 +101,7 @@ final class LongRunningResponsesTest {
             system,
             new HttpServer.Settings(
                 "127.0.0.1", 0, List.of(), Optional.empty(), TrustedProxies.NONE),
-            operation::apply,
+            operation,
             Optional.empty())
         .toCompletableFuture()
         .get(10, TimeUnit.SECONDS)

@@ -21,7 +21,7 @@ final class ProductCommandTest {
     assertTrue(
         options.containsAll(
             List.of(
-                "--add-opens", "-Xmx512m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError")),
+                "--add-opens", "-Xmx768m", "-XX:+UseParallelGC", "-XX:+ExitOnOutOfMemoryError")),
         options::toString);
   }
 
@@ -46,7 +46,7 @@ final class ProductCommandTest {
     var small = new ProductCommand(Path.of("java"), "a.jar", "Main", options).small().options();
     var kept =
         options.stream()
-            .filter(option -> !List.of("-Xmx512m", "-XX:+UseParallelGC").contains(option));
+            .filter(option -> !List.of("-Xmx768m", "-XX:+UseParallelGC").contains(option));
     var added = Stream.of("-Xmx192m", "-Xss512k", "-XX:+UseSerialGC");
     assertEquals(Stream.concat(kept, added).toList(), small);
   }
