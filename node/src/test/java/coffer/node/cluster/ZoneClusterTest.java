@@ -183,7 +183,6 @@ final class ZoneClusterTest {
       one.joinZone(zone);
       two.joinZone(zone);
       await(() -> united(one) && united(two));
-      long threads = actorThreads();
       var former = new ArrayList<WeakReference<Object>>();
       for (int rejoins = 1; rejoins <= REJOINS; rejoins++) {
         former.add(new WeakReference<>(Adapter.toClassic(two.system())));
@@ -195,20 +194,26 @@ final class ZoneClusterTest {
         find("any", two);
       }
       assertEquals(0, one.rejoins(RejoinReason.DOWNED));
-      // Pools start their threads on demand.
-      await(() -> actorThreads() <= threads + 2);
+      await(() -> actorThreads() <= 2 * THREADS_MAX);
       await(
           () -> {
             System.gc();
             return former.stream().allMatch(system -> system.refersTo(null));
           });
     }
+    await(() -> threadNames().isEmpty());
   }
 
+  /** Without the pool for TLS handshakes, which starts a thread for each and keeps it a minute. */
   private static long actorThreads() {
+    return threadNames().stream().filter(name -> !name.contains("blocking-io")).count();
+  }
+
+  private static List<String> threadNames() {
     return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().startsWith("coffer-" + PeerNode.ZONE))
-        .count();
+        .map(Thread::getName)
+        .filter(name -> name.startsWith("coffer-" + PeerNode.ZONE))
+        .toList();
   }
 
   @Test
