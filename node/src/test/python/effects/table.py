@@ -222,7 +222,7 @@ DELIVERY = Proven("s3:PutObject", "nothingIsWrittenAgainstThePolicyOfTheTarget")
 # Repeated tasks by PACKAGE/CLASS:NAME, and other classes that start threads or timers by PACKAGE/CLASS. Patterns stand only for
 # packages that work below objects and accounts.
 TASKS = {
-    "node/backup/replication/Lane node/backup/replication/Replicator":
+    "node/replication/Lane node/replication/Replicator":
         {DATA: Proven("s3:GetObjectVersionForReplication", "test_key_policy_and_bucket_policy_keep_versions_here"),
          METADATA: Excepted("Replication"), KEY: Proven("kms:Decrypt", "test_key_policy_and_bucket_policy_keep_versions_here"),
          WRITES: Proven("s3:ReplicateTags", "test_each_missing_permission_fails_the_version_by_name")},
@@ -235,7 +235,7 @@ TASKS = {
     "node/start/NodeJobs:expiry-of-jobs": {DELETES: Excepted("Lifecycle")},
     "node/index/outbox/ReplicatedOutboxes":
         {METADATA: REPORTS, WRITES: Proven("sqs:SendMessage", "test_policy_admits_a_foreign_bucket_and_shuts_it_out_again")},
-    """http/observe/webhook/ConnectionPool http/observe/webhook/Courier http/observe/webhook/Webhooks
+    """http/event/webhook/ConnectionPool http/event/webhook/Courier http/event/webhook/Webhooks
        node/start/event/NodeTargets:review-of-webhooks""": {METADATA: REPORTS},
     "node/object/lifecycle/Housekeeping:lifecycle node/start/NodeEvents:bounds-of-outboxes": {DELETES: Excepted("Lifecycle")},
     "node/start/KeyServices:key-rotation-and-deletion": {WRITES: Excepted("Lifecycle"), DELETES: Excepted("Lifecycle")},
@@ -250,7 +250,7 @@ TASKS = {
        node/start/NodeQuotas:use-of-accounts-in-other-zones node/start/event/NodeReplication:lag-of-replication""": {METADATA: UPKEEP},
     # These work for a request, whose route has the effects.
     """kms/actor/KmsActor kms/key/CalculationThreads http/s3/operation/DigestThreads http/sqs/SqsEndpoint http/control/JobCalls
-       node/backup/replication/SiteTrial node/object/filesystem/FileThreads node/start/event/ForwardedMessages
+       node/replication/SiteTrial node/object/filesystem/FileThreads node/start/event/ForwardedMessages
        node/start/ClientServices:review-of-listeners""": {},
     # These touch nothing of an account.
     """node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer node/start/NodeSupervisor node/start/StartupFutures

@@ -3,7 +3,7 @@ package coffer.accidents;
 import coffer.accidents.Step.Kind;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.Question.Drive.Action;
-import coffer.node.config.mirror.Histories;
+import coffer.node.folder.mirror.Histories;
 import coffer.node.storage.drive.DriveStatus;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cli.login.Flow;
 import coffer.node.cli.login.Login;
-import coffer.node.config.remote.RemoteFailure;
+import coffer.node.client.RemoteFailure;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cli.importer.iam.IamImport;
-import coffer.node.cli.importer.iam.RecordedReport;
-import coffer.node.cli.importer.iam.SampleExport;
-import coffer.node.config.remote.RemoteFailure;
-import coffer.node.config.remote.S3Access;
-import coffer.node.config.remote.SignedClient;
+import coffer.node.client.RemoteFailure;
+import coffer.node.client.S3Access;
+import coffer.node.client.SignedClient;
+import coffer.node.importer.iam.IamImport;
+import coffer.node.importer.iam.RecordedReport;
+import coffer.node.importer.iam.SampleExport;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.config.remote.RemoteFailure;
-import coffer.node.config.remote.S3Access;
-import coffer.node.config.remote.SignedClient;
+import coffer.node.client.RemoteFailure;
+import coffer.node.client.S3Access;
+import coffer.node.client.SignedClient;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.manual.MetricsPage;
 import coffer.manual.MetricsPage.Metric;
-import coffer.node.config.remote.S3Access;
-import coffer.node.config.remote.SignedClient;
+import coffer.node.client.S3Access;
+import coffer.node.client.SignedClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.config.remote.S3Access;
-import coffer.node.config.remote.SignedClient;
+import coffer.node.client.S3Access;
+import coffer.node.client.SignedClient;
 import coffer.store.text.XmlElement;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package coffer.clients;
 
-import coffer.node.cli.importer.side.Digests;
+import coffer.node.importer.side.Digests;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;

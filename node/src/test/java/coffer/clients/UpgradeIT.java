@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.leniency.BothModes;
 import coffer.leniency.Leniency;
 import coffer.leniency.Strictness;
-import coffer.node.config.part.Part;
+import coffer.node.folder.part.Part;
 import coffer.node.runtime.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;

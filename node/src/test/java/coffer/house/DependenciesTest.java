@@ -99,7 +99,12 @@ final class DependenciesTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(
-            "coffer.http..", "coffer.node.cli..", "coffer.node.start..", "coffer.node.config..")
+            "coffer.http..",
+            "coffer.node.cli..",
+            "coffer.node.start..",
+            "coffer.node.config..",
+            "coffer.node.client..",
+            "coffer.node.importer..")
         .should()
         .dependOnClassesThat(
             resideInAnyPackage("coffer.http..", "org.apache.pekko.http..").and(not(FORMER_NAMES)))
@@ -156,7 +161,7 @@ final class DependenciesTest {
         .resideInAPackage("..importer.verify..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("..importer.object..", "..importer.bucket..", "..remote.copy..")
+        .resideInAnyPackage("..importer.object..", "..importer.bucket..", "..client.copy..")
         .check(CLASSES);
   }
 

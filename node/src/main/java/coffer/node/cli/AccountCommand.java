@@ -2,10 +2,10 @@ package coffer.node.cli;
 
 import coffer.node.cli.account.AccountText;
 import coffer.node.cli.account.ShownAccount;
+import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.SignedClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -12,7 +12,7 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StopCheck;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
-import coffer.node.config.mirror.Home;
+import coffer.node.folder.mirror.Home;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

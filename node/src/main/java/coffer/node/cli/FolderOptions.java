@@ -2,7 +2,7 @@ package coffer.node.cli;
 
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
-import coffer.node.config.mirror.Home;
+import coffer.node.folder.mirror.Home;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package coffer.node.cli;
 
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
-import coffer.node.config.mirror.Histories;
+import coffer.node.folder.mirror.Histories;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,11 +1,11 @@
 package coffer.node.cli;
 
-import coffer.node.cli.importer.Import;
-import coffer.node.cli.importer.ImportOptions;
-import coffer.node.cli.importer.object.Job;
+import coffer.node.client.SignedClient;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.SignedClient;
+import coffer.node.importer.Import;
+import coffer.node.importer.ImportOptions;
+import coffer.node.importer.object.Job;
 import coffer.store.object.ImportSource;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package coffer.node.cli;
 
+import coffer.node.client.RemoteFailure;
+import coffer.node.client.SignedClient;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.RemoteFailure;
-import coffer.node.config.remote.SignedClient;
 import coffer.store.text.XmlElement;
 import java.time.Duration;
 import java.util.ArrayList;

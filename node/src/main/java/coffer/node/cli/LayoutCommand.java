@@ -9,7 +9,7 @@ import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
-import coffer.node.peer.planner.Coding;
+import coffer.node.planner.Coding;
 import coffer.node.runtime.Count;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;

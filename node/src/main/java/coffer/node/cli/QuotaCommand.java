@@ -1,10 +1,10 @@
 package coffer.node.cli;
 
 import coffer.node.cli.account.ShownQuota;
+import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.SignedClient;
 import coffer.store.text.XmlWriter;
 import java.util.ArrayList;
 import java.util.List;

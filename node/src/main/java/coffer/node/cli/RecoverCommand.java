@@ -5,7 +5,7 @@ import coffer.node.cluster.recover.Recovery;
 import coffer.node.config.DataFolder;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
-import coffer.node.config.mirror.StoppedMirrors;
+import coffer.node.folder.mirror.StoppedMirrors;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -10,7 +10,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
-import coffer.node.config.mirror.Home;
+import coffer.node.folder.mirror.Home;
 import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package coffer.node.cli;
 
 import coffer.node.cli.account.ShownSessions;
+import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.SignedClient;
 import coffer.store.text.XmlElement;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
-import coffer.node.config.mirror.Home;
+import coffer.node.folder.mirror.Home;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.TlsContexts;
 import coffer.node.start.ClusterFolder;

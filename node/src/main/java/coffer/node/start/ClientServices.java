@@ -27,7 +27,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.StoreDefaults;
-import coffer.node.config.mirror.Mirrors;
+import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.quota.QuotaMetrics;
 import coffer.node.object.StoredObjects;
 import coffer.node.object.StoredStreams;

@@ -8,7 +8,7 @@ import coffer.node.cluster.recover.Fence;
 import coffer.node.cluster.recover.FenceWatch;
 import coffer.node.cluster.recover.RecoveryHandler;
 import coffer.node.cluster.rotation.RotationWatch;
-import coffer.node.config.part.Part;
+import coffer.node.folder.part.Part;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;

@@ -1,9 +1,9 @@
 package coffer.node.start;
 
-import coffer.node.config.mirror.Home;
-import coffer.node.config.mirror.MirrorDrive;
-import coffer.node.config.mirror.MirrorDrive.Use;
-import coffer.node.config.mirror.Mirrors;
+import coffer.node.folder.mirror.Home;
+import coffer.node.folder.mirror.MirrorDrive;
+import coffer.node.folder.mirror.MirrorDrive.Use;
+import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.IndexNode;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.peer.placement.Scope;

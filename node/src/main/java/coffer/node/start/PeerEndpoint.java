@@ -11,7 +11,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.DataFolder.Place;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
-import coffer.node.config.part.Part;
+import coffer.node.folder.part.Part;
 import coffer.node.index.Announcement;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;

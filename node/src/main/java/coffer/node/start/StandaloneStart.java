@@ -2,7 +2,7 @@ package coffer.node.start;
 
 import coffer.node.backup.service.GarbageHold;
 import coffer.node.bucket.StandaloneBuckets;
-import coffer.node.config.part.StoreParts;
+import coffer.node.folder.part.StoreParts;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerCalls;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.client.RemoteFailure;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.RemoteFailure;
 import coffer.store.text.XmlElement;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package coffer.node.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.node.config.remote.S3Access;
-import coffer.node.config.remote.SignedClient;
+import coffer.node.client.S3Access;
+import coffer.node.client.SignedClient;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

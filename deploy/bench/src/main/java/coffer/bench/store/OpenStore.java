@@ -5,7 +5,7 @@ import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.config.DataFolder;
-import coffer.node.config.part.Part;
+import coffer.node.folder.part.Part;
 import coffer.node.index.IndexClocks;
 import coffer.node.index.IndexNode;
 import coffer.node.index.database.RowCache;

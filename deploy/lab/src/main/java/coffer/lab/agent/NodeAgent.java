@@ -50,8 +50,8 @@ public final class NodeAgent {
           "coffer/kms/actor/KmsActorClient", "ask",
           "coffer/kms/service/KmsService", "perform");
 
-  private static final String WEBHOOK = "coffer/http/observe/webhook/WebhookClient";
-  private static final String SITE = "coffer/node/backup/replication/Link";
+  private static final String WEBHOOK = "coffer/http/event/webhook/WebhookClient";
+  private static final String SITE = "coffer/node/replication/Link";
   private static final String CHUNK_STORE = "coffer/node/storage/disk/ChunkStore";
 
   private static final Map<String, Throwable> FAILED = new ConcurrentHashMap<>();

@@ -1,7 +1,7 @@
 package coffer.node.backup.place;
 
-import coffer.node.config.remote.CaBundle;
-import coffer.node.config.remote.S3Access;
+import coffer.node.client.CaBundle;
+import coffer.node.client.S3Access;
 import java.time.Duration;
 import javax.xml.stream.XMLStreamException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;

@@ -2,9 +2,9 @@ package coffer.node.backup.place;
 
 import coffer.kms.stage.Reason;
 import coffer.node.backup.place.S3Clients.Patience;
+import coffer.node.client.CaBundle;
+import coffer.node.client.S3Access;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.CaBundle;
-import coffer.node.config.remote.S3Access;
 import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package coffer.node.backup.place;
 
-import coffer.node.config.remote.CaBundle;
+import coffer.node.client.CaBundle;
 import software.amazon.awssdk.retries.api.AcquireInitialTokenRequest;
 import software.amazon.awssdk.retries.api.AcquireInitialTokenResponse;
 import software.amazon.awssdk.retries.api.RecordSuccessRequest;

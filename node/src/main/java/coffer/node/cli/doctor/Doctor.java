@@ -2,7 +2,7 @@ package coffer.node.cli.doctor;
 
 import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
-import coffer.node.config.mirror.Home;
+import coffer.node.folder.mirror.Home;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.storage.drive.KnownDrives;
 import java.io.IOException;

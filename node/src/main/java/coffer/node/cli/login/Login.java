@@ -1,8 +1,8 @@
 package coffer.node.cli.login;
 
+import coffer.node.client.CaBundle;
+import coffer.node.client.RemoteFailure;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.CaBundle;
-import coffer.node.config.remote.RemoteFailure;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package coffer.node.cli.login;
 
+import coffer.node.client.S3Access;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.S3Access;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;

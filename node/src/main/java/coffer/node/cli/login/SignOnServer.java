@@ -1,9 +1,9 @@
 package coffer.node.cli.login;
 
 import coffer.http.iam.SignOnEndpoint;
+import coffer.node.client.CaBundle;
+import coffer.node.client.RemoteFailure;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.CaBundle;
-import coffer.node.config.remote.RemoteFailure;
 import coffer.store.StoreException;
 import coffer.store.text.PercentCoding;
 import coffer.store.text.XmlElement;

@@ -1,9 +1,9 @@
 package coffer.node.cli.targets;
 
+import coffer.node.client.RemoteFailure;
+import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
-import coffer.node.config.remote.RemoteFailure;
-import coffer.node.config.remote.SignedClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package coffer.node.cli.targets;
 
-import coffer.http.observe.webhook.Signature;
+import coffer.http.event.webhook.Signature;
 import coffer.kms.stage.Reason;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;

@@ -1,7 +1,7 @@
 package coffer.node.cluster.check;
 
 import coffer.node.cluster.status.LayoutStatus;
-import coffer.node.peer.planner.Survival;
+import coffer.node.planner.Survival;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -21,7 +21,7 @@ import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.Safeguards;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
-import coffer.node.config.mirror.Mirrors;
+import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Scope;

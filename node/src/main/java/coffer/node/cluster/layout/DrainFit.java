@@ -5,7 +5,7 @@ import coffer.node.index.record.NodeCapacity;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Scope;
-import coffer.node.peer.planner.Outlook;
+import coffer.node.planner.Outlook;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

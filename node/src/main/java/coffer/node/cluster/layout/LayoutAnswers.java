@@ -6,7 +6,7 @@ import coffer.node.cluster.check.Question;
 import coffer.node.index.record.LayoutBasis;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.peer.Member;
-import coffer.node.peer.planner.Coding;
+import coffer.node.planner.Coding;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.record.LayoutBasis;
 import coffer.node.index.record.StoredLayouts;
 import coffer.node.peer.Member;
-import coffer.node.peer.planner.OutPolicy.Verdict;
+import coffer.node.planner.OutPolicy.Verdict;
 import coffer.node.runtime.Count;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -4,7 +4,7 @@ import coffer.node.index.record.LayoutBasis;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Scope;
-import coffer.node.peer.planner.Topology;
+import coffer.node.planner.Topology;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

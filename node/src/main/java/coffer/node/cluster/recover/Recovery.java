@@ -5,7 +5,7 @@ import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
-import coffer.node.config.part.StoreParts;
+import coffer.node.folder.part.StoreParts;
 import java.time.Duration;
 import java.util.ArrayList;
 

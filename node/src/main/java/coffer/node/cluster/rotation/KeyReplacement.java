@@ -14,7 +14,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
-import coffer.node.config.part.StoreParts;
+import coffer.node.folder.part.StoreParts;
 import coffer.node.index.StoppedIndex;
 import coffer.node.index.log.DamagedLogException;
 import java.io.IOException;

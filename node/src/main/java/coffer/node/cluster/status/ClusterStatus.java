@@ -1,7 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.NodeStatus.Group;
-import coffer.node.config.mirror.MirrorStatus;
+import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.peer.Member;
 import coffer.node.runtime.clock.ClockReading;
 import java.util.Comparator;

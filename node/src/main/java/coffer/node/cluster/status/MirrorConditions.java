@@ -1,6 +1,6 @@
 package coffer.node.cluster.status;
 
-import coffer.node.config.mirror.MirrorStatus;
+import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.runtime.Count;
 import java.util.stream.Stream;
 

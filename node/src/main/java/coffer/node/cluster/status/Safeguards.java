@@ -1,6 +1,6 @@
 package coffer.node.cluster.status;
 
-import coffer.node.config.mirror.MirrorStatus;
+import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.Count;

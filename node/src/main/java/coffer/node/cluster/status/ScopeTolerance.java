@@ -2,7 +2,7 @@ package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.cluster.topology.VoterPolicy;
-import coffer.node.config.mirror.MirrorStatus;
+import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;

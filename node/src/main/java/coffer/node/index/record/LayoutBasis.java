@@ -1,7 +1,7 @@
 package coffer.node.index.record;
 
-import coffer.node.peer.planner.Coding;
-import coffer.node.peer.planner.OutPolicy.Verdict;
+import coffer.node.planner.Coding;
+import coffer.node.planner.OutPolicy.Verdict;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

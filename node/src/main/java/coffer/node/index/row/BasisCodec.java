@@ -2,8 +2,8 @@ package coffer.node.index.row;
 
 import coffer.node.index.record.LayoutBasis;
 import coffer.node.index.record.NodeCapacity;
-import coffer.node.peer.planner.Coding;
-import coffer.node.peer.planner.OutPolicy.Verdict;
+import coffer.node.planner.Coding;
+import coffer.node.planner.OutPolicy.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package coffer.node.start.event;
 
 import coffer.http.KeyServiceGateway;
-import coffer.http.observe.targets.TargetOperations;
-import coffer.http.observe.webhook.WebhookAccess;
-import coffer.http.observe.webhook.Webhooks;
+import coffer.http.event.targets.TargetOperations;
+import coffer.http.event.webhook.WebhookAccess;
+import coffer.http.event.webhook.Webhooks;
 import coffer.kms.rootkey.RootKey;
-import coffer.node.backup.replication.SiteTrial;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.object.lifecycle.Housekeeping;
+import coffer.node.replication.SiteTrial;
 import coffer.store.event.OperatorTarget;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Site;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.index.record.StoredLayouts;
 import coffer.node.peer.Member;
-import coffer.node.peer.planner.Movement;
+import coffer.node.planner.Movement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

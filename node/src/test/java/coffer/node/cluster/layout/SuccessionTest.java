@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.SlotTable;
-import coffer.node.peer.planner.Movement;
+import coffer.node.planner.Movement;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

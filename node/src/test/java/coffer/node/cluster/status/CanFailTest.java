@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.StartException;
-import coffer.node.config.mirror.MirrorStatus;
+import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;

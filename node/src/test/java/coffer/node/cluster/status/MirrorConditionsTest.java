@@ -2,7 +2,7 @@ package coffer.node.cluster.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.node.config.mirror.MirrorStatus;
+import coffer.node.folder.mirror.MirrorStatus;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package coffer.node.storage.simulation;
 
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Slot;
-import coffer.node.peer.planner.Topology;
-import coffer.node.peer.planner.Topology.State;
+import coffer.node.planner.Topology;
+import coffer.node.planner.Topology.State;
 import coffer.node.storage.drive.DriveChoice;
 import java.util.ArrayList;
 import java.util.Collection;

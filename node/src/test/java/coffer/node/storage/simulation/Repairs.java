@@ -3,7 +3,7 @@ package coffer.node.storage.simulation;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Slot;
-import coffer.node.peer.planner.Topology.State;
+import coffer.node.planner.Topology.State;
 import coffer.node.storage.drive.DriveChoice;
 import coffer.node.storage.rebuild.Plan;
 import coffer.node.storage.rebuild.Stock;

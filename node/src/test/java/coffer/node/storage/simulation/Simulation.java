@@ -1,7 +1,7 @@
 package coffer.node.storage.simulation;
 
 import coffer.node.peer.placement.Partitions;
-import coffer.node.peer.planner.Topology.State;
+import coffer.node.planner.Topology.State;
 import coffer.node.storage.simulation.Fleet.Blob;
 import coffer.node.storage.simulation.Fleet.Drive;
 import coffer.node.storage.simulation.Fleet.Server;

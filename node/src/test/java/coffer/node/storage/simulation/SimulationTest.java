@@ -7,7 +7,7 @@ import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Slot;
 import coffer.node.peer.placement.SlotTable;
-import coffer.node.peer.planner.Topology;
+import coffer.node.planner.Topology;
 import coffer.node.storage.rebuild.Plan;
 import coffer.node.storage.rebuild.Stock;
 import java.util.List;

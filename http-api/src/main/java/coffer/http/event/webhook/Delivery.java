@@ -1,0 +1,183 @@
+package coffer.http.event.webhook;
+
+import coffer.http.event.webhook.Window.Line;
+import coffer.store.event.Entry;
+import coffer.store.event.Outboxes;
+import coffer.store.event.Webhook;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The delivery of one outbox while this node leads. First attempts and repeated ones have a {@link
+ * Breaker} each: an endpoint that is down is only probed, and events that it keeps refusing do not
+ * slow new ones. Times are monotonic nanoseconds. For one thread, which it blocks while it reads.
+ */
+final class Delivery {
+  private record Answer(Line line, Breaker breaker, @Nullable Throwable failure) {}
+
+  private final Outboxes outboxes;
+  private final String outbox;
+  private final BiFunction<Webhook, Entry, CompletionStage<Void>> post;
+  private final DeliveryCounts counts;
+  private final Runnable wake;
+  private final Window window = new Window();
+  private final Breaker firsts = new Breaker();
+  private final Breaker repeats = new Breaker();
+  private final Acknowledgements delivered;
+  private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+  private boolean unread = true;
+  private long pausedAt;
+  private long pauseNanos;
+
+  /**
+   * @param wake asks for another {@link #advance}, from any thread
+   */
+  Delivery(
+      Outboxes outboxes,
+      String outbox,
+      BiFunction<Webhook, Entry, CompletionStage<Void>> post,
+      DeliveryCounts counts,
+      Runnable wake) {
+    this.outboxes = outboxes;
+    this.outbox = outbox;
+    this.post = post;
+    this.counts = counts;
+    this.wake = wake;
+    this.delivered = new Acknowledgements(outboxes, outbox);
+  }
+
+  /** Notes that the outbox may have new entries. */
+  void entriesAdded() {
+    unread = true;
+  }
+
+  /** Whether it knows of entries that it has not read yet. */
+  boolean isBehind() {
+    return unread;
+  }
+
+  /** Whether nothing waits for its time. */
+  boolean isIdle() {
+    return window.isEmpty() && delivered.isEmpty();
+  }
+
+  /** Takes the answers that have come, and sends what may be sent now. */
+  void advance(Webhook webhook, long now) {
+    takeAnswers(now);
+    delivered.remove(now, false);
+    sendAll(webhook, now);
+    if (read(now)) {
+      sendAll(webhook, now);
+      wake.run();
+    }
+  }
+
+  /** Sends no more; true once all answers have come and are acknowledged. */
+  boolean finish(long now) {
+    takeAnswers(now);
+    delivered.remove(now, true);
+    return requests() == 0 && delivered.isEmpty();
+  }
+
+  private void takeAnswers(long now) {
+    for (var answer = answers.poll(); answer != null; answer = answers.poll()) {
+      answer.breaker.ended();
+      if (answer.failure == null) {
+        firsts.reset();
+        repeats.reset();
+        counts.delivered();
+        acknowledge(answer.line, now);
+      } else {
+        var failure = PostException.of(answer.failure);
+        if (answer.breaker == repeats || !failure.isAboutEvent()) {
+          answer.breaker.trip(now);
+        }
+        if (failure.pause().toNanos() > pauseLeft(now)) {
+          pausedAt = now;
+          pauseNanos = failure.pause().toNanos();
+        }
+        counts.failed(failure.reason());
+        window.failed(answer.line, now);
+      }
+    }
+  }
+
+  /** The rest of the pause that the endpoint has asked for. Other answers do not end it. */
+  private long pauseLeft(long now) {
+    return pauseNanos == 0 ? 0 : Math.max(0, pauseNanos - (now - pausedAt));
+  }
+
+  private void acknowledge(Line line, long now) {
+    delivered.add(line.sequence(), now);
+    window.done(line);
+  }
+
+  private boolean read(long now) {
+    int wanted = window.wanted();
+    if (!unread || wanted == 0) {
+      return false;
+    }
+    var entries = entriesAfter(window.last(), wanted);
+    entries.forEach(entry -> window.add(entry, now));
+    unread = entries.size() == wanted;
+    return !entries.isEmpty();
+  }
+
+  private void sendAll(Webhook webhook, long now) {
+    // Repeated requests may all hang, so they get only half of the connections.
+    int repeatsMax = Math.max(1, webhook.concurrency() / 2);
+    while (requests() < webhook.concurrency() && !delivered.isFull() && pauseLeft(now) == 0) {
+      boolean mayRepeat = repeats.requests() < repeatsMax && repeats.admits(now);
+      var rested = mayRepeat ? window.takeRested(now) : Optional.<Line>empty();
+      var line = rested.or(() -> firsts.admits(now) ? window.takeNew() : Optional.empty());
+      if (line.isEmpty()) {
+        return;
+      }
+      send(webhook, line.get(), rested.isPresent() ? repeats : firsts, now);
+    }
+  }
+
+  private void send(Webhook webhook, Line line, Breaker breaker, long now) {
+    Optional<Entry> entry;
+    try {
+      entry = line.entry(now).or(() -> stored(line.sequence()));
+    } catch (RuntimeException unreadable) {
+      window.failed(line, now);
+      throw unreadable;
+    }
+    if (entry.isEmpty()) {
+      window.done(line);
+    } else if (!webhook.admits(entry.get().event().bucket().account())) {
+      counts.withheld(entry.get().event().bucket().account());
+      acknowledge(line, now);
+    } else {
+      breaker.begun();
+      post.apply(webhook, entry.get())
+          .whenComplete(
+              (done, failure) -> {
+                answers.add(new Answer(line, breaker, failure));
+                wake.run();
+              });
+    }
+  }
+
+  /** Empty if the entry has expired or was purged. */
+  private Optional<Entry> stored(long sequence) {
+    return entriesAfter(sequence - 1, 1).stream()
+        .filter(entry -> entry.sequence() == sequence)
+        .findFirst();
+  }
+
+  private List<Entry> entriesAfter(long sequence, int limit) {
+    return outboxes.read(outbox, sequence, limit).toCompletableFuture().join();
+  }
+
+  private int requests() {
+    return firsts.requests() + repeats.requests();
+  }
+}

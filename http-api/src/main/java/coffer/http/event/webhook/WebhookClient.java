@@ -1,0 +1,107 @@
+package coffer.http.event.webhook;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import coffer.store.event.Entry;
+import coffer.store.event.EventMessage;
+import coffer.store.event.TargetSecrets;
+import coffer.store.event.Webhook;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** The requests to one webhook, over connections that it shares with no other. For one thread. */
+final class WebhookClient implements AutoCloseable {
+  /** What follows from a webhook's secret and authorities, until the operator changes them. */
+  private record Prepared(
+      Webhook of,
+      ConnectionPool http,
+      Optional<String> authorization,
+      Optional<Signature> signature) {}
+
+  private final TargetSecrets secrets;
+  private final InstantSource clock;
+  private @Nullable Prepared prepared;
+
+  WebhookClient(TargetSecrets secrets, InstantSource clock) {
+    this.secrets = secrets;
+    this.clock = clock;
+  }
+
+  /** Posts an event once. Unless the status is 2xx, the stage fails; see {@link PostException}. */
+  CompletionStage<Void> post(Webhook webhook, Entry entry) {
+    try {
+      return request(webhook, prepared(webhook), entry);
+    } catch (RuntimeException failure) {
+      return CompletableFuture.failedFuture(failure);
+    }
+  }
+
+  private CompletionStage<Void> request(Webhook webhook, Prepared with, Entry entry) {
+    var message =
+        switch (webhook.format()) {
+          case AWS -> EventMessage.aws(entry);
+          case MINIO -> EventMessage.minio(entry);
+        };
+    var body = message.getBytes(UTF_8);
+    var id = "evt_" + entry.sequencer();
+    long seconds = clock.instant().getEpochSecond();
+    var headers = new LinkedHashMap<String, String>();
+    headers.put("Content-Type", "application/json");
+    headers.put("User-Agent", "Coffer");
+    headers.put("webhook-id", id);
+    headers.put("webhook-timestamp", Long.toString(seconds));
+    with.authorization.ifPresent(value -> headers.put("Authorization", value));
+    with.signature.ifPresent(key -> headers.put("webhook-signature", key.of(id, seconds, body)));
+    return with.http.post(webhook.url(), headers, body, webhook.timeoutSeconds());
+  }
+
+  private Prepared prepared(Webhook webhook) {
+    var known = prepared;
+    if (known != null
+        && Arrays.equals(known.of.sealed(), webhook.sealed())
+        && Objects.equals(known.of.authorities(), webhook.authorities())) {
+      return known;
+    }
+    var made = prepare(webhook);
+    if (known != null) {
+      known.http.close();
+    }
+    prepared = made;
+    return made;
+  }
+
+  private Prepared prepare(Webhook webhook) {
+    Optional<String> authorization = Optional.empty();
+    Optional<Signature> signature = Optional.empty();
+    switch (webhook.proof()) {
+      case NONE -> {}
+      case TOKEN -> authorization = Optional.of(withScheme(secrets.open(webhook)));
+      case SIGNATURE ->
+          signature = Optional.of(Signature.withKey(secrets.open(webhook)).orElseThrow());
+    }
+    var trust =
+        Optional.ofNullable(webhook.authorities())
+            .map(pem -> Authorities.trusting(pem).orElseThrow());
+    return new Prepared(webhook, new ConnectionPool(trust), authorization, signature);
+  }
+
+  /** As in MinIO, a token of two words brings its own scheme. */
+  private static String withScheme(String token) {
+    return token.contains(" ") ? token : "Bearer " + token;
+  }
+
+  /** Ends open requests. A later one connects again. */
+  @Override
+  public void close() {
+    if (prepared != null) {
+      prepared.http.close();
+      prepared = null;
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** The operator's calls that manage webhooks and sites, as an extension of the IAM API. */
-@NullMarked
-package coffer.http.observe.targets;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The delivery of events to webhooks: at least once, and in order for each key. */
-@NullMarked
-package coffer.http.observe.webhook;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The sending of versions to other sites, by virtual threads that block. */
-@NullMarked
-package coffer.node.backup.replication;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The search for keys that MinIO serves, but leaves out of its listings. */
-@NullMarked
-package coffer.node.cli.importer.hidden;
-
-import org.jspecify.annotations.NullMarked;

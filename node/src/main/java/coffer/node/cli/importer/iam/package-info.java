@@ -1,5 +1,0 @@
-/** The import of MinIO's users, groups, policies and service accounts, through the IAM API. */
-@NullMarked
-package coffer.node.cli.importer.iam;
-
-import org.jspecify.annotations.NullMarked;

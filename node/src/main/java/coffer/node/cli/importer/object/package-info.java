@@ -1,5 +1,0 @@
-/** The comparison and the copy of a bucket's objects, with all their versions. */
-@NullMarked
-package coffer.node.cli.importer.object;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What an import tells its user: findings, progress and the result. */
-@NullMarked
-package coffer.node.cli.importer.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The source and the target of an import: requests, retries and listings. */
-@NullMarked
-package coffer.node.cli.importer.side;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The parts of a data folder (keys, log, index, chunks), which may lie on different disks, and the
- * check that they belong together. Begin with {@link coffer.node.config.part.StoreParts}.
- */
-@NullMarked
-package coffer.node.config.part;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,129 @@
+package coffer.node.folder.mirror;
+
+import coffer.kms.stage.Reason;
+import coffer.node.index.checkpoint.MirroredGroup;
+import coffer.node.index.log.DiskFull;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** The folder that a node runs from: what its mirrors copy, and whether it has failed. */
+final class HomeWatch {
+  /** A verification reads the whole index. */
+  private static final Duration VERIFICATION_PAUSE = Duration.ofMinutes(10);
+
+  private final Rosters.Seat seat;
+  private final List<MirroredGroup> groups;
+  private final boolean checkChanges;
+  private final Patience patience;
+  private final AtomicBoolean doubted = new AtomicBoolean();
+  private volatile KeyFiles keys;
+  private volatile @Nullable String damage;
+  private @Nullable Thread verification;
+  private long notBefore = System.nanoTime();
+  private long damages;
+  private boolean hung;
+
+  /**
+   * Reads the key files, which the node has just opened. Blocks.
+   *
+   * @param checkChanges see {@link KeyFiles#reread}
+   */
+  HomeWatch(Rosters.Seat seat, List<MirroredGroup> groups, boolean checkChanges, Patience patience)
+      throws IOException {
+    this.seat = seat;
+    this.groups = List.copyOf(groups);
+    this.checkChanges = checkChanges;
+    this.patience = patience;
+    keys = seat.drive().ask(() -> KeyFiles.in(seat.folder().path())).within(patience.home());
+    for (var group : groups) {
+      seat.drive().ask(group::dropLeftovers).within(patience.home());
+    }
+  }
+
+  Rosters.Seat seat() {
+    return seat;
+  }
+
+  List<MirroredGroup> groups() {
+    return groups;
+  }
+
+  /** As of the last {@link #failure}; the same object until a file changes. */
+  KeyFiles keys() {
+    return keys;
+  }
+
+  /** Asks for a verification of the index. */
+  void doubt() {
+    doubted.set(true);
+  }
+
+  /** Looks at the folder, and returns why the node should leave it. A full disk is no reason. */
+  Optional<String> failure() {
+    for (var group : groups) {
+      var log = group.log();
+      if (!log.writable() && !log.stoppedByFullDisk()) {
+        return Optional.of("its log can no longer be written");
+      }
+      if (log.stalled().compareTo(patience.home()) > 0) {
+        return Optional.of("a write has hung for " + log.stalled().toSeconds() + " s");
+      }
+    }
+    if (seat.drive().isBusy() && hung) {
+      return Optional.of("it does not answer");
+    }
+    try {
+      keys = seat.drive().ask(this::look).within(patience.home());
+      hung = false;
+    } catch (IOException failed) {
+      hung = true;
+      return Optional.of(Reason.of(failed));
+    }
+    verifyIfDue();
+    return Optional.ofNullable(damage);
+  }
+
+  /** After a {@link #failure}: whether calls to the drive do not return. */
+  boolean hangs() {
+    return seat.drive().isBusy()
+        || groups.stream().anyMatch(group -> group.log().stalled().compareTo(patience.drive()) > 0);
+  }
+
+  private KeyFiles look() throws IOException {
+    var folder = seat.folder();
+    folder.requireDrive();
+    seat.drive().requireSame();
+    folder.requireFiles();
+    return keys.reread(folder.path(), checkChanges);
+  }
+
+  /** A row may also be refused for what its mirrors share, so only checksums count. */
+  private void verifyIfDue() {
+    long found = groups.stream().mapToLong(MirroredGroup::damages).sum();
+    if ((verification == null || !verification.isAlive())
+        && System.nanoTime() - notBefore >= 0
+        && (doubted.getAndSet(false) || found > damages)) {
+      damages = found;
+      notBefore = System.nanoTime() + VERIFICATION_PAUSE.toNanos();
+      verification = Thread.ofPlatform().name("coffer-index-check").daemon().start(this::verify);
+    }
+  }
+
+  private void verify() {
+    try {
+      for (var group : groups) {
+        group.verify();
+      }
+    } catch (IOException failed) {
+      if (!DiskFull.in(failed)) {
+        damage = Reason.of(failed);
+      }
+    } catch (IllegalStateException closed) {
+      // The node has stopped.
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package coffer.node.folder.mirror;
+
+import coffer.kms.stage.Reason;
+import coffer.node.config.ClusterSettings;
+import coffer.node.config.MirrorPaths;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The drives of a node that have its roster, locked, with what is on them.
+ *
+ * @param sightings none if the node has no choice: it has never had a roster, or is in a cluster
+ */
+record LockedDrives(
+    Rosters rosters, List<Sighting> sightings, Patience patience, RosterSearch.Result search)
+    implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LockedDrives.class);
+
+  /**
+   * Blocks.
+   *
+   * @param failed folders that count as damaged
+   * @throws StartException when another process uses a drive
+   */
+  static LockedDrives of(NodeSettings settings, Set<Path> failed, Patience patience) {
+    if (MirrorPaths.isMirror(settings.data())) {
+      throw new StartException(
+          "%s is a mirror: give the node's usual data folder and drives, and it finds the latest by itself"
+              .formatted(settings.data()));
+    }
+    var search = RosterSearch.run(settings, patience);
+    var found = search.drives();
+    if (search.isMember() || settings.cluster().flatMap(ClusterSettings::join).isPresent()) {
+      var own = search.isMember() ? found : List.<RosterSearch.Found>of();
+      return new LockedDrives(
+          new Rosters(own, Optional.empty(), patience), List.of(), patience, search);
+    }
+    var answers = new LinkedHashMap<RosterSearch.Found, DriveThread.Answer<Optional<Sighting>>>();
+    found.forEach(each -> answers.put(each, each.drive().ask(() -> look(each, settings, failed))));
+    var sightings = new ArrayList<Sighting>();
+    var locked = new ArrayList<RosterSearch.Found>();
+    var inUse = new ArrayList<DriveThread>();
+    answers.forEach(
+        (each, answer) -> {
+          try {
+            answer
+                .within(patience.start())
+                .ifPresentOrElse(sightings::add, () -> inUse.add(each.drive()));
+            locked.add(each);
+          } catch (IOException unusable) {
+            // Such as a drive that has become read-only. Its roster still counts.
+            var _ = each.drive().unlock();
+            sightings.add(Sighting.absent(each.drive().path(), each.file(), Reason.of(unusable)));
+          }
+        });
+    var newest =
+        sightings.stream()
+            .map(each -> each.file().roster())
+            .max(Comparator.comparingLong(Roster::epoch));
+    var drives =
+        new LockedDrives(new Rosters(locked, newest, patience), sightings, patience, search);
+    if (!inUse.isEmpty()) {
+      drives.close();
+      throw inUse.getFirst().inUse();
+    }
+    return drives;
+  }
+
+  /** Empty if the drive is in use. */
+  private static Optional<Sighting> look(
+      RosterSearch.Found found, NodeSettings settings, Set<Path> failed) throws IOException {
+    if (!found.drive().lock()) {
+      return Optional.empty();
+    }
+    var path = found.drive().path();
+    // Another process may have written it until the lock was taken.
+    var file = RosterFile.in(path).orElseThrow(() -> new IOException(path + " has gone"));
+    return Optional.of(
+        failed.contains(found.folder())
+            ? Sighting.absent(path, file, "the start has failed in " + found.folder())
+            : Sighting.of(path, file, settings.rootKey()));
+  }
+
+  Optional<Choice> choice() {
+    if (sightings.isEmpty()) {
+      return Optional.empty();
+    }
+    var choice = Choice.of(sightings);
+    var rival = Histories.recordedRival(sightings, patience);
+    return Optional.of(
+        choice instanceof Choice.Split || rival.isEmpty()
+            ? choice
+            : new Choice.Split(
+                "the node has found writes on %s that its other drives lack"
+                    .formatted(rival.get())));
+  }
+
+  /** Marks the folders of a copy, so that it and its original never take each other's drives. */
+  void markCopies() {
+    var origin = search.origin();
+    for (var path : origin.unmarked()) {
+      try {
+        new DriveThread(path).ask(() -> origin.fork().writeTo(path)).within(patience.start());
+      } catch (IOException failed) {
+        throw new StartException("cannot mark " + path + " as a copy: " + Reason.of(failed));
+      }
+      LOG.warn("{} is a copy, and shares no drive with its original from now on", path);
+    }
+  }
+
+  /** Makes this folder the only current one, and gives up what only the other drives here have. */
+  void keep(Sighting kept) throws IOException {
+    markCopies();
+    var lineage = kept.lineage().startedAt(kept.entries());
+    for (var other : sightings) {
+      if (kept.file().roster().with(lineage).isRivalledBy(other.file().roster(), other.reached())) {
+        lineage = lineage.givingUp(other.lineage());
+      }
+    }
+    rosters.begin(kept.id(), Set.of(kept.id()), lineage);
+  }
+
+  /** Why a mirror was chosen, as a clause. */
+  String dataFolderFlaw() {
+    return sightings.stream()
+        .filter(each -> each.file().isDataFolder())
+        .findFirst()
+        .map(data -> data.flaw().orElse("it is outdated"))
+        .orElse("it is missing, empty or unreadable, or has no roster");
+  }
+
+  Rosters.Seat seatOf(Sighting drive) throws IOException {
+    return rosters.seats().stream()
+        .filter(seat -> seat.id().equals(drive.id()))
+        .findFirst()
+        .orElseThrow(() -> new IOException(drive.drive() + " cannot be written"));
+  }
+
+  /** Runs a short task on a drive. Blocks. */
+  <T> T on(Sighting drive, Callable<T> task) throws IOException {
+    return seatOf(drive).drive().ask(task).within(patience.start());
+  }
+
+  @Override
+  public void close() {
+    rosters.close();
+  }
+}

@@ -1,0 +1,280 @@
+package coffer.node.folder.mirror;
+
+import coffer.kms.stage.Reason;
+import coffer.node.config.DataFolder;
+import coffer.node.config.StartException;
+import coffer.node.folder.mirror.MirrorDrive.Use;
+import coffer.node.index.checkpoint.MirroredGroup;
+import coffer.node.runtime.dispatch.RepeatedTask;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keeper of a running standalone node's mirrors. It looks at all drives every second, replaces
+ * mirrors that fail, and restarts the node from a mirror when the folder that it runs from fails.
+ * It does nothing while the node has never had a second drive.
+ */
+public final class Mirrors implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);
+
+  /** A start waits this long for new mirrors; those of a large index follow in the background. */
+  private static final Duration FIRST_MIRRORS = Duration.ofSeconds(10);
+
+  /**
+   * The node around its mirrors. None of the functions may block.
+   *
+   * @param unbound whether rows of an earlier release still lack their codes
+   * @param wanted the number of mirrors, beside the folder that the node runs from
+   * @param restart closes the node without waiting for parts that hang, and starts it again
+   */
+  public record Source(
+      List<MirroredGroup> groups,
+      boolean unbound,
+      Supplier<List<MirrorDrive>> drives,
+      IntSupplier wanted,
+      Consumer<Departure> restart) {}
+
+  /** Why a node leaves the folder that it runs from. */
+  public enum Departure {
+    DRAINED,
+    FAILED,
+    HUNG
+  }
+
+  private final Home home;
+  private final Rosters rosters;
+  private final Patience patience;
+  private final Source source;
+  private final Semaphore wake = new Semaphore(0);
+  private final CountDownLatch settled = new CountDownLatch(1);
+  private final Thread thread =
+      Thread.ofPlatform().name("coffer-mirrors").daemon().unstarted(this::run);
+  private volatile Optional<MirrorSet> set = Optional.empty();
+  private volatile boolean closed;
+  private volatile boolean left;
+  private boolean failing;
+
+  private Mirrors(Home home, Source source) {
+    this.home = home;
+    this.source = source;
+    rosters = home.drives().rosters();
+    patience = home.drives().patience();
+  }
+
+  /**
+   * Continues the current mirrors, and builds those that are missing. Call after {@link Home#begin}
+   * and before clients are served. Blocks.
+   */
+  public static Mirrors start(Home home, Source source) {
+    var mirrors = new Mirrors(home, source);
+    // A restore that fails empties the data folder, and must leave no mirror to start from.
+    if (Files.exists(home.settings().data().resolve("restoring"))) {
+      return mirrors;
+    }
+    try {
+      if (mirrors.rosters.exist()) {
+        mirrors.open().resume();
+      }
+      home.guard.onFreeze(mirrors::stopWrites);
+      mirrors.thread.start();
+      if (mirrors.isNeeded()) {
+        var _ = mirrors.settled.await(FIRST_MIRRORS.toMillis(), TimeUnit.MILLISECONDS);
+      }
+      return mirrors;
+    } catch (IOException | InterruptedException failed) {
+      mirrors.close();
+      throw new StartException("cannot start the mirrors of the index: " + Reason.of(failed));
+    }
+  }
+
+  private boolean isNeeded() {
+    return rosters.exist() || source.drives.get().size() > 1;
+  }
+
+  private MirrorSet open() throws IOException {
+    if (!rosters.exist()) {
+      var data = home.dataFolder().normalize();
+      var folder = DataFolder.openUnlocked(data);
+      rosters.create(data, new Roster.Owner(folder.clusterId(), folder.nodeId()));
+    }
+    rosters.follow(
+        () ->
+            source.groups.stream()
+                .mapToLong(group -> Math.max(0, group.rows().applied().index()))
+                .sum());
+    var watch = new HomeWatch(rosters.home(), source.groups, source.unbound, patience);
+    var opened = new MirrorSet(rosters, home.guard, watch, patience, this::wake);
+    set = Optional.of(opened);
+    return opened;
+  }
+
+  /** Call when the drives have changed. Never blocks. */
+  public void wake() {
+    wake.release();
+  }
+
+  private void run() {
+    var look = new RepeatedTask("looking after the mirrors of the index", this::look);
+    try {
+      while (!closed && !left) {
+        if (isNeeded()) {
+          look.run();
+          var _ = wake.tryAcquire(patience.tick().toNanos(), TimeUnit.NANOSECONDS);
+        } else {
+          wake.acquire();
+        }
+        wake.drainPermits();
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    } finally {
+      settled.countDown();
+    }
+  }
+
+  private void look() {
+    try {
+      var mirrors = set.isPresent() ? set.get() : open();
+      var failed = rosters.broken().or(mirrors.home()::failure);
+      // After that look, which takes the stopped log of a frozen node for a failure.
+      if (home.guard.isFrozen()) {
+        freeze(mirrors);
+        return;
+      }
+      if (failed.isPresent()) {
+        homeFailed(mirrors, failed.get());
+        return;
+      }
+      failing = false;
+      var drives = source.drives.get();
+      boolean leaving = isLeaving(mirrors.home().seat(), drives);
+      // The mirror that the node goes on from is no mirror any more.
+      boolean reached = mirrors.adjust(drives, source.wanted.getAsInt() + (leaving ? 1 : 0));
+      if (reached && leaving && !mirrors.current().isEmpty()) {
+        LOG.warn("restarting the node, since the drive that it runs from is being drained");
+        leave(mirrors, Departure.DRAINED);
+      } else if (reached || !(mirrors.isBuilding() || wake.availablePermits() > 0)) {
+        settled.countDown();
+      }
+    } catch (IOException failed) {
+      report("cannot mirror the index: " + Reason.of(failed));
+    }
+  }
+
+  private void stopWrites() {
+    source.groups.forEach(group -> group.log().fence());
+    wake();
+  }
+
+  private void freeze(MirrorSet mirrors) throws IOException {
+    var rival = home.guard.rival().orElseThrow();
+    LOG.error(
+        "THE DRIVE {} HAS WRITES THAT THE RUNNING NODE LACKS. Nothing is written or deleted from"
+            + " now on; coffer history shows both histories, and keeps one",
+        rival);
+    left = true;
+    mirrors.stop();
+    rosters.dispute(rival);
+  }
+
+  private static boolean isLeaving(Rosters.Seat home, List<MirrorDrive> drives) {
+    return !home.isDataFolder()
+        && drives.stream()
+            .anyMatch(
+                drive ->
+                    drive.path().equals(home.path())
+                        && (drive.use() == Use.LEAVING || drive.use() == Use.DRAINED));
+  }
+
+  private void homeFailed(MirrorSet mirrors, String reason) {
+    var text = mirrors.home().seat().folder().path() + " has failed: " + reason;
+    var why = mirrors.home().hangs() ? Departure.HUNG : Departure.FAILED;
+    if (!mirrors.current().isEmpty()) {
+      LOG.error("{}; restarting the node from a mirror", text);
+      leave(mirrors, why);
+    } else if (rosters.broken().isPresent()) {
+      LOG.error("{}; restarting the node", text);
+      leave(mirrors, why);
+    } else {
+      report(text + ", and no mirror is current");
+    }
+  }
+
+  private void report(String text) {
+    if (!failing) {
+      LOG.error("{}", text);
+    }
+    failing = true;
+    settled.countDown();
+  }
+
+  private void leave(MirrorSet mirrors, Departure why) {
+    if (closed) {
+      return;
+    }
+    left = true;
+    var heirs = mirrors.stop();
+    try {
+      if (!heirs.isEmpty()) {
+        rosters.handOver(heirs, why != Departure.DRAINED);
+      }
+    } catch (IOException failed) {
+      LOG.error("cannot hand the node over to a mirror: {}", Reason.of(failed));
+    }
+    source.restart.accept(why);
+  }
+
+  /** Never blocks. */
+  public MirrorStatus status() {
+    int wanted = source.wanted.getAsInt();
+    var out =
+        source.drives.get().stream()
+            .filter(drive -> drive.use() == Use.OUT)
+            .map(MirrorDrive::path)
+            .toList();
+    return set.map(mirrors -> mirrors.status(wanted, out))
+        .orElseGet(() -> new MirrorStatus(false, true, wanted, List.of()));
+  }
+
+  /** Reads all current mirrors, side by side. A damaged one is dropped and rebuilt. Blocks. */
+  public List<MirrorCheck> verify() {
+    var asked =
+        set.stream().flatMap(mirrors -> mirrors.sound().stream()).map(Mirror::verify).toList();
+    return asked.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Ends the mirrors, and with them the writes to the index. Blocks. */
+  @Override
+  public void close() {
+    closed = true;
+    wake();
+    try {
+      if (thread.isAlive()) {
+        thread.join(patience.start());
+      }
+      if (set.isPresent() && !left && home.guard.isFrozen()) {
+        freeze(set.get());
+      } else if (set.isPresent() && !left) {
+        set.get().stop();
+        set.get().recordFailures();
+        rosters.renew();
+      }
+    } catch (IOException failed) {
+      LOG.warn("cannot record the stop on the drives: {}", Reason.of(failed));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

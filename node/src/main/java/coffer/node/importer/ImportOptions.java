@@ -1,0 +1,34 @@
+package coffer.node.importer;
+
+import coffer.node.importer.object.Job;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What {@code coffer import} was asked to do.
+ *
+ * @param sourceName empty for its host and port
+ * @param buckets empty for all
+ * @param bytesPerSecond 0 for no limit, as for {@code versionsPerSecond}
+ * @param patience for how long a side may fail before the run ends
+ */
+public record ImportOptions(
+    Optional<String> from,
+    Optional<String> sourceName,
+    List<String> buckets,
+    Optional<Path> iamExport,
+    Optional<Path> bucketExport,
+    Optional<Path> versionTable,
+    Job.Mode mode,
+    boolean deletes,
+    boolean merges,
+    boolean rechecks,
+    boolean overwrites,
+    boolean skipsHiddenKeys,
+    boolean verbose,
+    long bytesPerSecond,
+    long versionsPerSecond,
+    int concurrency,
+    Duration patience) {}

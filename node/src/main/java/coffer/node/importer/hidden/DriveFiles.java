@@ -1,0 +1,121 @@
+package coffer.node.importer.hidden;
+
+import coffer.node.importer.side.Side;
+import coffer.node.importer.side.SideFailure;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+
+/** The files on MinIO's drives that describe keys, read through its admin API. */
+final class DriveFiles {
+  private static final String PATH = "/minio/admin/v3/inspect-data";
+  private static final String SYSTEM = ".minio.sys";
+  private static final String FORMAT = "format.json";
+
+  /** Stands for the slash at the end of a key. */
+  private static final String SLASH = "__XLDIR__";
+
+  /**
+   * What lies at least one level below a key. MinIO's {@code **} matches any depth, but no path
+   * with a backslash, which the second pattern finds on the first level.
+   */
+  private static final List<String> BELOW = List.of("/*?**", "/*");
+
+  /** A key has at most 1,024 bytes. */
+  private static final int LEVELS_MAX = 512;
+
+  private final Side minio;
+  private final List<String> drives = new ArrayList<>();
+
+  private DriveFiles(Side minio) {
+    this.minio = minio;
+  }
+
+  /** Empty if the source does not show the file that each of its drives has. */
+  static Optional<DriveFiles> of(Side minio) {
+    var files = new DriveFiles(minio);
+    try {
+      files.read(
+          SYSTEM,
+          FORMAT,
+          (name, _) -> without(name, SYSTEM + "/" + FORMAT).ifPresent(files.drives::add));
+    } catch (SideFailure refused) {
+      if (refused.remote().isPassing()) {
+        throw refused;
+      }
+      return Optional.empty();
+    }
+    return files.drives.isEmpty() ? Optional.empty() : Optional.of(files);
+  }
+
+  /** Passes on each key below those that match, with its {@code xl.meta} of each drive. */
+  void below(String bucket, String glob, BiConsumer<String, byte[]> keys) {
+    BiConsumer<String, byte[]> files =
+        (name, file) ->
+            without(name, XlMeta.FILE).ifPresent(folder -> keys.accept(key(bucket, folder), file));
+    if (Globs.hasBackslash(glob)) {
+      descend(bucket, glob, files);
+    } else {
+      BELOW.forEach(depth -> readAll(bucket, glob + depth + XlMeta.FILE, files));
+    }
+  }
+
+  /**
+   * Reads level after level until one is empty, and so the data of hidden keys too. That of the
+   * listed key is on the second level.
+   */
+  private void descend(String bucket, String glob, BiConsumer<String, byte[]> files) {
+    readAll(bucket, glob + "/*" + XlMeta.FILE, files);
+    var hasEntries = new AtomicBoolean(true);
+    for (int level = 3; level <= LEVELS_MAX && hasEntries.getAndSet(false); level++) {
+      readAll(
+          bucket,
+          glob + "/*".repeat(level),
+          (name, file) -> {
+            if (drives.stream().anyMatch(drive -> name.startsWith(drive + bucket + "/"))) {
+              hasEntries.set(true);
+            }
+            files.accept(name, file);
+          });
+    }
+  }
+
+  private void readAll(String bucket, String pattern, BiConsumer<String, byte[]> files) {
+    if (!read(bucket, pattern, files)) {
+      throw minio.broken(new IOException("its answer is no archive"));
+    }
+  }
+
+  private String key(String bucket, String folder) {
+    var root =
+        drives.stream()
+            .map(drive -> drive + bucket + "/")
+            .filter(folder::startsWith)
+            .findFirst()
+            .orElseThrow(() -> minio.broken(new IOException("its drives have changed")));
+    var key = folder.substring(root.length());
+    return without(key, SLASH).map(name -> name + "/").orElse(key);
+  }
+
+  private boolean read(String volume, String pattern, BiConsumer<String, byte[]> files) {
+    var query = Map.of("volume", volume, "file", pattern);
+    return minio.repeated(
+        () -> {
+          try (var answer = minio.once(() -> minio.client().download(PATH, query, Map.of()))) {
+            return InspectArchive.forEachFile(answer.body(), files);
+          } catch (IOException failed) {
+            throw minio.broken(failed);
+          }
+        });
+  }
+
+  private static Optional<String> without(String text, String end) {
+    return text.endsWith(end)
+        ? Optional.of(text.substring(0, text.length() - end.length()))
+        : Optional.empty();
+  }
+}

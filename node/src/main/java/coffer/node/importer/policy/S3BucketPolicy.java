@@ -1,0 +1,87 @@
+package coffer.node.importer.policy;
+
+import coffer.http.s3.access.S3Table;
+import coffer.policy.PolicyDocument;
+import coffer.policy.Wildcard;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The statements of a bucket policy with the meaning that AWS gives them. */
+record S3BucketPolicy(Consumer<PolicyDocument> rules, String account, Findings findings) {
+  /** Coffer's own actions, which no wildcard of another store was meant to allow. */
+  private static final List<String> RESERVED = List.of("s3:ImportObject", "s3:PutBucketQuota");
+
+  private static final Pattern ACCOUNT = Pattern.compile("(?<=[\":])[0-9]{12}(?=[\":])");
+
+  /** The statement without the actions that do not exist here; empty if nothing is left. */
+  Optional<JsonNode> translated(JsonNode original) {
+    boolean allow = PolicyJson.allows(original);
+    ObjectNode statement = original.deepCopy();
+    if (statement.has("Action")) {
+      var kept = new ArrayList<String>();
+      for (var action : PolicyJson.members(statement.path("Action"))) {
+        if (exists(action.asText())) {
+          kept.add(action.asText());
+        } else {
+          findings.absent(allow, action.asText());
+        }
+      }
+      if (kept.isEmpty()) {
+        return Optional.empty();
+      }
+      if (kept.size() < PolicyJson.members(statement.path("Action")).size()) {
+        kept.forEach(statement.putArray("Action")::add);
+      }
+    }
+    var refusal = PolicyJson.refusal(PolicyJson.document(List.of(statement)), rules);
+    if (refusal.isPresent()) {
+      findings.lost(allow, refusal.get());
+      return Optional.empty();
+    }
+    ACCOUNT
+        .matcher(statement.path("Principal").toString() + statement.path("NotPrincipal"))
+        .results()
+        .filter(found -> !found.group().equals(account))
+        .forEach(
+            found ->
+                findings.notes.add(
+                    "it names the account " + found.group() + ", which is not the bucket's"));
+    return Optional.of(allow ? withoutReserved(statement) : statement);
+  }
+
+  private static boolean exists(String pattern) {
+    return known().anyMatch(name -> Wildcard.matchesIgnoringCase(pattern, name));
+  }
+
+  private static Stream<String> known() {
+    return S3Table.TABLE.actionNames().stream().map(name -> "s3:" + name);
+  }
+
+  /** Only {@code s3:*} has a short form without them; other patterns are reported. */
+  private ObjectNode withoutReserved(ObjectNode statement) {
+    var actions = PolicyJson.texts(statement.path("Action"));
+    if (actions.contains("s3:*") || actions.contains("*")) {
+      statement.remove("Action");
+      RESERVED.forEach(statement.putArray("NotAction")::add);
+      findings.notes.add("s3:* does not include " + String.join(" and ", RESERVED));
+      return statement;
+    }
+    var excepted = PolicyJson.texts(statement.path("NotAction"));
+    for (var name : RESERVED) {
+      if (excepted.isEmpty() ? covers(actions, name) : !covers(excepted, name)) {
+        findings.notes.add("an Allow also covers Coffer's own action " + name);
+      }
+    }
+    return statement;
+  }
+
+  private static boolean covers(List<String> patterns, String action) {
+    return patterns.stream().anyMatch(pattern -> Wildcard.matchesIgnoringCase(pattern, action));
+  }
+}

@@ -1,0 +1,99 @@
+package coffer.node.importer.report;
+
+import java.io.PrintStream;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The findings of a run as lines of text, and their count. */
+public final class PrintedReport implements Report {
+  private static final int NAMED_MAX = 1000;
+
+  private final PrintStream out;
+  private final String mood;
+  private final AtomicLong left = new AtomicLong();
+  private final AtomicLong differences = new AtomicLong();
+  private final AtomicLong unverified = new AtomicLong();
+  private final AtomicLong others = new AtomicLong();
+  private final AtomicLong deletions = new AtomicLong();
+
+  public PrintedReport(PrintStream out, boolean dryRun) {
+    this.out = out;
+    this.mood = dryRun ? "would " : "";
+  }
+
+  @Override
+  public void planned(String what) {
+    line(mood + "copy: " + what);
+  }
+
+  @Override
+  public void note(String subject, String reason) {
+    line("note: " + subject + ": " + reason);
+  }
+
+  @Override
+  public void leftBehind(String subject, String reason) {
+    left.incrementAndGet();
+    line("not carried over: " + subject + ": " + reason);
+  }
+
+  /** A finding of {@code --verify}. */
+  public void differs(String subject, String reason) {
+    differences.incrementAndGet();
+    line("differs: " + subject + ": " + reason);
+  }
+
+  /** Something of which {@code --verify} cannot tell whether it has arrived. */
+  public void unverified(String subject, String reason) {
+    unverified.incrementAndGet();
+    line("not verified: " + subject + ": " + reason);
+  }
+
+  /** A version of a client or of another source. A shared bucket may have millions. */
+  public void onlyInTarget(String subject) {
+    long count = others.incrementAndGet();
+    if (count <= NAMED_MAX) {
+      note(
+          subject,
+          "only the target has it, from a client or another source"
+              + (count == NAMED_MAX ? "; further ones are only counted" : ""));
+    }
+  }
+
+  /** A version that {@code --delete} removes. */
+  public void deleted(String subject, boolean isAlwaysNamed) {
+    long count = isAlwaysNamed ? 0 : deletions.incrementAndGet();
+    if (count <= NAMED_MAX) {
+      line(mood + "delete: " + subject);
+    } else if (count == NAMED_MAX + 1) {
+      line("Further deletions are only counted; --verbose names them all.");
+    }
+  }
+
+  public long unverifiedCount() {
+    return unverified.get();
+  }
+
+  public long leftBehindCount() {
+    return left.get();
+  }
+
+  public long differenceCount() {
+    return differences.get();
+  }
+
+  /** Prints one line, whatever characters the names in it have. */
+  public void line(String text) {
+    var shown = new StringBuilder(text.length());
+    text.codePoints()
+        .forEach(
+            c -> {
+              int type = Character.getType(c);
+              if (type == Character.CONTROL || type == Character.FORMAT) {
+                shown.append("\\u%04x".formatted(c));
+              } else {
+                shown.appendCodePoint(c);
+              }
+            });
+    out.println(shown);
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * The pure decisions about a scope's layout: its code, its tables, and which nodes are out. Begin
- * with {@link coffer.node.peer.planner.Planner}.
- */
-@NullMarked
-package coffer.node.peer.planner;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,78 @@
+package coffer.node.planner;
+
+import coffer.node.peer.placement.Layout;
+import coffer.node.peer.placement.Partitions;
+import coffer.node.peer.placement.SlotTable;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a layout offers once its data has moved. Sizes assume that large blobs make up the bytes.
+ *
+ * @param usableBytes the bytes of objects that fit until a node is full, or a drive that a node
+ *     cannot do without
+ * @param strandedBytes the capacity that is left by then
+ * @param rawPerByte bytes on drives for each byte of an object
+ * @param copies what blobs survive that are kept as copies
+ * @param shards what coded blobs survive; empty without a code
+ */
+public record Outlook(
+    long usableBytes,
+    long strandedBytes,
+    double rawPerByte,
+    Survival copies,
+    Optional<Survival> shards) {
+
+  public static Outlook of(Layout layout, Topology topology) {
+    var loads = loads(layout);
+    int needed = needed(layout);
+    double usable = Double.POSITIVE_INFINITY;
+    double load = 0;
+    for (var node : topology.nodes()) {
+      var ofNode = loads.get(node.id());
+      if (ofNode != null && node.usableDrives() > 0) {
+        double slots = Math.min(ofNode * needed, node.workingDrives());
+        usable = Math.min(usable, new Capacity(node).slotBytes(slots) * needed);
+        load += slots / needed;
+      }
+    }
+    usable = load > 0 ? usable : 0;
+    return new Outlook(
+        Math.round(usable),
+        Math.max(0, topology.capacityBytes() - Math.round(usable * load)),
+        (double) bulk(layout).width() / needed,
+        Survival.of(layout.copies(), 1, topology),
+        layout.shards().map(shards -> Survival.of(shards.table(), needed, topology)));
+  }
+
+  /** What all blobs survive. */
+  public Survival survives() {
+    return shards.map(copies::and).orElse(copies);
+  }
+
+  /** The table of large blobs. */
+  static SlotTable bulk(Layout layout) {
+    return layout.shards().map(Layout.Shards::table).orElse(layout.copies());
+  }
+
+  /** Number of pieces that give a large blob back. */
+  static int needed(Layout layout) {
+    return layout.shards().map(shards -> shards.code().data()).orElse(1);
+  }
+
+  /** The bytes on each node for each byte of large blobs. */
+  static Map<String, Double> loads(Layout layout) {
+    var table = bulk(layout);
+    var slots = new HashMap<String, Double>();
+    for (var spread : table.spreads()) {
+      spread
+          .slots()
+          .forEach(
+              (node, count) ->
+                  slots.merge(node, (double) count * spread.partitions(), Double::sum));
+    }
+    slots.replaceAll((_, count) -> count / Partitions.COUNT / needed(layout));
+    return slots;
+  }
+}

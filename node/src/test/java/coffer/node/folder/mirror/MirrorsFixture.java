@@ -1,0 +1,60 @@
+package coffer.node.folder.mirror;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The drives of a {@link MirroredStore} in a temporary folder. */
+abstract class MirrorsFixture {
+  @TempDir Path temporary;
+
+  Path root() {
+    return temporary.resolve("drives");
+  }
+
+  Path drive(int number) {
+    return root().resolve("d" + number);
+  }
+
+  Path mirror(int number) {
+    return drive(number).resolve("mirror");
+  }
+
+  NodeSettings settings(int drives) {
+    return MirroredStore.settings(root(), drives);
+  }
+
+  MirroredStore open(int drives) {
+    return new MirroredStore(settings(drives));
+  }
+
+  void unmount(int... numbers) throws IOException {
+    for (int number : numbers) {
+      Files.move(drive(number), temporary.resolve("away" + number));
+    }
+  }
+
+  void mount(int... numbers) throws IOException {
+    for (int number : numbers) {
+      Files.move(temporary.resolve("away" + number), drive(number));
+    }
+  }
+
+  void createWith(int drives, String row) throws IOException {
+    try (var store = MirroredStore.create(root(), drives)) {
+      store.put(row);
+    }
+  }
+
+  String refusal(int drives) {
+    return String.valueOf(
+        assertThrows(StartException.class, () -> Home.choose(settings(drives), Set.of()))
+            .getMessage());
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.peer.planner;
-
-import org.jspecify.annotations.NullMarked;

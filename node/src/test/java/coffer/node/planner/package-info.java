@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.planner;
+
+import org.jspecify.annotations.NullMarked;
