@@ -13,7 +13,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * One call with its answer. Blocks its thread; {@link #expire} on another thread aborts it, and
  * knows whether the node may have received any of it.
  *
- * <p>The handshake of a status call outlasts the call, and leaves its connection to the next one. A
- * node that is short of CPU time would otherwise spend it on handshakes that nobody waits for any
- * more, and finish none in time.
+ * <p>A handshake outlasts its call, and leaves its connection to the next one. A node that is short
+ * of CPU time would otherwise spend it on handshakes that nobody waits for any more, and finish
+ * none in time.
  */
 final class PeerExchange {
   private static final int CONNECT_MILLIS_MAX = 1_000;
   private static final int MESSAGE_BYTES_MAX = 1_024;
-  private static final Duration STATUS_HANDSHAKE_MAX = Duration.ofSeconds(15);
+  private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(15);
 
   private final NodeTls tls;
   private final Traffic traffic;
@@ -103,13 +103,10 @@ final class PeerExchange {
     pool.enter(deadline - System.nanoTime());
     entered = true;
     liveness.awaitAnswer();
-    var taken = pool.take();
-    synchronized (this) {
-      connection = taken.connection();
-      proceed();
-      outlasting = !taken.connected() && traffic == Traffic.STATUS;
-    }
-    if (!taken.connected()) {
+    var taken = pool.take(deadline);
+    if (taken.connected()) {
+      use(taken.connection(), false);
+    } else {
       connect(taken.connection());
     }
     synchronized (this) {
@@ -127,16 +124,26 @@ final class PeerExchange {
     return taken.connection();
   }
 
+  private synchronized void use(PeerConnection taken, boolean outlastsCall) throws IOException {
+    connection = taken;
+    proceed();
+    outlasting = outlastsCall;
+  }
+
   private void connect(PeerConnection unconnected) throws IOException {
-    var ended = pool.connecting();
-    if (traffic == Traffic.STATUS) {
-      Timeouts.SHARED.unless(ended, STATUS_HANDSHAKE_MAX.toNanos(), unconnected::abort);
-    }
+    var ended = new CompletableFuture<Void>();
+    boolean timedOut = false;
     try {
-      long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-      unconnected.connect(tls, to, Math.clamp(left, 1, CONNECT_MILLIS_MAX));
+      // The caller of a stream waits on this thread.
+      use(unconnected, traffic != Traffic.STREAMS);
+      Timeouts.SHARED.unless(ended, HANDSHAKE_MAX.toNanos(), unconnected::abort);
+      unconnected.connect(tls, to, CONNECT_MILLIS_MAX);
+    } catch (SocketTimeoutException unreached) {
+      timedOut = true;
+      throw unreached;
     } finally {
       ended.complete(null);
+      pool.handshakeEnded(timedOut);
     }
   }
 

@@ -2,7 +2,7 @@ package coffer.node.peer;
 
 import coffer.node.peer.PeerException.Kind;
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
+import java.net.SocketTimeoutException;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The pool of connections to one node for one kind of {@link Traffic}, with a limited number of
- * waiting callers. Safe for use by several threads.
+ * handshakes and waiting callers. Safe for use by several threads.
  */
 final class PeerPool {
   /** Shorter than the server's limit for idle connections. */
@@ -23,8 +23,11 @@ final class PeerPool {
   private final ConcurrentLinkedDeque<PeerConnection> idle = new ConcurrentLinkedDeque<>();
   private final Semaphore places;
   private final AtomicInteger waiting = new AtomicInteger();
-  private final AtomicInteger handshakes = new AtomicInteger();
   private volatile boolean retired;
+
+  // Guarded by this.
+  private int handshakes;
+  private long unreached;
 
   PeerPool(Traffic traffic) {
     this.traffic = traffic;
@@ -54,35 +57,76 @@ final class PeerPool {
     places.release();
   }
 
-  /** Takes an idle connection, or creates an unconnected one. */
-  Taken take() throws IOException {
-    for (var found = idle.pollFirst(); found != null; found = idle.pollFirst()) {
-      if (usable(found)) {
-        return new Taken(found, true);
+  /**
+   * Takes an idle connection, or creates an unconnected one, after whose handshake the caller must
+   * call {@link #handshakeEnded}. Waits while too many handshakes are running.
+   *
+   * @param deadline by {@link System#nanoTime}
+   * @throws SocketTimeoutException at the deadline, or when another caller cannot reach the machine
+   */
+  Taken take(long deadline) throws IOException, InterruptedException {
+    do {
+      for (var found = idle.pollFirst(); found != null; found = idle.pollFirst()) {
+        if (usable(found)) {
+          return new Taken(found, true);
+        }
+        found.abort();
       }
-      found.abort();
+    } while (!beginHandshake(deadline));
+    try {
+      return new Taken(PeerConnection.unconnected(), false);
+    } catch (IOException noSocket) {
+      handshakeEnded(false);
+      throw noSocket;
     }
-    return new Taken(PeerConnection.unconnected(), false);
   }
 
   record Taken(PeerConnection connection, boolean connected) {}
 
-  /** Counts a handshake until the caller completes the result. */
-  CompletableFuture<Void> connecting() {
-    handshakes.incrementAndGet();
-    var ended = new CompletableFuture<Void>();
-    var _ = ended.thenRun(handshakes::decrementAndGet);
-    return ended;
+  /** False if a connection has become idle instead. */
+  private synchronized boolean beginHandshake(long deadline)
+      throws SocketTimeoutException, InterruptedException {
+    long unreachedBefore = unreached;
+    while (idle.isEmpty() && handshakes >= traffic.handshakesMax()) {
+      long left = deadline - System.nanoTime();
+      if (left <= 0) {
+        throw new SocketTimeoutException("timed out waiting for a connection to the node");
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+      if (unreached != unreachedBefore) {
+        throw new SocketTimeoutException("the node accepts no connection in time");
+      }
+    }
+    if (!idle.isEmpty()) {
+      return false;
+    }
+    handshakes++;
+    return true;
+  }
+
+  /**
+   * @param timedOut whether the machine has not accepted the connection in time, which the waiting
+   *     callers then need not find out one after the other
+   */
+  synchronized void handshakeEnded(boolean timedOut) {
+    handshakes--;
+    if (timedOut) {
+      unreached++;
+    }
+    notifyAll();
   }
 
   /** Number of connections that are being made. */
-  int handshakes() {
-    return handshakes.get();
+  synchronized int handshakes() {
+    return handshakes;
   }
 
   void giveBack(PeerConnection connection) {
     connection.idle();
     idle.addFirst(connection);
+    synchronized (this) {
+      notifyAll();
+    }
     if (retired) {
       closeIdle();
     }

@@ -70,6 +70,14 @@ public enum Traffic {
     return connectionsMax;
   }
 
+  /**
+   * Limit of the handshakes with one node at a time. Each call that times out costs a connection,
+   * so without a limit a slow node gets the more handshakes, the slower it is.
+   */
+  int handshakesMax() {
+    return this == STATUS ? connectionsMax : 2;
+  }
+
   /** Limit of the calls that wait for a connection to one node. */
   int waitingMax() {
     return waitingMax;

@@ -222,6 +222,28 @@ final class PeerCallsTest {
     }
   }
 
+  @Test
+  void callsThatTimeOutDoNotBuryASlowNodeInHandshakes() {
+    two.server()
+        .register(
+            "/chunks/", _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[7])));
+    try (var relay = CountingRelay.slow(two.server().port(), SHORT.multipliedBy(2))) {
+      var starved = PeerNode.member("n2", relay.port());
+      long answered = 0;
+      for (int round = 0; round < 40 && answered == 0; round++) {
+        answered =
+            Stream.generate(() -> one.calls().call(starved, "/chunks/", new byte[1], SHORT))
+                .limit(Traffic.CHUNKS.connectionsMax())
+                .toList()
+                .stream()
+                .filter(
+                    call -> call.handle((_, failed) -> failed == null).toCompletableFuture().join())
+                .count();
+      }
+      assertTrue(answered > 0, "no handshake was finished for a call that still waited");
+    }
+  }
+
   private void awaitContact(Member member, Contact expected) {
     long deadline = System.nanoTime() + 3 * LONG.toNanos();
     while (one.calls().contact(member) != expected && System.nanoTime() < deadline) {
