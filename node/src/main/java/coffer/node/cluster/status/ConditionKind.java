@@ -139,6 +139,10 @@ public enum ConditionKind {
       Severity.INFO,
       "Free space or inodes there, or add a drive. New objects are accepted only while the other"
           + " drives can give them their redundancy."),
+  DRIVES_SHARE_FILE_SYSTEM(
+      Severity.INFO,
+      "Check that each disk is mounted. Do not mount one over a folder that holds data: add it in"
+          + " another folder, and drain the old one."),
   DRIVES_DRAINING(Severity.INFO, "Wait: \"coffer drive list --data DIR\" shows what is left."),
   DATA_FOLDER_RESTORED(Severity.INFO, "The next start uses the data folder again."),
   SCRUB_BEHIND(

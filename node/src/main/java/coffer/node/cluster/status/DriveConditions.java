@@ -54,10 +54,23 @@ final class DriveConditions {
                 which(full, drive -> drive.is(State.FULL)).map(Placed::withLack),
                 "No new data fits on %s."),
             about(
+                ConditionKind.DRIVES_SHARE_FILE_SYSTEM,
+                all.stream().filter(one -> sharesFileSystem(one, reports)).map(Placed::name),
+                "Drives on one file system fill up and fail together: %s."),
+            about(
                 ConditionKind.DRIVES_DRAINING,
                 which(all, drive -> drive.is(State.DRAINING) && !drive.stuck()).map(Placed::name),
                 "Data is being moved off %s."))
         .flatMap(part -> part);
+  }
+
+  /** A drive that is being drained does not count: that is the remedy. */
+  private static boolean sharesFileSystem(Placed one, Reports reports) {
+    return one.drive().stays()
+        && reports.drives(one.node().nodeId()).stream()
+                .filter(other -> other.stays() && other.disk().equals(one.drive().disk()))
+                .count()
+            > 1;
   }
 
   private static Stream<Placed> drives(Member node, Reports reports) {

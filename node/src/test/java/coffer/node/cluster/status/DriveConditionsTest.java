@@ -60,6 +60,24 @@ final class DriveConditionsTest {
   }
 
   @Test
+  void drivesOfANodeOnOneFileSystemArePointedOut() {
+    give(
+        drive(0, State.SERVING),
+        drive(1, State.SERVING, "", 5, "fs0"),
+        drive(2, State.SERVING),
+        drive(3, State.DRAINED, "", 0, "fs2"),
+        drive(4, State.SERVING, "", 5, ""),
+        drive(5, State.SERVING, "", 5, ""));
+    cluster.node("c").drives = List.of(DriveReport.of(drive(2, State.SERVING)));
+    assertEquals(List.of("DRIVES_SHARE_FILE_SYSTEM 2"), cluster.conditions());
+    assertEquals(
+        "Drives on one file system fill up and fail together: the data folder on zb/b, /mnt/1 on"
+            + " zb/b.",
+        cluster.status().conditions().getFirst().summary());
+    assertTrue(cluster.status().healthy());
+  }
+
+  @Test
   void aFullNodeIsReportedOnce() {
     give(drive(0, State.FULL));
     cluster.node("b").full = true;
