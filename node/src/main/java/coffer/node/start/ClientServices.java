@@ -39,11 +39,13 @@ import coffer.node.object.lifecycle.LockedObjectKeys;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.OperatorCertificate;
+import coffer.node.runtime.clock.Intervals;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.start.event.NodeReplication;
 import coffer.node.start.event.NodeTargets;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.quarantine.Quarantine;
+import coffer.node.storage.quarantine.Sweep;
 import coffer.store.accesspoint.FileSystems;
 import coffer.store.event.Site;
 import coffer.store.event.Targets;
@@ -52,6 +54,7 @@ import coffer.store.job.Jobs;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,6 +72,9 @@ import org.apache.pekko.stream.Materializer;
  */
 final class ClientServices {
   private static final Duration LOCKED_KEYS_INTERVAL = Duration.ofSeconds(5);
+
+  /** After a start, requests come first. */
+  private static final Duration SWEEP_DELAY_MAX = Duration.ofMinutes(10);
 
   private final NodeSettings settings;
   private final Clock clock;
@@ -322,6 +328,7 @@ final class ClientServices {
       Supplier<Set<String>> accounts, Quarantine quarantine, Metrics metrics) {
     var index = base.index().index();
     var access = new LifecycleAccess(settings.clients().strictness(), clock);
+    BooleanSupplier held = () -> base.hold().inForce() || base.index().diverged();
     var housekeeping =
         new Housekeeping(
             index,
@@ -329,12 +336,20 @@ final class ClientServices {
             base.disk(),
             accounts,
             bucket -> index.leads(Scope.of(bucket).id()) && access.permits(bucket),
-            () -> base.hold().inForce() || base.index().diverged(),
-            base.others().isEmpty() ? Optional.of(quarantine) : Optional.empty(),
+            held,
+            base.others().isEmpty(),
             settings.lifecycle(),
             base.time(),
             Optional.of(base.index().keyRing()),
             metrics);
+    var grace = settings.lifecycle().garbageGrace();
+    var delay = Collections.min(List.of(grace, SWEEP_DELAY_MAX));
+    var sweep =
+        base.others().isPresent()
+            ? Sweep.inCluster(quarantine, grace, held)
+            : Sweep.standalone(quarantine, delay, base.time().dates(), held);
+    base.index().events().onReload(sweep::request);
+    housekeeping.every(Intervals.seconds(2), "sweep", sweep::run);
     housekeeping.once(
         "review of configurations", () -> LegacyConfigurations.buckets(index, accounts.get()));
     housekeeping.every(

@@ -119,10 +119,9 @@ final class ClusterServices implements AutoCloseable {
                 peering.calls(),
                 index.view(),
                 GroupBlobLists.of(index),
-                Optional.of(quarantine()),
                 new LocalCopies(disk, Optional.of(settings.data())),
                 pacing.throttle(Work.REPAIR)),
-            HealingSettings.usual(settings.lifecycle().garbageGrace()),
+            HealingSettings.usual(),
             steady);
     announcer = new Announcer(peering, index);
     adopted =
@@ -307,11 +306,6 @@ final class ClusterServices implements AutoCloseable {
 
   Members members() {
     return members;
-  }
-
-  /** Deletes no blob that nothing refers to while the condition holds. */
-  void keepGarbage(BooleanSupplier needed) {
-    healing.keepGarbage(needed);
   }
 
   /** Answers backups, also those of other nodes. */

@@ -80,8 +80,6 @@ final class MemberStart {
     stopWith.accept("fence", new FenceWatch(fence, index, peering.calls(), restart));
     stopWith.accept("rotation of the root key", rotation);
     rotation.start(index, restart);
-    var hold = new GarbageHold();
-    others.keepGarbage(() -> hold.inForce() || index.diverged());
     var server = peering.server();
     server.register(
         RecoveryHandler.PATH,
@@ -104,7 +102,7 @@ final class MemberStart {
         Optional.of(others),
         Optional.empty(),
         layouts,
-        hold,
+        new GarbageHold(),
         opened.time());
   }
 

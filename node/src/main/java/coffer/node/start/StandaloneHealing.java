@@ -54,10 +54,9 @@ final class StandaloneHealing implements DamageReports, AutoCloseable {
                 PeerCalls.NONE,
                 index.view(),
                 GroupBlobLists.of(index),
-                Optional.empty(),
                 copies,
                 opened.pacing().throttle(Work.REPAIR)),
-            HealingSettings.usual(opened.settings().lifecycle().garbageGrace()),
+            HealingSettings.usual(),
             SteadyClock.from(opened.clock()));
     index.events().onBlob((group, blob) -> started.applied(Scope.parse(group), blob));
     index.events().onReload(started::requestComparison);

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
 /** An in-memory implementation of {@link coffer.node.storage.disk.LocalBlobs}. */
@@ -43,6 +44,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   public volatile boolean fullAtEnd;
   public volatile Predicate<String> fullFor = _ -> false;
   public volatile List<String> fullDrives = List.of();
+  public final List<Runnable> serviceListeners = new CopyOnWriteArrayList<>();
   private final SecureRandom random = new SecureRandom();
   private final Clock clock;
 
@@ -231,6 +233,11 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   @Override
   public List<String> fullDrives() {
     return fullDrives;
+  }
+
+  @Override
+  public void onServiceChange(Runnable listener) {
+    serviceListeners.add(listener);
   }
 
   @Override

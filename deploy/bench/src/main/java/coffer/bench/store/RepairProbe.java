@@ -10,7 +10,6 @@ import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
@@ -18,7 +17,6 @@ import coffer.node.storage.repair.Scrub;
 import coffer.node.storage.replica.ChunkCalls;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -143,10 +141,9 @@ final class RepairProbe {
             other,
             ClusterView.hashed(other),
             list,
-            Optional.of(new Quarantine(local, list, clock)),
             new LocalCopies(local, Optional.empty()),
             Throttle.NONE),
-        HealingSettings.usual(Duration.ofHours(1)),
+        HealingSettings.usual(),
         clock);
   }
 

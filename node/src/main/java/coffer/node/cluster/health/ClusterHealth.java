@@ -166,8 +166,7 @@ public final class ClusterHealth implements NodeHealth {
   }
 
   private void startScrubs() {
-    var grace = parts.settings().lifecycle().garbageGrace();
-    work.start(HealingSettings.usual(grace).scrubPause());
+    work.start(HealingSettings.usual().scrubPause());
     parts.healing().scrubbedBy(work::scrubbed);
   }
 

@@ -12,7 +12,6 @@ import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.quarantine.Quarantine;
 import coffer.store.bucket.Bucket;
 import java.time.Duration;
 import java.util.Collections;
@@ -60,7 +59,6 @@ public final class Housekeeping implements AutoCloseable {
    *
    * @param ours the buckets whose rules this node carries out now
    * @param held whether garbage must stay, for a backup or restore
-   * @param sweep where to put unreferenced blobs; empty in a cluster, where the repair finds them
    * @param ring keeps the positions of lifecycle rules; without it a restart begins them anew
    */
   public Housekeeping(
@@ -70,7 +68,7 @@ public final class Housekeeping implements AutoCloseable {
       Supplier<Set<String>> accounts,
       Predicate<Bucket> ours,
       BooleanSupplier held,
-      Optional<Quarantine> sweep,
+      boolean standalone,
       NodeSettings.Lifecycle settings,
       NodeClock time,
       Optional<KeyRing> ring,
@@ -88,16 +86,9 @@ public final class Housekeeping implements AutoCloseable {
             local,
             held,
             settings.garbageGrace(),
-            sweep.isPresent(),
+            standalone,
             time.dates(),
             System::nanoTime);
-    var firstSweep =
-        Collections.min(List.of(settings.garbageGrace(), GarbageCollection.AFTER_START));
-    sweep
-        .map(
-            into ->
-                new StandaloneSweep(local, into, held, firstSweep, time.dates(), System::nanoTime))
-        .ifPresent(search -> every(SOON, "sweep", search::run));
     every(settings.garbageInterval(), "garbage", garbage::collect);
     every(SCARCE_INTERVAL, "garbage while room is scarce", garbage::collectIfScarce);
     metrics.counter(

@@ -67,10 +67,12 @@ public final class Quarantine {
    * A quarantine of the usual period that begins anew with the process; {@link KeptQuarantine}
    * opens one that lasts.
    *
+   * @param view empty for a node that should hold one copy of each blob
    * @param steady a clock that never jumps
    */
-  public Quarantine(LocalBlobs local, BlobList index, InstantSource steady) {
-    this(local, index, Optional.empty(), USUAL_PERIOD, steady, QuarantineList.EMPTY, changed -> {});
+  public Quarantine(
+      LocalBlobs local, BlobList index, Optional<ClusterView> view, InstantSource steady) {
+    this(local, index, view, USUAL_PERIOD, steady, QuarantineList.EMPTY, changed -> {});
   }
 
   Quarantine(
@@ -98,19 +100,21 @@ public final class Quarantine {
     return new State(current.count(), current.paused());
   }
 
-  /** The index by which this quarantine judges. */
-  public BlobList index() {
-    return index;
+  LocalBlobs local() {
+    return local;
   }
 
-  /** Compares the node's pieces with the index, for a {@link #sweep}. Blocks. */
-  public Differences compare() {
-    return view.map(own -> Differences.of(index, local.catalogue(), Share.of(own)))
-        .orElseGet(() -> Differences.of(index, local.catalogue()));
+  InstantSource steady() {
+    return steady;
+  }
+
+  /** False while the list or the catalogue is being built, when any blob may seem unreferenced. */
+  boolean canCompare() {
+    return index.complete() && local.catalogue().complete();
   }
 
   /** Whether a {@link #sweep} would find blobs whose quarantine is over. */
-  public synchronized boolean isDue() {
+  synchronized boolean isDue() {
     var current = current();
     return oldest.filter(entry -> current.isOver(entry, periodNow())).isPresent();
   }
@@ -119,11 +123,15 @@ public final class Quarantine {
    * Takes in the blobs that no row names, a partition at a time, and deletes those whose quarantine
    * is over. Blocks.
    *
-   * @param pieces number of pieces on the drives
    * @param held whether a backup or restore needs blobs that no row names
    * @return the number of deleted blobs
    */
-  public long sweep(Differences found, LeftBehind rule, long pieces, BooleanSupplier held) {
+  long sweep(LeftBehind rule, BooleanSupplier held) {
+    var catalogue = local.catalogue();
+    var found =
+        view.map(own -> Differences.of(index, catalogue, Share.of(own)))
+            .orElseGet(() -> Differences.of(index, catalogue));
+    long pieces = Math.min(rule.piecesMax(), catalogue.totals().blobs());
     // With several pieces of each blob here, their number would make a loss look small.
     long blobs = index.digests().stream().mapToLong(Digest::count).sum();
     skipped.clear();
@@ -149,7 +157,7 @@ public final class Quarantine {
    * The blobs that the last sweep has left out, since they were being written or moved. For its
    * thread.
    */
-  public List<String> skipped() {
+  List<String> skipped() {
     return List.copyOf(skipped);
   }
 

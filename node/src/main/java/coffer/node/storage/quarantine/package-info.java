@@ -1,7 +1,7 @@
 /**
- * The quarantine of blobs that no row names, between finding and deleting them. Begin with {@link
- * coffer.node.storage.quarantine.Quarantine}; {@link coffer.node.storage.quarantine.QuarantineList}
- * decides.
+ * The deletion of blobs that no row names. {@link coffer.node.storage.quarantine.Sweep} looks for
+ * them, {@link coffer.node.storage.quarantine.Quarantine} keeps them for a period before it deletes
+ * them, and {@link coffer.node.storage.quarantine.QuarantineList} decides.
  */
 @NullMarked
 package coffer.node.storage.quarantine;

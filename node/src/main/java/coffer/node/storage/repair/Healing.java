@@ -14,7 +14,6 @@ import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.rebuild.Rebuilder;
 import coffer.node.storage.repair.Tasks.Report;
 import coffer.node.storage.replica.ChunkCalls;
@@ -33,7 +32,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -42,7 +40,7 @@ import java.util.function.Supplier;
  * compares the index with the catalogue at start, when the map or the drives change and every
  * minute, and builds missing or damaged pieces from any others. That also moves data to a new
  * layout, and converts it between copies and codes. It deletes surplus pieces once the wanted ones
- * are in place, and quarantines blobs that no row refers to.
+ * are in place.
  */
 public final class Healing implements DamageReports, AutoCloseable {
   private static final Duration ROUTINE = Intervals.seconds(60);
@@ -52,10 +50,10 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final HealingSettings settings;
   private final Clock clock;
 
-  /** One each for new blobs, comparisons, deletions and the sweep; most can take hours. */
+  /** One each for new blobs, comparisons and deletions; most can take hours. */
   private final ScheduledExecutorService threads =
       Executors.newScheduledThreadPool(
-          4, Thread.ofPlatform().name("coffer-healing-", 0).daemon().factory());
+          3, Thread.ofPlatform().name("coffer-healing-", 0).daemon().factory());
 
   private final Executor workers;
   private final ComparisonSchedule schedule;
@@ -64,7 +62,6 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final Deletions deletions;
   private final Comparisons comparisons;
   private final RepairHandler handler;
-  private final Optional<ClusterSweep> sweep;
   private final Departure departure;
   private final AppliedBlobs applied = new AppliedBlobs();
   private final Shortfall shortfall = new Shortfall();
@@ -72,13 +69,11 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final AtomicLong suspected = new AtomicLong();
   private volatile Supplier<Optional<Instant>> scrubbed = Optional::empty;
   private Consumer<String> leftOpen = blobId -> {};
-  private volatile BooleanSupplier garbageIsNeeded = () -> false;
 
   /**
    * What the repair works with.
    *
    * @param list its only view of the index
-   * @param quarantine empty on a standalone node, which has a sweep of its own
    * @param copies is started and closed with the repair
    * @param throttle of the copying
    */
@@ -88,7 +83,6 @@ public final class Healing implements DamageReports, AutoCloseable {
       PeerCalls peers,
       ClusterView view,
       BlobList list,
-      Optional<Quarantine> quarantine,
       LocalCopies copies,
       Throttle throttle) {}
 
@@ -100,7 +94,7 @@ public final class Healing implements DamageReports, AutoCloseable {
    * @param healed pieces built since the start
    * @param bytes copied since the start
    * @param damaged replicas found damaged since the start
-   * @param deleted surplus and unreferenced blobs deleted since the start
+   * @param deleted surplus pieces deleted since the start
    * @param lastFullComparison empty also while blobs may be missing that are not counted
    * @param scrubbed start of the last completed scrub
    */
@@ -159,7 +153,6 @@ public final class Healing implements DamageReports, AutoCloseable {
         new RepairPass.Parts(
             comparison, applied, missing, tasks, repairs, shortfall, deletions, clock);
     comparisons = new Comparisons(parts, work, calls, schedule, settings.interval());
-    sweep = parts.quarantine().map(its -> new ClusterSweep(parts, its, settings, clock));
     departure = new Departure(parts, confirmation, calls, rebuilder, workers);
     parts.copies().reportTo(new RepairOfFindings());
     parts.copies().disregardGarbageOf(parts.list());
@@ -184,11 +177,6 @@ public final class Healing implements DamageReports, AutoCloseable {
     return Map.of(RepairHandler.PATH, handler);
   }
 
-  /** Deletes no blob that nothing refers to while the condition holds, as during a restore. */
-  public void keepGarbage(BooleanSupplier needed) {
-    garbageIsNeeded = needed;
-  }
-
   /** Sets the source of {@link Progress#scrubbed}. */
   public void scrubbedBy(Supplier<Optional<Instant>> lastScrub) {
     scrubbed = lastScrub;
@@ -201,7 +189,6 @@ public final class Healing implements DamageReports, AutoCloseable {
     repeat("checking new blobs", this::followUp);
     repeat("healing", this::compare);
     repeat("deleting surplus pieces", deletions::run);
-    repeat("the sweep", this::sweep);
     parts.copies().start();
   }
 
@@ -226,7 +213,6 @@ public final class Healing implements DamageReports, AutoCloseable {
   public void requestComparison() {
     schedule.atOnce();
     deletions.soon();
-    sweep.ifPresent(ClusterSweep::request);
   }
 
   /** Until a drive is rebuilt, every second counts. */
@@ -279,7 +265,7 @@ public final class Healing implements DamageReports, AutoCloseable {
         shortfall.healed(),
         shortfall.healedBytes(),
         suspected.get() + parts.copies().found(),
-        deletions.count() + sweep.map(ClusterSweep::deleted).orElse(0L),
+        deletions.count(),
         compared,
         scrubbed.get());
   }
@@ -301,11 +287,6 @@ public final class Healing implements DamageReports, AutoCloseable {
     followUp();
     compare();
     deletions.run();
-    sweep();
-  }
-
-  private void sweep() {
-    sweep.ifPresent(its -> its.run(garbageIsNeeded));
   }
 
   private void followUp() {

@@ -11,24 +11,17 @@ import java.time.Duration;
  * @param settle how long a new blob may take to arrive by itself
  * @param interval between two comparisons
  * @param quiet how long the map and the drives must be unchanged before surplus pieces are deleted
- * @param grace how long an unreferenced blob may still be committed
  */
 public record HealingSettings(
-    int parallel,
-    Duration scrubPause,
-    Duration settle,
-    Duration interval,
-    Duration quiet,
-    Duration grace) {
+    int parallel, Duration scrubPause, Duration settle, Duration interval, Duration quiet) {
 
-  /** The defaults, with the grace of garbage; system properties shorten the waits for tests. */
-  public static HealingSettings usual(Duration grace) {
+  /** The defaults; system properties shorten the waits for tests. */
+  public static HealingSettings usual() {
     return new HealingSettings(
         4,
         Duration.ofMillis(Long.getLong("coffer.scrub.pause.ms", 600_000)),
         Intervals.seconds(5),
         Duration.ofHours(1),
-        Duration.ofMillis(Long.getLong("coffer.repair.quiet.ms", 120_000)),
-        grace);
+        Duration.ofMillis(Long.getLong("coffer.repair.quiet.ms", 120_000)));
   }
 }

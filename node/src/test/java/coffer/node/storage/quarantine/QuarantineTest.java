@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
@@ -354,9 +353,8 @@ final class QuarantineTest {
 
   private Set<String> sweep() {
     var gone = new HashSet<>(disk.blobs.keySet());
-    var found = Differences.of(index, disk.catalogue());
     LeftBehind rule = (partition, unnamed) -> leftBehind ? Set.copyOf(unnamed) : Set.of();
-    long deleted = kept.quarantine().sweep(found, rule, gone.size(), () -> held);
+    long deleted = kept.quarantine().sweep(rule, () -> held);
     gone.removeIf(disk.blobs::containsKey);
     assertEquals(gone.size(), deleted);
     return gone;

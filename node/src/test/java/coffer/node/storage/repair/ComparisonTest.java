@@ -124,7 +124,7 @@ final class ComparisonTest {
     blobs.subList(0, 2_000).forEach(cluster.rows::remove);
     cluster.garbage.addAll(blobs.subList(0, 1_000));
     cluster.garbage.forEach(node.disk.blobs::remove);
-    healing().tick();
+    cluster.tickAfter(node, Duration.ZERO);
     cluster.list.entriesRead = 0;
     cluster.tickAfter(node, MINUTE);
     assertTrue(cluster.list.entriesRead < 2_000, "at most a lookup each");

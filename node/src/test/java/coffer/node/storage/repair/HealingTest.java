@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.Member;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
-import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.replica.MemoryCluster.Node;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -223,30 +222,6 @@ final class HealingTest {
     tick();
     assertFalse(other.disk.blobs.containsKey(blob));
     assertEquals(3, holders(blob).size());
-  }
-
-  @Test
-  void unreferencedBlobIsDeletedAfterGracePeriodAndQuarantine() {
-    var blob = write(100);
-    var node = holder(blob, 0);
-    cluster.pass(Duration.ofHours(5));
-    node.disk.open.add(blob);
-    healing(node).tick();
-    node.disk.open.remove(blob);
-    cluster.pass(Duration.ofHours(1));
-    healing(node).requestComparison();
-    healing(node).tick();
-    assertTrue(node.disk.blobs.containsKey(blob), "old, and closed a moment ago");
-    cluster.pass(GRACE.plusSeconds(20));
-    healing(node).tick();
-    cluster.pass(Quarantine.USUAL_PERIOD.minusSeconds(1));
-    healing(node).tick();
-    assertTrue(node.disk.blobs.containsKey(blob), "in quarantine");
-    cluster.pass(Duration.ofSeconds(1));
-    healing(node).tick();
-    cluster.pass(Duration.ofSeconds(20));
-    healing(node).tick();
-    assertFalse(node.disk.blobs.containsKey(blob));
   }
 
   @Test

@@ -20,6 +20,7 @@ import coffer.node.peer.tls.NodeName;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.quarantine.CountingBlobList;
 import coffer.node.storage.quarantine.Quarantine;
+import coffer.node.storage.quarantine.Sweep;
 import coffer.node.storage.rebuild.SampleBlob;
 import coffer.node.storage.replica.MemoryCluster;
 import coffer.node.storage.replica.MemoryCluster.Node;
@@ -72,6 +73,7 @@ final class RepairedCluster {
   private final InstantSource time = () -> now;
   private final Map<Node, Healing> healing = new HashMap<>();
   private final Map<Node, Quarantine> quarantines = new HashMap<>();
+  private final Map<Node, Sweep> sweeps = new HashMap<>();
 
   RepairedCluster(int zones, int nodesEach) {
     memory = new MemoryCluster(zones, nodesEach, time.withZone(ZoneOffset.UTC));
@@ -102,10 +104,9 @@ final class RepairedCluster {
                     (FakePeerCalls) this::call,
                     ClusterView.of(node, () -> map(node)),
                     list,
-                    Optional.of(quarantine(node)),
                     new LocalCopies(node.disk, Optional.empty()),
                     bytes -> throttle.take(bytes)),
-                HealingSettings.usual(GRACE),
+                HealingSettings.usual(),
                 time.withZone(ZoneOffset.UTC),
                 Duration.ofMinutes(1),
                 Runnable::run));
@@ -138,12 +139,23 @@ final class RepairedCluster {
   }
 
   Quarantine quarantine(Node node) {
-    return quarantines.computeIfAbsent(node, _ -> new Quarantine(node.disk, list, time));
+    return quarantines.computeIfAbsent(
+        node,
+        _ ->
+            new Quarantine(
+                node.disk, list, Optional.of(ClusterView.of(node, () -> map(node))), time));
+  }
+
+  /** Lets the node repair and sweep. */
+  private void tick(Node node) {
+    healing(node).tick();
+    sweeps.computeIfAbsent(node, _ -> Sweep.inCluster(quarantine(node), GRACE, () -> false)).run();
   }
 
   void restart(Node node) {
     healing(node).close();
     healing.remove(node);
+    sweeps.remove(node);
   }
 
   void pass(Duration duration) {
@@ -151,12 +163,12 @@ final class RepairedCluster {
   }
 
   void tick() {
-    nodes.forEach(node -> healing(node).tick());
+    nodes.forEach(this::tick);
   }
 
   void tickAfter(Node node, Duration duration) {
     pass(duration);
-    healing(node).tick();
+    tick(node);
   }
 
   /** Puts a new blob on its targets, without a row. */
@@ -232,7 +244,7 @@ final class RepairedCluster {
   /** Lets the nodes that are up work for longer than the quiet period. */
   void settle() {
     for (int round = 0; round < 4; round++) {
-      nodes.stream().filter(node -> !node.down).forEach(node -> healing(node).tick());
+      nodes.stream().filter(node -> !node.down).forEach(this::tick);
       pass(Duration.ofSeconds(61));
     }
   }

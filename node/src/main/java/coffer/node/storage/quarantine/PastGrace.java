@@ -1,8 +1,6 @@
-package coffer.node.storage.repair;
+package coffer.node.storage.quarantine;
 
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.quarantine.Cohort;
-import coffer.node.storage.quarantine.LeftBehind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -10,15 +8,16 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * The detection of blobs left behind by writes that were never committed. Since every new blob is
- * unreferenced until its commit, and a long upload for hours, a blob counts as left behind only if
- * its id is older than the grace for commits, and it was then closed and unreferenced for another
- * grace.
+ * The rule of a cluster's node, which cannot know the writes of others. Every new blob is
+ * unreferenced until its commit, and a long upload for hours. So a blob counts as left behind only
+ * if its id is older than the grace for commits, and it was then closed and unreferenced for
+ * another grace.
  */
-final class UnreferencedBlobs implements LeftBehind {
+final class PastGrace implements LeftBehind {
   private final Duration grace;
   private final InstantSource steady;
   private final Map<Integer, Watch> watches = new HashMap<>();
@@ -26,7 +25,7 @@ final class UnreferencedBlobs implements LeftBehind {
 
   private record Watch(Cohort cohort, Instant since) {}
 
-  UnreferencedBlobs(Duration grace, InstantSource steady) {
+  PastGrace(Duration grace, InstantSource steady) {
     this.grace = grace;
     this.steady = steady;
   }
@@ -49,8 +48,10 @@ final class UnreferencedBlobs implements LeftBehind {
     return leftBehind;
   }
 
-  /** Whether blobs are waiting for their grace to end. */
-  boolean waiting() {
-    return !waiting.isEmpty();
+  @Override
+  public Optional<Duration> again(List<String> skipped) {
+    var afterGrace = grace.plus(Sweep.RETRY);
+    boolean sooner = !waiting.isEmpty() && afterGrace.compareTo(Sweep.INTERVAL) < 0;
+    return Optional.of(sooner ? afterGrace : Sweep.INTERVAL);
   }
 }
