@@ -39,6 +39,8 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.kms.key.KmsCallListener;
 import coffer.kms.service.S3Keys;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
 import coffer.leniency.Leniency;
 import coffer.leniency.Strictness;
 import coffer.metrics.Metrics;
@@ -373,7 +375,9 @@ public final class Gateway {
     S3Call call;
     Route route;
     try {
+      var signature = Span.begin(Step.AUTH);
       call = withoutEmptyAcl(authentication.authenticate(request));
+      signature.end();
       dependencies.load().admit(request.connection(), !(call.caller() instanceof Caller.Anonymous));
       var service = call.service();
       route = files.find(call.request()).orElseGet(() -> router.route(call.request(), service));

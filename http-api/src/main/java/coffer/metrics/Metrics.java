@@ -9,7 +9,12 @@ import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -255,6 +260,37 @@ public final class Metrics implements KmsCallListener {
         .labelNames(label)
         .callback(series -> values.get().forEach((of, value) -> series.call(value, of)))
         .register(registry);
+  }
+
+  /**
+   * Registers a histogram of the latency of calls.
+   *
+   * @param series by the values of the labels; see {@link #gauge(String, String, String, Supplier)}
+   */
+  public void histogram(
+      String name,
+      String help,
+      List<String> labels,
+      Supplier<Map<List<String>, CallTimes>> series) {
+    Collector collector =
+        () -> {
+          var snapshot = HistogramSnapshot.builder().name(name).help(help);
+          series
+              .get()
+              .forEach(
+                  (values, times) -> snapshot.dataPoint(point(Labels.of(labels, values), times)));
+          return snapshot.build();
+        };
+    registry.register(collector);
+  }
+
+  private static HistogramDataPointSnapshot point(Labels labels, CallTimes times) {
+    var totals = times.totals();
+    return HistogramDataPointSnapshot.builder()
+        .labels(labels)
+        .classicHistogramBuckets(ClassicHistogramBuckets.of(CallTimes.BOUNDS, totals.buckets()))
+        .sum(totals.seconds())
+        .build();
   }
 
   /** Registers the metrics of the Java process. */

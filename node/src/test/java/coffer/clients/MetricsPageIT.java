@@ -1,6 +1,7 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import coffer.manual.MetricsPage;
 import coffer.manual.MetricsPage.Metric;
@@ -56,6 +57,8 @@ final class MetricsPageIT {
 
       // Blobs and objects have no series until the node has counted them.
       var documented = MetricsPage.read();
+      // It needs a second node; TraceIT has one.
+      assertNotNull(documented.remove("coffer_peer_call_seconds"));
       long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
       while (!scrape(server).keySet().containsAll(documented.keySet())
           && System.nanoTime() < deadline) {

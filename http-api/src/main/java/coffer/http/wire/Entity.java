@@ -4,6 +4,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.BodyBufferBudget.Sender;
+import coffer.kms.stage.Timeline;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.OptionalLong;
@@ -100,7 +101,7 @@ public sealed interface Entity {
                       .whenComplete((end, failure) -> memory.release(size));
                 }
               });
-      return collected;
+      return Timeline.keep(collected);
     }
 
     /** Reads the stream into an array and completes {@code collected} with it. */

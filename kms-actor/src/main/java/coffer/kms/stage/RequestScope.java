@@ -13,12 +13,24 @@ public class RequestScope {
   private static final ThreadLocal<@Nullable RequestScope> CURRENT = new ThreadLocal<>();
 
   private final String requestId;
+  private final @Nullable Timeline timeline;
 
   /**
    * @param requestId as in {@code x-amz-request-id}
    */
   public RequestScope(String requestId) {
+    this(requestId, null);
+  }
+
+  /** The scope of a request that is timed, unless {@code timeline} is null. */
+  public RequestScope(String requestId, @Nullable Timeline timeline) {
     this.requestId = requestId;
+    this.timeline = timeline;
+  }
+
+  /** Null unless the request is timed. */
+  public final @Nullable Timeline timeline() {
+    return timeline;
   }
 
   public final String requestId() {

@@ -1,6 +1,6 @@
 /**
- * Tools for {@link java.util.concurrent.CompletionStage}: timeouts, failure causes, and the request
- * that work belongs to.
+ * Tools for {@link java.util.concurrent.CompletionStage}: timeouts, failure causes, the request
+ * that work belongs to, and where it spends its time.
  */
 @NullMarked
 package coffer.kms.stage;

@@ -14,6 +14,8 @@ import coffer.kms.envelope.StreamDecryptor;
 import coffer.kms.envelope.StreamEncryptor;
 import coffer.kms.envelope.StreamHeader;
 import coffer.kms.envelope.TamperedException;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.StreamOrigin;
 import coffer.store.Failure;
@@ -50,6 +52,11 @@ final class StreamCiphers {
    * @param under the sealed key that wraps the data keys
    */
   CompletionStage<Fresh> fresh(SealedKey under, KeyBinding binding, Requester requester) {
+    return Span.begin(Step.KMS).until(encryptor(under, binding, requester));
+  }
+
+  private CompletionStage<Fresh> encryptor(
+      SealedKey under, KeyBinding binding, Requester requester) {
     var caller = requester.principal();
     return switch (under.purpose()) {
       case STORE, BUCKET_KEY, OBJECT_KEY ->
@@ -97,6 +104,11 @@ final class StreamCiphers {
    * do not match.
    */
   CompletionStage<StreamDecryptor> open(Bucket bucket, Extent extent, Requester requester) {
+    return Span.begin(Step.KMS).until(decryptor(bucket, extent, requester));
+  }
+
+  private CompletionStage<StreamDecryptor> decryptor(
+      Bucket bucket, Extent extent, Requester requester) {
     var under = extent.sealedKey();
     var binding = new KeyBinding(StreamOrigin.bucketId(extent, bucket.id()), extent.streamId());
     var wrapped = extent.wrappedKey();

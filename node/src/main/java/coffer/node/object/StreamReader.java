@@ -3,6 +3,9 @@ package coffer.node.object;
 import coffer.kms.envelope.Segments;
 import coffer.kms.envelope.StreamDecryptor;
 import coffer.kms.envelope.TamperedException;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
+import coffer.kms.stage.Timeline;
 import coffer.node.index.record.Extent;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobReader;
@@ -69,11 +72,12 @@ final class StreamReader {
       return CompletableFuture.completedFuture(NOTHING);
     }
     if (length <= Segments.PLAIN_BYTES) {
-      return read(bucket, slices, requester);
+      return Timeline.keep(read(bucket, slices, requester));
     }
     var lease = memory.lease(Math.min(length, HELD_BYTES_MAX));
-    return lease
-        .thenCompose(nothing -> read(bucket, slices, requester))
+    return Span.begin(Step.QUEUE)
+        .until(lease)
+        .thenCompose(nothing -> Timeline.keep(read(bucket, slices, requester)))
         .whenComplete(
             (plaintext, failed) -> {
               if (failed != null) {
@@ -100,7 +104,7 @@ final class StreamReader {
     }
     return probed == null
         ? concatenated(bucket, slices, requester)
-        : probed.thenCompose(done -> concatenated(bucket, slices, requester));
+        : Timeline.keep(probed).thenCompose(done -> concatenated(bucket, slices, requester));
   }
 
   /** Reads the suspect chunk of a blob, unless the slice does not need it. */
@@ -144,12 +148,14 @@ final class StreamReader {
     if (slices.size() == 1) {
       return first;
     }
+    var timed = Timeline.scope();
     var others =
         Source.from(slices.subList(1, slices.size()))
             .flatMapConcat(
                 slice ->
                     Source.completionStageSource(
-                        open(bucket, slice, requester).thenApply(Plaintext::bytes)));
+                        Timeline.within(timed, () -> open(bucket, slice, requester))
+                            .thenApply(Plaintext::bytes)));
     return first.thenApply(
         plaintext -> new Plaintext.Streamed(plaintext.bytes().concatLazy(others)));
   }

@@ -2,6 +2,10 @@ package coffer.node.object;
 
 import coffer.kms.envelope.Segments;
 import coffer.kms.envelope.StreamEncryptor;
+import coffer.kms.stage.RequestScope;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
+import coffer.kms.stage.Timeline;
 import coffer.node.index.record.Extent;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;
@@ -63,6 +67,7 @@ final class StreamSink
   private final OptionalLong announced;
   private final StreamBufferBudget memory;
   private final CiphertextBuffers buffers;
+  private final @Nullable RequestScope timed = Timeline.scope();
 
   /**
    * @param encryptor a new one; this sink can be materialized once
@@ -170,7 +175,7 @@ final class StreamSink
     public void preStart() {
       var granted = createAsyncCallback((Done signal) -> begin());
       asked = wanted();
-      first = memory.reserve(asked);
+      first = Timeline.within(timed, () -> Span.begin(Step.QUEUE).watch(memory.reserve(asked)));
       first.whenComplete(
           (nothing, refused) -> {
             if (refused == null) {
@@ -310,7 +315,8 @@ final class StreamSink
     }
 
     private void store(OptionalLong storedLength) {
-      var to = writer == null ? blob(blobs, bucket, storedLength) : writer;
+      var to =
+          writer == null ? Timeline.within(timed, () -> blob(blobs, bucket, storedLength)) : writer;
       writer = to;
       inFlight++;
       storedBefore += chunkFill;

@@ -3,6 +3,9 @@ package coffer.node.object;
 import coffer.kms.envelope.KeyBinding;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.StreamEncryptor;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
+import coffer.kms.stage.Timeline;
 import coffer.node.index.record.Extent;
 import coffer.node.object.StreamSink.Written;
 import coffer.node.peer.placement.Scope;
@@ -97,7 +100,7 @@ final class StreamWriter {
                 .runWith(
                     new StreamSink(encryptor, blobs, bucket, body.length(), memory, buffers),
                     materializer);
-    return proved(Scope.of(bucket), body, written);
+    return Timeline.keep(proved(Scope.of(bucket), body, written));
   }
 
   /**
@@ -111,8 +114,8 @@ final class StreamWriter {
       var inline = new Extent.Inline(sealed(plain, encryptor));
       return CompletableFuture.completedFuture(new Written(plain.size(), inline));
     }
-    return memory
-        .lease(sealedLength)
+    return Span.begin(Step.QUEUE)
+        .until(memory.lease(sealedLength))
         .thenCompose(
             lease ->
                 CompletableFuture.completedFuture(plain)

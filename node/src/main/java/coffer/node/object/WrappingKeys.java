@@ -4,6 +4,8 @@ import coffer.kms.envelope.CustomerKey;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.SealedKey.Purpose;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
 import coffer.policy.Principal;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
@@ -39,6 +41,11 @@ final class WrappingKeys {
   }
 
   CompletionStage<SealedKey> choose(
+      Bucket bucket, String key, ObjectEncryption encryption, Principal caller) {
+    return Span.begin(Step.KMS).until(sealedKey(bucket, key, encryption, caller));
+  }
+
+  private CompletionStage<SealedKey> sealedKey(
       Bucket bucket, String key, ObjectEncryption encryption, Principal caller) {
     return switch (encryption.algorithm()) {
       case AES256 -> storeKey(bucket, caller);

@@ -13,8 +13,9 @@ import java.util.Locale;
  * @param length of the body; -1 if it is chunked
  * @param refused whether the node did not carry out the call
  * @param lasting whether the connection can be reused
+ * @param timing see {@link TimingHeaders}; empty if there is none
  */
-record AnswerHead(int status, long length, boolean refused, boolean lasting) {
+record AnswerHead(int status, long length, boolean refused, boolean lasting, String timing) {
   /** Header of responses to calls that were not carried out. */
   static final String REFUSED = "Coffer-Refused";
 
@@ -31,10 +32,11 @@ record AnswerHead(int status, long length, boolean refused, boolean lasting) {
     long length = 0;
     boolean refused = false;
     boolean lasting = true;
+    var timing = "";
     for (int count = 0; count < LINES_MAX; count++) {
       var line = line(in);
       if (line.isEmpty()) {
-        return new AnswerHead(status, length, refused, lasting);
+        return new AnswerHead(status, length, refused, lasting, timing);
       }
       int colon = line.indexOf(':');
       var name = line.substring(0, Math.max(colon, 0)).toLowerCase(Locale.ROOT);
@@ -44,6 +46,7 @@ record AnswerHead(int status, long length, boolean refused, boolean lasting) {
         case "transfer-encoding" -> length = -1;
         case "connection" -> lasting = !value.equalsIgnoreCase("close");
         case "coffer-refused" -> refused = true;
+        case "coffer-timing" -> timing = value;
         default -> {
           // Other headers are ignored.
         }

@@ -1,11 +1,18 @@
 package coffer.node.peer;
 
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
+import coffer.kms.stage.Timeline;
 import coffer.kms.stage.Timeouts;
+import coffer.metrics.CallTimes;
 import coffer.node.peer.tls.NodeTls;
 import coffer.node.runtime.clock.AwakeTime;
 import coffer.node.runtime.dispatch.RepeatedTask;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -79,7 +86,11 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     if (body.length > BODY_BYTES_MAX) {
       throw new IllegalArgumentException("body too long: " + body.length + " bytes");
     }
-    return call(link(to), path, body, timeout, array);
+    if (Timeline.current() == null) {
+      return call(link(to), path, body, timeout, array);
+    }
+    return Span.begin(Step.ofPeer(to.nodeId(), Traffic.of(path).label()))
+        .watch(call(link(to), path, body, timeout, array));
   }
 
   private CompletionStage<byte[]> call(
@@ -87,6 +98,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     var answer = new CompletableFuture<byte[]>();
     var traffic = Traffic.of(path);
     var exchange = exchange(link, traffic, timeout);
+    long begun = System.nanoTime();
     Timeouts.SHARED.unless(
         answer,
         timeout.toNanos(),
@@ -94,8 +106,14 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     Runnable calling =
         () -> {
           try {
-            answer.complete(exchange.call(path, body, array));
+            var answered = exchange.call(path, body, array);
+            link.ended(traffic, begun);
+            answer.complete(answered);
           } catch (PeerException failed) {
+            // A node that is down refuses at once, and must not look fast for it.
+            if (failed.kind() == PeerException.Kind.UNKNOWN) {
+              link.ended(traffic, begun);
+            }
             answer.completeExceptionally(failed);
           }
         };
@@ -156,6 +174,16 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   public Contact contact(Member member) {
     var link = links.get(address(member));
     return link == null ? Contact.ANSWERING : link.wanted().liveness().contact();
+  }
+
+  /** The latency of the nodes that were called lately, by their id and the kind of traffic. */
+  public Map<List<String>, CallTimes> times() {
+    var all = new HashMap<List<String>, CallTimes>();
+    for (var link : links.values()) {
+      link.times()
+          .forEach((kind, times) -> all.put(List.of(link.to().nodeId(), kind.label()), times));
+    }
+    return all;
   }
 
   private static Address address(Member member) {

@@ -1,6 +1,8 @@
 package coffer.node.peer;
 
 import coffer.kms.stage.Reason;
+import coffer.kms.stage.RequestScope;
+import coffer.kms.stage.Timeline;
 import coffer.node.peer.Admission.Accepted;
 import coffer.node.peer.Admission.Handling;
 import coffer.node.peer.Admission.Turned;
@@ -94,6 +96,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   private Traffic traffic = Traffic.BACKGROUND;
   private byte[] body = NO_BYTES;
   private int filled;
+  private @Nullable RequestScope timed;
 
   /**
    * @param peer the node that the certificate names, available after the handshake
@@ -160,6 +163,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     since = System.nanoTime();
     path = head.uri();
     traffic = Traffic.of(path);
+    timed = TimingHeaders.scope(head.headers().get(TimingHeaders.ASK));
     long length =
         HttpUtil.isTransferEncodingChunked(head) ? -1 : HttpUtil.getContentLength(head, 0L);
     admission = admitted(context, head, length);
@@ -238,7 +242,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     body = NO_BYTES;
     CompletionStage<Answer> stage;
     try {
-      stage = handling.of(whole);
+      stage = Timeline.within(timed, () -> handling.of(whole));
     } catch (RuntimeException failed) {
       stage = CompletableFuture.failedFuture(failed);
     }
@@ -328,6 +332,10 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   private void answering(HttpResponse head) {
+    var timeline = timed == null ? null : timed.timeline();
+    if (timeline != null) {
+      head.headers().set(TimingHeaders.TELL, TimingHeaders.tell(timeline));
+    }
     state = State.ANSWERING;
     since = System.nanoTime();
     if (!lasting) {

@@ -73,7 +73,12 @@ final class PeerConnection {
     out = new BufferedOutputStream(made.getOutputStream(), BUFFER_BYTES);
   }
 
-  void send(String method, Member to, String path, byte[] body) throws IOException {
+  /**
+   * Sends a call.
+   *
+   * @param headers further lines of the head, each with its end
+   */
+  void send(String method, Member to, String path, String headers, byte[] body) throws IOException {
     var head =
         method
             + " "
@@ -84,7 +89,9 @@ final class PeerConnection {
             + to.port()
             + "\r\nContent-Length: "
             + body.length
-            + "\r\n\r\n";
+            + "\r\n"
+            + headers
+            + "\r\n";
     if (body.length > BUFFER_BYTES) {
       records.inBatches(() -> write(head, body));
     } else {

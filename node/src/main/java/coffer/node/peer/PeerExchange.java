@@ -1,6 +1,8 @@
 package coffer.node.peer;
 
 import coffer.kms.stage.Reason;
+import coffer.kms.stage.RequestScope;
+import coffer.kms.stage.Timeline;
 import coffer.kms.stage.Timeouts;
 import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.tls.NodeTls;
@@ -38,6 +40,7 @@ final class PeerExchange {
   private final Liveness liveness;
   private final Runnable broken;
   private final long deadline;
+  private final @Nullable RequestScope timed = Timeline.scope();
   private boolean entered;
 
   // Guarded by this.
@@ -120,7 +123,7 @@ final class PeerExchange {
       proceed();
       sent = true;
     }
-    taken.connection().send(method, to, path, body);
+    taken.connection().send(method, to, path, TimingHeaders.ask(timed), body);
     return taken.connection();
   }
 
@@ -151,6 +154,10 @@ final class PeerExchange {
   private AnswerHead head(PeerConnection answering) throws IOException {
     var head = answering.readHead();
     liveness.answered();
+    var timeline = timed == null ? null : timed.timeline();
+    if (timeline != null) {
+      TimingHeaders.learn(timeline, to.nodeId(), head.timing());
+    }
     if (head.status() == 200) {
       return head;
     }

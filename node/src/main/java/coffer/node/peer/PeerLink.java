@@ -1,8 +1,12 @@
 package coffer.node.peer;
 
+import coffer.metrics.CallTimes;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The connections to one node, and what they show of it. Safe for use by several threads. */
 final class PeerLink {
@@ -15,6 +19,10 @@ final class PeerLink {
   private final Member to;
   private final Liveness liveness = new Liveness();
   private final List<PeerPool> pools = Arrays.stream(Traffic.values()).map(PeerPool::new).toList();
+  private final Map<Traffic, CallTimes> times =
+      Stream.of(Traffic.STATUS, Traffic.INDEX, Traffic.CHUNKS)
+          .collect(
+              Collectors.toUnmodifiableMap(kind -> kind, _ -> new CallTimes(System::nanoTime)));
   private volatile boolean wanted = true;
 
   /** For the thread that ticks. */
@@ -30,6 +38,19 @@ final class PeerLink {
 
   PeerPool pool(Traffic traffic) {
     return pools.get(traffic.ordinal());
+  }
+
+  /** The latency of the kinds of calls that should be answered at once. */
+  Map<Traffic, CallTimes> times() {
+    return times;
+  }
+
+  /** Counts a call that the node has answered, or has left without an answer. */
+  void ended(Traffic traffic, long begun) {
+    var kind = times.get(traffic);
+    if (kind != null) {
+      kind.ended(begun);
+    }
   }
 
   Liveness liveness() {

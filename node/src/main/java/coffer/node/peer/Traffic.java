@@ -1,6 +1,7 @@
 package coffer.node.peer;
 
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The kinds of calls between nodes. Each has its own connections to each node, so that no kind
@@ -63,6 +64,11 @@ public enum Traffic {
       }
     }
     return BACKGROUND;
+  }
+
+  /** Its name in metrics and traces. */
+  String label() {
+    return name().toLowerCase(Locale.ROOT);
   }
 
   /** Limit of the calls to one node at a time. */

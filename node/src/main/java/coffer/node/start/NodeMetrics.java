@@ -8,6 +8,7 @@ import coffer.node.peer.tls.EndpointTls;
 import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.Healing.Progress;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -127,6 +128,11 @@ final class NodeMetrics {
   }
 
   private static void register(Metrics metrics, ClusterServices others) {
+    metrics.histogram(
+        "coffer_peer_call_seconds",
+        "Latency of this node's calls to another node.",
+        List.of("peer", "work"),
+        others.peering().calls()::times);
     metrics.gauge(
         "coffer_peers_reachable", "Other nodes that are not down.", others.health()::reached);
     metrics.counter(

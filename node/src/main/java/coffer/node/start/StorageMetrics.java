@@ -5,6 +5,7 @@ import coffer.node.cluster.health.DriveMetrics;
 import coffer.node.index.IndexNode.Replica;
 import coffer.node.runtime.rocksdb.DatabaseState;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -16,6 +17,11 @@ final class StorageMetrics {
 
   static void register(Metrics metrics, NodeComponents base) {
     DriveMetrics.register(metrics, base.disk()::status);
+    metrics.histogram(
+        "coffer_drive_call_seconds",
+        "Latency of the drive's reads and writes, including their wait for it.",
+        List.of("drive", "work"),
+        base.disk()::times);
     databases(metrics, base);
     metrics.gauge(
         "coffer_disk_direct_writes",

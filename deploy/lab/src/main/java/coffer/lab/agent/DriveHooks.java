@@ -23,6 +23,9 @@ public final class DriveHooks {
 
   public static final String FULL = "drive-full";
 
+  /** The start of a name, which ends with the delay in milliseconds. */
+  public static final String SLOW = "drive-slow-";
+
   private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** The drives of a lab share a file system, so only identity tells their file stores apart. */
@@ -31,6 +34,9 @@ public final class DriveHooks {
 
   private static volatile List<Path> hung = List.of();
   private static volatile List<Path> full = List.of();
+  private static volatile List<Delay> slow = List.of();
+
+  private record Delay(Path folder, long millis) {}
 
   private DriveHooks() {}
 
@@ -45,6 +51,16 @@ public final class DriveHooks {
   static void set(String text) {
     hung = folders(text, HUNG);
     full = folders(text, FULL);
+    slow =
+        Stream.of(text.split(","))
+            .filter(word -> word.startsWith(SLOW))
+            .map(DriveHooks::delay)
+            .toList();
+  }
+
+  private static Delay delay(String word) {
+    var name = word.substring(0, word.indexOf('='));
+    return new Delay(folders(word, name).getFirst(), Long.parseLong(name.substring(SLOW.length())));
   }
 
   private static List<Path> folders(String text, String name) {
@@ -61,12 +77,17 @@ public final class DriveHooks {
    * Called at the start of {@code ChunkStore.use}, which a node with several drives calls every
    * second.
    */
-  public static void using(Object store) throws ReflectiveOperationException {
-    if (hung.isEmpty() && full.isEmpty()) {
+  public static void using(Object store) throws ReflectiveOperationException, InterruptedException {
+    if (hung.isEmpty() && full.isEmpty() && slow.isEmpty()) {
       return;
     }
     var folder = (Path) field(store, "folder");
     FOLDERS.put(field(field(store, "freeSpace"), "disk"), folder);
+    for (var delay : slow) {
+      if (folder.startsWith(delay.folder())) {
+        Thread.sleep(delay.millis());
+      }
+    }
     while (hung.stream().anyMatch(folder::startsWith)) {
       LockSupport.parkNanos(POLL_NS);
     }

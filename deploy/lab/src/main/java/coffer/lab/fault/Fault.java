@@ -208,6 +208,14 @@ public sealed interface Fault {
     }
   }
 
+  /** Each call to the drive takes longer. */
+  record DriveSlow(DriveId drive, Duration delay) implements Fault {
+    @Override
+    public String text() {
+      return "drive-slow " + drive + " " + TimeText.of(delay);
+    }
+  }
+
   /** The drive has no space left. */
   record DriveFull(DriveId drive) implements Fault {
     @Override

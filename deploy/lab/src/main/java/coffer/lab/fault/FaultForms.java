@@ -111,6 +111,11 @@ public final class FaultForms {
               "the drive loses its data, and is replaced when the fault ends",
               words -> new Fault.DriveLost(words.drive())),
           new FaultForm(
+              "drive-slow",
+              "DRIVE TIME",
+              "each call to the drive is delayed by TIME",
+              words -> new Fault.DriveSlow(words.drive(), words.delay())),
+          new FaultForm(
               "drive-hung",
               "DRIVE",
               "no call to the drive returns",

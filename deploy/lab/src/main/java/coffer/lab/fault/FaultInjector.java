@@ -96,6 +96,10 @@ public final class FaultInjector implements AutoCloseable {
         cluster.drives().erase(drive);
         yield Optional.of(() -> new Operator(cluster).replace(drive));
       }
+      case Fault.DriveSlow(var drive, var delay) ->
+          Optional.of(
+              conditions.add(
+                  drive.node(), new Condition.DriveSlow(folder(drive), delay.toMillis())));
       case Fault.DriveHung(var drive) ->
           Optional.of(conditions.add(drive.node(), new Condition.DriveHung(folder(drive))));
       case Fault.DriveFull(var drive) ->

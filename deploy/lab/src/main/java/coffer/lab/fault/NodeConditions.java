@@ -26,6 +26,8 @@ final class NodeConditions {
 
     record DiskFull() implements Condition {}
 
+    record DriveSlow(Path folder, long millis) implements Condition {}
+
     record DriveHung(Path folder) implements Condition {}
 
     record DriveFull(Path folder) implements Condition {}
@@ -97,6 +99,8 @@ final class NodeConditions {
         case Condition.FlushDelay(var millis) -> flush += millis;
         case Condition.KeysDelay(var millis) -> keys += millis;
         case Condition.DiskFull() -> full = true;
+        case Condition.DriveSlow(var folder, var millis) ->
+            named.append(DriveHooks.setting(DriveHooks.SLOW + millis, folder));
         case Condition.DriveHung(var folder) ->
             named.append(DriveHooks.setting(DriveHooks.HUNG, folder));
         case Condition.DriveFull(var folder) ->

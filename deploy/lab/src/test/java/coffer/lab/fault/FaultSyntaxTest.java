@@ -61,7 +61,11 @@ final class FaultSyntaxTest {
   void drivesAreThoseBesideTheDataFolder() {
     var withDrives = new FaultSyntax(new Topology(3, 1, 3));
     for (var text :
-        List.of("drive-gone z1n1d2 for 5s", "drive-hung z3n1d3", "drives-swapped z1n1d2 z2n1d3")) {
+        List.of(
+            "drive-gone z1n1d2 for 5s",
+            "drive-hung z3n1d3",
+            "drive-slow z2n1d2 300ms",
+            "drives-swapped z1n1d2 z2n1d3")) {
       assertEquals(text, withDrives.parse(text).toString());
     }
     for (var text :

@@ -4,6 +4,8 @@ import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
 import coffer.store.object.Plaintext;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +66,7 @@ public final class Meter {
     for (var allowance : allowances) {
       turn = turn.thenCompose(earlier -> slot(allowance, ended));
     }
-    return RequestScope.keep(turn)
+    return RequestScope.keep(Span.begin(Step.QUEUE).watch(turn))
         .thenCompose(taken -> operation.apply(paced(request)))
         .thenApply(response -> paced(response).whenSent(() -> ended.complete(true)))
         .whenComplete(

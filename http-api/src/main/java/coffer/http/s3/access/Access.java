@@ -11,6 +11,8 @@ import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.encryption.EncryptionContexts;
 import coffer.kms.service.S3Keys;
 import coffer.kms.stage.RequestScope;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
 import coffer.store.accesspoint.AccessPoint;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
@@ -105,20 +107,24 @@ public final class Access {
   private CompletionStage<Bucket> authorize(
       S3Call call, Target target, String action, Need need, Optional<TagSet> inBody) {
     var key = target.key();
-    return find(call, target.bucket())
-        .thenCompose(
-            bucket ->
-                general
-                    .existing(call, bucket, key, target.versionId(), action)
-                    .thenApply(
-                        existing -> {
-                          var asked = new Action(action, key, target.versionId(), inBody, existing);
-                          Refusal.raise(refusal(call, bucket, need, asked));
-                          AnonymousWrites.require(call, action);
-                          RequestPayment.require(call, bucket);
-                          target.owner().require(call, bucket);
-                          return bucket;
-                        }));
+    var span = Span.begin(Step.AUTH);
+    var authorized =
+        find(call, target.bucket())
+            .thenCompose(
+                bucket ->
+                    general
+                        .existing(call, bucket, key, target.versionId(), action)
+                        .thenApply(
+                            existing -> {
+                              var asked =
+                                  new Action(action, key, target.versionId(), inBody, existing);
+                              Refusal.raise(refusal(call, bucket, need, asked));
+                              AnonymousWrites.require(call, action);
+                              RequestPayment.require(call, bucket);
+                              target.owner().require(call, bucket);
+                              return bucket;
+                            }));
+    return span.until(authorized);
   }
 
   /**
@@ -140,18 +146,21 @@ public final class Access {
    * {@link #authorize} afterwards. Fails with NoSuchBucket or AccessDenied.
    */
   public CompletionStage<Bucket> authorizeKeysLater(S3Call call, Need need) {
-    return find(call, call.request().bucket().orElseThrow(Access::noBucket))
-        .thenApply(
-            bucket -> {
-              Refusal.raise(
-                  switch (bucket.kind()) {
-                    case DIRECTORY -> refusal(call, bucket, need, Action.of("", ""));
-                    case GENERAL_PURPOSE -> general.earlyRefusal(call, bucket);
-                  });
-              RequestPayment.require(call, bucket);
-              ExpectedOwner.OF_BUCKET.require(call, bucket);
-              return bucket;
-            });
+    var span = Span.begin(Step.AUTH);
+    var authorized =
+        find(call, call.request().bucket().orElseThrow(Access::noBucket))
+            .thenApply(
+                bucket -> {
+                  Refusal.raise(
+                      switch (bucket.kind()) {
+                        case DIRECTORY -> refusal(call, bucket, need, Action.of("", ""));
+                        case GENERAL_PURPOSE -> general.earlyRefusal(call, bucket);
+                      });
+                  RequestPayment.require(call, bucket);
+                  ExpectedOwner.OF_BUCKET.require(call, bucket);
+                  return bucket;
+                });
+    return span.until(authorized);
   }
 
   /**
@@ -246,16 +255,19 @@ public final class Access {
   public CompletionStage<Bucket> authorizeControl(S3Call call, String name, BucketCreation given) {
     var wanted = call.request().bucket().orElseThrow(Access::noBucket);
     DirectoryBucketAccess.requireOwnSession(call, wanted, name);
-    return find(call, wanted)
-        .thenApply(
-            bucket -> {
-              on(call, bucket).requireControl(name, S3CallContext.Subject.of(given));
-              switch (bucket.kind()) {
-                case DIRECTORY -> requireNoExpectedOwner(call);
-                case GENERAL_PURPOSE -> ExpectedOwner.OF_BUCKET.require(call, bucket);
-              }
-              return bucket;
-            });
+    var span = Span.begin(Step.AUTH);
+    var authorized =
+        find(call, wanted)
+            .thenApply(
+                bucket -> {
+                  on(call, bucket).requireControl(name, S3CallContext.Subject.of(given));
+                  switch (bucket.kind()) {
+                    case DIRECTORY -> requireNoExpectedOwner(call);
+                    case GENERAL_PURPOSE -> ExpectedOwner.OF_BUCKET.require(call, bucket);
+                  }
+                  return bucket;
+                });
+    return span.until(authorized);
   }
 
   /** Authorizes an action by identity policies only, such as the listing of buckets. */

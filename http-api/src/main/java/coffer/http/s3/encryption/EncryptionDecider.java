@@ -15,6 +15,8 @@ import coffer.http.wire.sse.EncryptionHeaders;
 import coffer.kms.envelope.CustomerKey;
 import coffer.kms.key.KmsException;
 import coffer.kms.service.S3Keys;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
 import coffer.policy.Principal;
 import coffer.store.bucket.BlockedEncryption;
 import coffer.store.bucket.Bucket;
@@ -109,7 +111,7 @@ public final class EncryptionDecider {
     CompletionStage<String> readable =
         present.kmsKeyArn().isEmpty()
             ? CompletableFuture.completedFuture("")
-            : keys.usable(
+            : usable(
                 present.kmsKeyArn().get(),
                 caller,
                 Set.of(DECRYPT, "kms:ReEncryptFrom"),
@@ -117,7 +119,7 @@ public final class EncryptionDecider {
     return readable
         .thenCompose(
             old ->
-                keys.usable(
+                usable(
                     asked.kmsKeyArn().orElseThrow(),
                     caller,
                     Set.of(GENERATE, DECRYPT, "kms:Encrypt", "kms:ReEncryptTo"),
@@ -135,7 +137,7 @@ public final class EncryptionDecider {
       return CompletableFuture.completedFuture(null);
     }
     var context = EncryptionContexts.of(bucket, upload.key(), upload.encryption());
-    return keys.usable(keyArn.get(), caller.keyUser(bucket), Set.of(DECRYPT), context)
+    return usable(keyArn.get(), caller.keyUser(bucket), Set.of(DECRYPT), context)
         .thenAccept(arn -> {});
   }
 
@@ -201,7 +203,7 @@ public final class EncryptionDecider {
     if (keyArn.isEmpty()) {
       return CompletableFuture.completedFuture(new SessionEncryption(explicit, false));
     }
-    return keys.usable(
+    return usable(
             keyArn.get(),
             caller.principal(),
             mode.keyActions(),
@@ -260,8 +262,7 @@ public final class EncryptionDecider {
   }
 
   private CompletionStage<BucketEncryption> pin(Bucket bucket, Principal caller, String keyId) {
-    return keys.usable(
-            keyId, caller, Set.of(GENERATE, DECRYPT), EncryptionContexts.ofDirectory(bucket))
+    return usable(keyId, caller, Set.of(GENERATE, DECRYPT), EncryptionContexts.ofDirectory(bucket))
         .thenApply(
             arn -> {
               // A bucket that is already pinned to this key keeps it, because its objects need it.
@@ -384,7 +385,7 @@ public final class EncryptionDecider {
     var context = new LinkedHashMap<String, String>(userContext);
     context.put(EncryptionContextHeader.GENERAL_PAIR, own);
     return keyId
-        .map(id -> keys.usable(id, caller.principal(), Set.of(GENERATE), context))
+        .map(id -> usable(id, caller.principal(), Set.of(GENERATE), context))
         .orElseGet(() -> keys.managed(bucket.account()))
         .thenApply(
             arn -> new ObjectEncryption(algorithm, Optional.of(arn), bucketKey, userContext));
@@ -417,5 +418,10 @@ public final class EncryptionDecider {
 
   private static ObjectEncryption pinned(Bucket bucket, boolean bucketKey) {
     return ObjectEncryption.kms(bucket.encryption().pinnedKeyArn().orElseThrow(), bucketKey);
+  }
+
+  private CompletionStage<String> usable(
+      String keyId, Principal caller, Set<String> actions, Map<String, String> context) {
+    return Span.begin(Step.KMS).until(keys.usable(keyId, caller, actions, context));
   }
 }

@@ -7,6 +7,8 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.Turn;
 import coffer.kms.stage.RequestScope;
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
 import coffer.store.object.Plaintext;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -99,8 +101,10 @@ final class Ticket implements Turn {
   }
 
   private CompletionStage<Void> enter(Lane lane, long memory) {
+    var span = Span.begin(Step.QUEUE);
     var entry = lane.enter(applicant, memory);
-    return RequestScope.keep(entry.admitted()).thenRun(() -> place = new Place(lane, entry));
+    return RequestScope.keep(span.watch(entry.admitted()))
+        .thenRun(() -> place = new Place(lane, entry));
   }
 
   private Place admitted() {

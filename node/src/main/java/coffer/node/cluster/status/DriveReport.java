@@ -35,7 +35,7 @@ public record DriveReport(
     @Nullable String fileSystem,
     boolean outOfInodes) {
   /** The name of the data folder's drive. All other names are absolute paths. */
-  public static final String DATA_FOLDER = "data";
+  public static final String DATA_FOLDER = DriveStatus.DATA_FOLDER;
 
   public static DriveReport of(DriveStatus drive) {
     return new DriveReport(

@@ -1,5 +1,7 @@
 package coffer.node.index.call;
 
+import coffer.kms.stage.Span;
+import coffer.kms.stage.Step;
 import coffer.store.event.Origin;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -24,7 +26,7 @@ public interface IndexCalls {
    */
   default <R extends IndexReply> CompletionStage<R> call(
       String group, IndexCall call, Class<R> reply) {
-    return call(group, call, DEADLINE).thenApply(reply::cast);
+    return Span.begin(Step.INDEX).until(call(group, call, DEADLINE)).thenApply(reply::cast);
   }
 
   /** The same calls, whose events name the request that caused them. */

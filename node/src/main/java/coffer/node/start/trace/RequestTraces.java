@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * servers and the AWS SDK. They contain no object keys, queries and credentials. A valid {@code
  * traceparent} of the client is continued.
  *
- * @param next also hears of the exchanges that it wants
+ * @param next begins the scopes, and also hears of the exchanges that it wants
  */
 record RequestTraces(Tracer tracer, Optional<ExchangeListener> next) implements ExchangeListener {
   /** Others are one word, as clients can make up any number of methods. */
@@ -43,8 +43,10 @@ record RequestTraces(Tracer tracer, Optional<ExchangeListener> next) implements 
 
   @Override
   public RequestScope begin(S3Request request) {
+    var scope =
+        next.map(one -> one.begin(request)).orElseGet(() -> new RequestScope(request.requestId()));
     if (request.bucket().isEmpty() && request.rawPath().startsWith("/-/")) {
-      return new RequestScope(request.requestId());
+      return scope;
     }
     var caller =
         W3CTraceContextPropagator.getInstance().extract(Context.root(), request.headers(), GETTER);
@@ -54,7 +56,7 @@ record RequestTraces(Tracer tracer, Optional<ExchangeListener> next) implements 
             .setSpanKind(SpanKind.SERVER)
             .setParent(caller)
             .startSpan();
-    return new TracedScope(request.requestId(), caller.with(span));
+    return new TracedScope(scope, caller.with(span));
   }
 
   private static String method(S3Request request) {

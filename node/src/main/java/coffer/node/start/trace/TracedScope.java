@@ -13,12 +13,12 @@ final class TracedScope extends RequestScope {
   private final Context context;
   private final AtomicInteger children;
 
-  TracedScope(String requestId, Context context) {
-    this(requestId, context, new AtomicInteger());
+  TracedScope(RequestScope request, Context context) {
+    this(request, context, new AtomicInteger());
   }
 
-  private TracedScope(String requestId, Context context, AtomicInteger children) {
-    super(requestId);
+  private TracedScope(RequestScope request, Context context, AtomicInteger children) {
+    super(request.requestId(), request.timeline());
     this.context = context;
     this.children = children;
   }
@@ -38,6 +38,6 @@ final class TracedScope extends RequestScope {
 
   /** The scope of a part of the request. */
   TracedScope within(Span part) {
-    return new TracedScope(requestId(), context.with(part), children);
+    return new TracedScope(this, context.with(part), children);
   }
 }

@@ -186,7 +186,7 @@ public final class LayoutBlobStore implements BlobStore {
     if (map.members().stream().noneMatch(scope::contains)) {
       throw new StoreException(Failure.UNAVAILABLE);
     }
-    return new PieceReader(reads, scope, blobId, storedBytes);
+    return new PieceReader(reads.ofRequest(), scope, blobId, storedBytes);
   }
 
   public MinRedundancy minRedundancy() {

@@ -1,5 +1,6 @@
 package coffer.node.storage.coded;
 
+import coffer.kms.stage.Timeline;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
@@ -41,7 +42,15 @@ final class PieceReader implements BlobReader {
       ClusterView view,
       Suspects.Reports reports,
       ReadTimes times,
-      CodingResources resources) {}
+      CodingResources resources) {
+    /** The parts for the current thread's request. */
+    Parts ofRequest() {
+      var timed = Timeline.scope();
+      return timed == null
+          ? this
+          : new Parts(local, pieces.within(timed), view, reports, times, resources);
+    }
+  }
 
   /**
    * @param reading empty if the search did not get this far

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -53,6 +54,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   private final ChunkStore store;
   private final StorageActors actors;
+  private final DiskTimes times = new DiskTimes();
 
   /**
    * Number of reads in progress. A single short one runs on the caller's thread: even if the disk
@@ -161,13 +163,14 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   @Override
   public BlobWriter replace(String blobId, OptionalLong storedBytes) {
-    return new DiskWriter(store.begin(BlobId.parse(blobId), storedBytes, true), actors, open);
+    return new DiskWriter(
+        store.begin(BlobId.parse(blobId), storedBytes, true), actors, open, times.writes);
   }
 
   private BlobWriter writer(OpenBlob blob) {
     earliest.accumulate(blob.id().millis());
     latest.accumulate(blob.id().millis());
-    return new DiskWriter(blob, actors, open);
+    return new DiskWriter(blob, actors, open, times.writes);
   }
 
   @Override
@@ -188,19 +191,29 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk) {
     var blob = BlobId.parse(blobId);
-    return actors.ask(actors.reader(), () -> store.read(blob, chunk));
+    return timedRead(() -> store.read(blob, chunk));
+  }
+
+  private CompletionStage<byte[]> timedRead(Callable<byte[]> read) {
+    return times.reads.timed(
+        times.reads.begin(), System.nanoTime(), actors.ask(actors.reader(), read));
   }
 
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into) {
     var blob = BlobId.parse(blobId);
     var how = ChunkReading.into(into.array());
+    var span = times.reads.begin();
+    long begun = System.nanoTime();
     boolean alone = reading.getAndIncrement() == 0;
     CompletionStage<byte[]> found =
         alone && readsOnCaller && into.length() <= SHORT_BYTES
             ? here(() -> store.read(blob, chunk, how))
             : actors.ask(actors.reader(), () -> store.read(blob, chunk, how));
-    return found.whenComplete((bytes, failure) -> reading.decrementAndGet());
+    return times
+        .reads
+        .timed(span, begun, found)
+        .whenComplete((bytes, failure) -> reading.decrementAndGet());
   }
 
   private static CompletionStage<byte[]> here(Supplier<byte[]> read) {
@@ -220,7 +233,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   @Override
   public CompletionStage<byte[]> readVerified(String blobId, int chunk) {
     var blob = BlobId.parse(blobId);
-    return actors.ask(actors.reader(), () -> store.readVerified(blob, chunk));
+    return timedRead(() -> store.readVerified(blob, chunk));
   }
 
   @Override
@@ -254,7 +267,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   @Override
   public CompletionStage<List<HeldBlob>> pieces(List<String> blobIds) {
     var blobs = blobIds.stream().map(BlobId::parse).toList();
-    return actors.find(() -> store.catalogue().pieces(blobs));
+    return times.lookups.begin().watch(actors.find(() -> store.catalogue().pieces(blobs)));
   }
 
   @Override
@@ -279,6 +292,10 @@ public final class Disk implements LocalBlobs, AutoCloseable {
     var id = BlobId.parse(blobId);
     var first = open.ceiling(id);
     return first != null && (first.equals(id) || first.blob().equals(id));
+  }
+
+  public DiskTimes times() {
+    return times;
   }
 
   /** Whether any piece is being written. */

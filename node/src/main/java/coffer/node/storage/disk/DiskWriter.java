@@ -22,6 +22,7 @@ final class DiskWriter implements BlobWriter {
   private final OpenBlob blob;
   private final StorageActors actors;
   private final StorageActors.Worker actor;
+  private final DiskTimes.Work times;
 
   /** The blobs that are being written. */
   private final NavigableSet<BlobId> open;
@@ -40,7 +41,8 @@ final class DiskWriter implements BlobWriter {
    */
   private volatile boolean admitted;
 
-  DiskWriter(OpenBlob blob, StorageActors actors, NavigableSet<BlobId> open) {
+  DiskWriter(OpenBlob blob, StorageActors actors, NavigableSet<BlobId> open, DiskTimes.Work times) {
+    this.times = times;
     this.blob = blob;
     this.actors = actors;
     this.actor = actors.writer();
@@ -68,9 +70,11 @@ final class DiskWriter implements BlobWriter {
               });
           return null;
         };
+    var span = times.begin();
+    long begun = System.nanoTime();
     var queued = queue(actor, append).toCompletableFuture();
     admitted = !queued.isCompletedExceptionally();
-    return queued;
+    return times.timed(span, begun, queued);
   }
 
   @Override
@@ -85,6 +89,10 @@ final class DiskWriter implements BlobWriter {
 
   @Override
   public CompletionStage<Void> finish() {
+    return times.timed(times.begin(), System.nanoTime(), flushed());
+  }
+
+  private CompletionStage<Void> flushed() {
     return queue(actor, this::finishIfFree)
         .thenCompose(
             finished ->

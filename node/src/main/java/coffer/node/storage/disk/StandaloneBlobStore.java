@@ -1,5 +1,7 @@
 package coffer.node.storage.disk;
 
+import coffer.kms.stage.RequestScope;
+import coffer.kms.stage.Timeline;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
@@ -9,10 +11,12 @@ import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.StoredRange;
+import coffer.node.storage.TimedWriter;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The blob store of a node without peers and without a layout: its own disk. */
 public final class StandaloneBlobStore implements BlobStore {
@@ -24,7 +28,8 @@ public final class StandaloneBlobStore implements BlobStore {
 
   @Override
   public BlobWriter begin(Scope scope, OptionalLong storedBytes) {
-    return new Writer(local.begin(local.newBlobId(storedBytes, true), storedBytes));
+    var blob = local.begin(local.newBlobId(storedBytes, true), storedBytes);
+    return new Writer(TimedWriter.of(Timeline.scope(), blob));
   }
 
   @Override
@@ -76,6 +81,7 @@ public final class StandaloneBlobStore implements BlobStore {
   private final class Reader implements BlobReader {
     private final String blobId;
     private final long storedBytes;
+    private final @Nullable RequestScope timed = Timeline.scope();
 
     private Reader(String blobId, long storedBytes) {
       this.storedBytes = storedBytes;
@@ -86,7 +92,8 @@ public final class StandaloneBlobStore implements BlobStore {
     public CompletionStage<Reading> read(int chunk, StoredRange wanted) {
       int length = Math.clamp(storedBytes - (long) chunk * CHUNK_BYTES, 0, CHUNK_BYTES);
       var into = new ReadTarget(length, () -> CiphertextBuffers.ofHeap().take(length));
-      return StorageFailures.translateRead(local.read(blobId, chunk, into))
+      return StorageFailures.translateRead(
+              Timeline.within(timed, () -> local.read(blobId, chunk, into)))
           .thenApply(OnlyReading::new);
     }
 

@@ -77,6 +77,11 @@ final class Drive implements DriveChoice.Seat {
     return known;
   }
 
+  /** Its name in metrics and traces, as in the status. */
+  String name() {
+    return folder.isData() ? DriveStatus.DATA_FOLDER : known.path().toString();
+  }
+
   /** Null while it is out of service. */
   @Nullable OpenDrive open() {
     return open;

@@ -35,6 +35,9 @@ public record DriveStatus(
     long errors,
     boolean stuck) {
 
+  /** The name of the data folder's drive. All other names are absolute paths. */
+  public static final String DATA_FOLDER = "data";
+
   /** The reason of a drive that is full although it may have free bytes. */
   public static final String NO_INODES = "no inodes left";
 

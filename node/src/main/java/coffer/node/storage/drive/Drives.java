@@ -1,5 +1,7 @@
 package coffer.node.storage.drive;
 
+import coffer.kms.stage.Timeline;
+import coffer.metrics.CallTimes;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.placement.PieceId;
@@ -19,7 +21,9 @@ import coffer.node.storage.file.WriteMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -100,6 +104,18 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   /** All drives, the data folder first. Never blocks. */
   public List<DriveStatus> status() {
     return set.all().stream().map(Drive::status).toList();
+  }
+
+  /** The latency of the drives in service, by their name and the kind of work. Never blocks. */
+  public Map<List<String>, CallTimes> times() {
+    var all = new HashMap<List<String>, CallTimes>();
+    for (var open : set.inService()) {
+      open.disk
+          .times()
+          .byWork()
+          .forEach((work, times) -> all.put(List.of(open.drive.name(), work), times));
+    }
+    return all;
   }
 
   /** Adds a listener for changes of the list and of states. It must not block. */
@@ -216,7 +232,14 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   private <T> CompletionStage<T> search(
       String id, Manner manner, Function<LocalBlobs, CompletionStage<T>> read) {
     var disk = only();
-    return disk != null ? read.apply(disk) : reads.read(id, manner, read);
+    if (disk != null) {
+      return read.apply(disk);
+    }
+    var timed = Timeline.scope();
+    return reads.read(
+        id,
+        manner,
+        timed == null ? read : drive -> Timeline.within(timed, () -> read.apply(drive)));
   }
 
   @Override

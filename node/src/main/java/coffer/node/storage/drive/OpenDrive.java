@@ -100,6 +100,7 @@ final class OpenDrive {
     this.disk = disk;
     this.store = store;
     this.lock = lock;
+    disk.times().name(drive.name());
     blobs = set.hardware.blobs(drive.folder.path(), disk);
     answeredAt = set.time();
     blobs.catalogue().onCorrection(set::corrected);

@@ -1,5 +1,6 @@
 package coffer.node.storage.drive;
 
+import coffer.kms.stage.Timeline;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ShardSums;
@@ -106,9 +107,16 @@ final class PieceWriter implements BlobWriter {
 
   private synchronized <T extends @Nullable Object> CompletableFuture<T> inTurn(
       Function<BlobWriter, CompletionStage<T>> step) {
+    var timed = Timeline.scope();
     var called =
         turn.thenCompose(_ -> target)
-            .thenApply(to -> to.drive().call(to.manner(), piece, _ -> step.apply(to.writer())));
+            .thenApply(
+                to ->
+                    to.drive()
+                        .call(
+                            to.manner(),
+                            piece,
+                            _ -> Timeline.within(timed, () -> step.apply(to.writer()))));
     turn = called.handle((_, _) -> true);
     return called.thenCompose(Function.identity());
   }

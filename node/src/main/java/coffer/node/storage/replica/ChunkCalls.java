@@ -1,6 +1,8 @@
 package coffer.node.storage.replica;
 
+import coffer.kms.stage.RequestScope;
 import coffer.kms.stage.StageFailure;
+import coffer.kms.stage.Timeline;
 import coffer.kms.stage.Timeouts;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -27,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client for chunk calls to other nodes, which also tracks their recent responsiveness. Stages
@@ -52,7 +55,8 @@ public final class ChunkCalls {
   private final LongSupplier nanoTime;
   private final Stragglers.Timer timer;
   private final long bytesUnansweredMax;
-  private final Map<String, Peer> peers = new ConcurrentHashMap<>();
+  private final Map<String, Peer> peers;
+  private final @Nullable RequestScope timed;
 
   /** The recent state of a node. */
   private static final class Peer {
@@ -72,6 +76,22 @@ public final class ChunkCalls {
     this.calls = calls;
     this.nanoTime = nanoTime;
     this.bytesUnansweredMax = bytesUnansweredMax;
+    peers = new ConcurrentHashMap<>();
+    timed = null;
+  }
+
+  private ChunkCalls(ChunkCalls shared, RequestScope timed) {
+    timer = shared.timer;
+    calls = shared.calls;
+    nanoTime = shared.nanoTime;
+    bytesUnansweredMax = shared.bytesUnansweredMax;
+    peers = shared.peers;
+    this.timed = timed;
+  }
+
+  /** The same calls, counted for the timeline of a request; these unless there is one. */
+  ChunkCalls within(@Nullable RequestScope request) {
+    return request == null ? this : new ChunkCalls(this, request);
   }
 
   /** Uses the system clock; a node like this one gets as much as it takes for new pieces. */
@@ -334,9 +354,9 @@ public final class ChunkCalls {
     peer.slow = true;
   }
 
-  private static CompletionStage<byte[]> attempt(Supplier<CompletionStage<byte[]>> call) {
+  private CompletionStage<byte[]> attempt(Supplier<CompletionStage<byte[]>> call) {
     try {
-      return call.get();
+      return Timeline.within(timed, call);
     } catch (RuntimeException failed) {
       return CompletableFuture.failedFuture(failed);
     }

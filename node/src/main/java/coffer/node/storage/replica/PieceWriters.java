@@ -1,17 +1,31 @@
 package coffer.node.storage.replica;
 
+import coffer.kms.stage.RequestScope;
+import coffer.kms.stage.Timeline;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
+import coffer.node.storage.TimedWriter;
 import coffer.node.storage.disk.LocalBlobs;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The writers of pieces on any node, this one or another.
  *
  * @param restoring whether the pieces may exist already; they then stay, whatever the writer does
+ * @param timed the request for whose timeline the writes count, if any
  */
-public record PieceWriters(LocalBlobs local, ChunkCalls calls, Member self, boolean restoring) {
+public record PieceWriters(
+    LocalBlobs local,
+    ChunkCalls calls,
+    Member self,
+    boolean restoring,
+    @Nullable RequestScope timed) {
+  /** The writers for the current thread's request. */
+  public PieceWriters(LocalBlobs local, ChunkCalls calls, Member self, boolean restoring) {
+    this(local, calls, self, restoring, Timeline.scope());
+  }
 
   /**
    * @param storedBytes the length of the piece, if known
@@ -19,10 +33,10 @@ public record PieceWriters(LocalBlobs local, ChunkCalls calls, Member self, bool
   public PieceWriter open(Member node, PieceId piece, OptionalLong storedBytes) {
     var id = piece.text();
     if (!Placement.same(node, self)) {
-      return new PieceWriter.Remote(calls, node, id, storedBytes);
+      return new PieceWriter.Remote(calls.within(timed), node, id, storedBytes);
     }
-    return new PieceWriter.Local(
-        restoring ? local.receive(id, storedBytes) : local.begin(id, storedBytes), local);
+    var blob = restoring ? local.receive(id, storedBytes) : local.begin(id, storedBytes);
+    return new PieceWriter.Local(TimedWriter.of(timed, blob), local);
   }
 
   /** Whether the node answers, however busy it is. */

@@ -1,6 +1,8 @@
 package coffer.node.storage.replica;
 
+import coffer.kms.stage.RequestScope;
 import coffer.kms.stage.StageFailure;
+import coffer.kms.stage.Timeline;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerException;
@@ -12,6 +14,7 @@ import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pieces on any node, this one or another. Nothing blocks; stages fail with {@link
@@ -24,29 +27,45 @@ public final class Pieces {
   private final LocalBlobs local;
   private final ChunkCalls calls;
   private final Members members;
+  private final @Nullable RequestScope timed;
 
   public Pieces(LocalBlobs local, ChunkCalls calls, Members members) {
+    this(local, calls, members, null);
+  }
+
+  private Pieces(
+      LocalBlobs local, ChunkCalls calls, Members members, @Nullable RequestScope timed) {
+    this.timed = timed;
     this.local = local;
     this.calls = calls;
     this.members = members;
+  }
+
+  /** The same pieces, whose reads count for the timeline of a request. */
+  public Pieces within(RequestScope request) {
+    return new Pieces(local, calls.within(request), members, request);
   }
 
   /**
    * The complete pieces of these blobs on a node. Their length is 0 if the node does not tell it.
    */
   public CompletionStage<List<HeldBlob>> at(Member node, List<String> blobIds) {
-    return isSelf(node) || blobIds.isEmpty() ? local.pieces(blobIds) : calls.pieces(node, blobIds);
+    return isSelf(node) || blobIds.isEmpty()
+        ? Timeline.within(timed, () -> local.pieces(blobIds))
+        : calls.pieces(node, blobIds);
   }
 
   /** Reads a chunk of a copy or a cell of a shard, which the caller must authenticate. */
   public CompletionStage<byte[]> read(Member node, String pieceId, int chunk, ReadTarget into) {
-    return isSelf(node) ? local.read(pieceId, chunk, into) : calls.read(node, pieceId, chunk);
+    return isSelf(node)
+        ? Timeline.within(timed, () -> local.read(pieceId, chunk, into))
+        : calls.read(node, pieceId, chunk);
   }
 
   /** Reads a chunk or cell that has its checksum on the node's disk. */
   public CompletionStage<byte[]> readChecked(Member node, String pieceId, int chunk) {
     return isSelf(node)
-        ? local.readVerified(pieceId, chunk)
+        ? Timeline.within(timed, () -> local.readVerified(pieceId, chunk))
         : calls.readChecked(node, pieceId, chunk);
   }
 
