@@ -4,6 +4,7 @@ import coffer.http.batch.Schedule.Due;
 import coffer.http.batch.Schedule.Step;
 import coffer.http.batch.request.JobRequest;
 import coffer.http.error.S3Errors;
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.store.job.Job;
@@ -44,7 +45,7 @@ public final class JobRunner implements AutoCloseable {
   /** A manifest or report is given up after so many failures in a row, about a quarter hour. */
   static final int FAILURES_MAX = 35;
 
-  private static final Duration BACKOFF_MAX = Duration.ofSeconds(30);
+  private static final Backoff RETRY = new Backoff(REVIEW_INTERVAL, Duration.ofSeconds(30));
   private static final Duration CLOSE_TIME = Duration.ofSeconds(5);
 
   private final JobResources shared;
@@ -178,10 +179,9 @@ public final class JobRunner implements AutoCloseable {
       Thread.currentThread().interrupt();
     } catch (RuntimeException failed) {
       long now = nanoTime.getAsLong();
-      int failures = now - turn.begunAt > 2 * BACKOFF_MAX.toNanos() ? 1 : turn.failures + 1;
+      int failures = now - turn.begunAt > 2 * RETRY.longest().toNanos() ? 1 : turn.failures + 1;
       turn.failures = failures;
-      long pause = REVIEW_INTERVAL.toNanos() << Math.min(failures, 10);
-      turn.nextAt = now + Math.min(pause, BACKOFF_MAX.toNanos());
+      turn.nextAt = now + RETRY.pause(failures).toNanos();
       if (failures == 1 && !closed) {
         LOG.warn(
             "step {} of job {} failed and will be retried: {}", step, job.id(), Reason.of(failed));

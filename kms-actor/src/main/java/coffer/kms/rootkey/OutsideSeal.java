@@ -1,6 +1,7 @@
 package coffer.kms.rootkey;
 
 import coffer.kms.envelope.TamperedException;
+import coffer.kms.stage.Backoff;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -23,8 +24,7 @@ public final class OutsideSeal {
   private static final Duration PATIENCE =
       Duration.ofMillis(Long.getLong("coffer.seal.patience.ms", 60_000));
 
-  private static final long PAUSE_MS = 250;
-  private static final long PAUSE_MS_MAX = 5_000;
+  private static final Backoff RETRY = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5));
   private static final int KEY_BYTES = 32;
 
   private final WrappingKey key;
@@ -121,15 +121,15 @@ public final class OutsideSeal {
 
   private byte[] patiently(Supplier<byte[]> call) {
     long start = System.nanoTime();
-    for (long pause = PAUSE_MS; ; pause = Math.min(2 * pause, PAUSE_MS_MAX)) {
+    for (var pause = RETRY.first(); ; pause = RETRY.after(pause)) {
       try {
         return call.get();
       } catch (UnreachableKeyException lost) {
-        if (System.nanoTime() - start + 1_000_000 * pause > patience.toNanos()) {
+        if (System.nanoTime() - start + pause.toNanos() > patience.toNanos()) {
           throw new RootKeyException(
               lost.getMessage() + " (tried for " + patience.toSeconds() + " s)", lost);
         }
-        if (pause == PAUSE_MS) {
+        if (pause.equals(RETRY.first())) {
           LOG.warn(
               "cannot open the root key yet, trying for {} s: {}",
               patience.toSeconds(),
@@ -140,9 +140,9 @@ public final class OutsideSeal {
     }
   }
 
-  private static void pause(long millis) {
+  private static void pause(Duration time) {
     try {
-      Thread.sleep(millis);
+      Thread.sleep(time);
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
       throw new RootKeyException("interrupted while waiting for the root key", stopping);

@@ -1,6 +1,6 @@
 /**
- * Tools for {@link java.util.concurrent.CompletionStage}: timeouts, failure causes, the request
- * that work belongs to, and where it spends its time.
+ * Tools for {@link java.util.concurrent.CompletionStage}: timeouts, back-off, failure causes, the
+ * request that work belongs to, and where it spends its time.
  */
 @NullMarked
 package coffer.kms.stage;

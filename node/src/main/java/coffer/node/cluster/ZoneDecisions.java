@@ -1,10 +1,9 @@
 package coffer.node.cluster;
 
+import coffer.kms.stage.Backoff;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -134,9 +133,7 @@ final class ZoneDecisions {
    * @param lived how long the last actor system has run
    */
   static Duration backOff(Duration first, Duration last, Duration lived) {
-    if (last.isZero() || lived.compareTo(STABLE_AFTER) >= 0) {
-      return first;
-    }
-    return Collections.min(List.of(last.multipliedBy(2), first.multipliedBy(BACK_OFF_FACTOR_MAX)));
+    var pauses = new Backoff(first, first.multipliedBy(BACK_OFF_FACTOR_MAX));
+    return lived.compareTo(STABLE_AFTER) >= 0 ? first : pauses.after(last);
   }
 }

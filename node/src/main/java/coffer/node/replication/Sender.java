@@ -1,5 +1,6 @@
 package coffer.node.replication;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.store.object.Objects.ListedVersion;
 import coffer.store.replication.Destination;
@@ -8,7 +9,6 @@ import coffer.store.replication.Outcome;
 import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +18,7 @@ import java.util.function.Supplier;
 
 /** Carries out the tasks of one outbox: sends a version as it is now, and notes the outcome. */
 final class Sender {
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+  private static final Backoff RETRY = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
   private final Route route;
   private final List<Destination> destinations;
@@ -156,8 +155,7 @@ final class Sender {
   }
 
   private <T> T retried(Supplier<T> work) {
-    var pause = FIRST_PAUSE;
-    while (true) {
+    for (var pause = RETRY.first(); ; pause = RETRY.after(pause)) {
       try {
         return work.get();
       } catch (RuntimeException failure) {
@@ -167,7 +165,6 @@ final class Sender {
         listener.interrupted(Reason.of(failure));
       }
       Waits.pause(pause);
-      pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
     }
   }
 }

@@ -103,7 +103,8 @@ final class MemberStart {
         Optional.empty(),
         layouts,
         new GarbageHold(),
-        opened.time());
+        opened.time(),
+        opened.workers());
   }
 
   private static JoinReply joinReply(

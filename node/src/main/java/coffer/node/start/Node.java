@@ -23,6 +23,7 @@ import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayDeque;
@@ -45,6 +46,7 @@ public final class Node implements AutoCloseable {
 
   private final Deque<Running> running = new ArrayDeque<>();
   private final AbandonedParts abandoned = new AbandonedParts();
+  private final Workers workers = new Workers();
   private final Home home;
   private final NodeSettings settings;
   private final Clock clock;
@@ -208,6 +210,7 @@ public final class Node implements AutoCloseable {
             clock,
             time,
             pacing,
+            workers,
             this::restart);
     if (!several) {
       home.begin(rootKey.rotation().stage() == Stage.DONE);

@@ -9,6 +9,7 @@ import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.drive.Drives;
+import coffer.worker.Workers;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -37,6 +38,7 @@ record NodeComponents(
     Layouts layouts,
     GarbageHold hold,
     NodeClock time,
+    Workers workers,
     FolderCommands commands) {
 
   NodeComponents(
@@ -50,7 +52,8 @@ record NodeComponents(
       Optional<StandaloneHealing> repair,
       Layouts layouts,
       GarbageHold hold,
-      NodeClock time) {
+      NodeClock time,
+      Workers workers) {
     this(
         system,
         buckets,
@@ -63,6 +66,7 @@ record NodeComponents(
         layouts,
         hold,
         time,
+        workers,
         new FolderCommands());
   }
 }

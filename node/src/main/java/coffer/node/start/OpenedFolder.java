@@ -23,6 +23,7 @@ import coffer.node.storage.drive.DriveException;
 import coffer.node.storage.drive.DriveGuard;
 import coffer.node.storage.drive.DriveSetup;
 import coffer.node.storage.drive.Drives;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -47,6 +48,7 @@ record OpenedFolder(
     Clock clock,
     NodeClock time,
     Pacing pacing,
+    Workers workers,
     Runnable restart) {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenedFolder.class);

@@ -100,6 +100,7 @@ final class StandaloneStart {
         Optional.of(repair),
         layouts,
         new GarbageHold(),
-        opened.time());
+        opened.time(),
+        opened.workers());
   }
 }

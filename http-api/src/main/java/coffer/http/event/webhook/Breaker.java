@@ -1,5 +1,6 @@
 package coffer.http.event.webhook;
 
+import coffer.kms.stage.Backoff;
 import java.time.Duration;
 
 /**
@@ -33,7 +34,7 @@ final class Breaker {
   /** Requests that fail within one pause count once. */
   void trip(long now) {
     if (pauses == 0 || now - until >= 0) {
-      until = now + PAUSE.nanos(pauses++);
+      until = now + PAUSE.pause(pauses++).toNanos();
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.http.event.webhook;
 
+import coffer.kms.stage.Backoff;
 import coffer.store.event.Entry;
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
@@ -114,7 +115,7 @@ final class Window {
   /** Lets a line that was taken rest, the longer the more often its first event has failed. */
   void failed(Line line, long now) {
     line.first = null;
-    line.due = now + REST.nanos(line.failures++);
+    line.due = now + REST.pause(line.failures++).toNanos();
     resting.add(line);
   }
 

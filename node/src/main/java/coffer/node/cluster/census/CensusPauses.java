@@ -1,5 +1,6 @@
 package coffer.node.cluster.census;
 
+import coffer.kms.stage.Backoff;
 import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 import java.util.Collections;
@@ -12,7 +13,7 @@ final class CensusPauses {
   private static final int FACTOR = 10;
 
   private final Duration ifWhole;
-  private Duration retry = MIN;
+  private Duration retry = Duration.ZERO;
 
   /**
    * @param ifWhole the least pause after a count that found nothing
@@ -28,11 +29,10 @@ final class CensusPauses {
   Duration after(Duration took, Optional<Census> result) {
     var usual = Collections.max(List.of(MIN, took.multipliedBy(FACTOR)));
     if (result.isEmpty()) {
-      var pause = Collections.min(List.of(retry, usual));
-      retry = pause.multipliedBy(2);
-      return pause;
+      retry = new Backoff(MIN, usual).after(retry);
+      return retry;
     }
-    retry = MIN;
+    retry = Duration.ZERO;
     return result.get().incomplete() == 0 ? Collections.max(List.of(ifWhole, usual)) : usual;
   }
 }

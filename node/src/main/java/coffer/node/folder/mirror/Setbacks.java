@@ -1,5 +1,6 @@
 package coffer.node.folder.mirror;
 
+import coffer.kms.stage.Backoff;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -12,29 +13,29 @@ import org.slf4j.LoggerFactory;
 final class Setbacks {
   private static final Logger LOG = LoggerFactory.getLogger(Setbacks.class);
 
-  private static final int DOUBLINGS_MAX = 9;
+  private static final int FACTOR_MAX = 512;
   private static final Duration MEMORY = Duration.ofHours(1);
 
   private record Setback(int count, long at) {}
 
-  private final Duration firstPause;
+  private final Backoff pauses;
   private final Map<Path, Setback> setbacks = new ConcurrentHashMap<>();
 
   Setbacks(Duration firstPause) {
-    this.firstPause = firstPause;
+    pauses = new Backoff(firstPause, firstPause.multipliedBy(FACTOR_MAX));
   }
 
   void add(Path drive, String reason) {
     long now = System.nanoTime();
     var before = setbacks.get(drive);
     int count = before == null || now - before.at > MEMORY.toNanos() ? 0 : before.count + 1;
-    setbacks.put(drive, new Setback(Math.min(count, DOUBLINGS_MAX), now));
+    setbacks.put(drive, new Setback(count, now));
     LOG.warn("the drive {} cannot have a mirror of the index for now: {}", drive, reason);
   }
 
   boolean isResting(Path drive) {
     var last = setbacks.get(drive);
-    return last != null && System.nanoTime() - last.at < firstPause.toNanos() << last.count;
+    return last != null && System.nanoTime() - last.at < pauses.pause(last.count).toNanos();
   }
 
   /** Forgets the other drives, so that one that returns to service is tried at once. */

@@ -1,5 +1,6 @@
 package coffer.node.importer.iam;
 
+import coffer.kms.stage.Backoff;
 import coffer.node.client.RemoteFailure;
 import coffer.store.text.XmlElement;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  */
 record IamClient(BiFunction<String, Map<String, String>, XmlElement> api) {
   private static final int ATTEMPTS_MAX = 6;
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Backoff RETRY = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
   XmlElement call(String action, Map<String, String> parameters) {
     for (int attempt = 1; ; attempt++) {
@@ -29,7 +30,7 @@ record IamClient(BiFunction<String, Map<String, String>, XmlElement> api) {
         if (!passing || attempt == ATTEMPTS_MAX) {
           throw failed;
         }
-        LockSupport.parkNanos(PAUSE.toNanos() << attempt);
+        LockSupport.parkNanos(RETRY.pause(attempt - 1).toNanos());
       }
     }
   }

@@ -1,5 +1,6 @@
 package coffer.node.importer.side;
 
+import coffer.kms.stage.Backoff;
 import coffer.node.client.Answer;
 import coffer.node.client.RemoteFailure;
 import coffer.node.client.SignedClient;
@@ -16,8 +17,7 @@ import java.util.function.Supplier;
 
 /** The source or the target. All calls block, and fail with {@link SideFailure}. */
 public final class Side {
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
+  private static final Backoff RETRY = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(3));
 
   private final String role;
   private final SignedClient client;
@@ -112,18 +112,16 @@ public final class Side {
   /** Repeats work, which may call both sides, while it fails in ways that may pass. */
   public <T> T repeated(Supplier<T> work) {
     long firstFailure = 0;
-    var pause = FIRST_PAUSE;
-    while (true) {
+    for (int pauses = 0; ; pauses++) {
       try {
         return work.get();
       } catch (SideFailure failed) {
-        firstFailure = pause.equals(FIRST_PAUSE) ? System.nanoTime() : firstFailure;
+        firstFailure = pauses == 0 ? System.nanoTime() : firstFailure;
         if (!failed.remote().isPassing()
             || System.nanoTime() - firstFailure >= patience.toNanos()) {
           throw failed;
         }
-        sleep(pause);
-        pause = pause.compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : pause;
+        sleep(RETRY.pause(pauses));
       }
     }
   }

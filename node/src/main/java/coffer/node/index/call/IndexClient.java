@@ -1,5 +1,6 @@
 package coffer.node.index.call;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.StageFailure;
 import coffer.kms.stage.Timeouts;
 import coffer.node.index.call.IndexCodec.MalformedCallException;
@@ -65,8 +66,7 @@ public final class IndexClient implements IndexCalls {
   private static final Duration POSITION_DEADLINE = DEADLINE.dividedBy(4);
 
   private static final int SMALL_BYTES = 64 << 10;
-  private static final int PAUSE_MILLIS_MIN = 50;
-  private static final int PAUSE_MILLIS_MAX = 200;
+  private static final Backoff RETRY = new Backoff(Duration.ofMillis(50), Duration.ofMillis(200));
 
   /** Number of nodes tried without a pause. */
   private static final int ROUND_ATTEMPTS = 3;
@@ -373,11 +373,10 @@ public final class IndexClient implements IndexCalls {
     }
 
     private void pause() {
-      var millis = Math.min(PAUSE_MILLIS_MAX, PAUSE_MILLIS_MIN << Math.min(pauses, 4));
-      pauses++;
+      var pause = RETRY.pause(pauses++);
       // Another node may lead by then.
       asked.clear();
-      parts.pauses().after(Duration.ofMillis(millis), this::attempt);
+      parts.pauses().after(pause, this::attempt);
     }
 
     private void answered(IndexReply reply) {

@@ -1,5 +1,6 @@
 package coffer.node.storage.drive;
 
+import coffer.kms.stage.Backoff;
 import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 
@@ -30,6 +31,6 @@ record Patience(Duration look, Duration probe, Duration stall, Duration hung, Du
 
   /** The pause after so many failures in a row: from {@link #look} up to 512 times that. */
   Duration pauseAfter(int failures) {
-    return look.multipliedBy(1L << Math.clamp(failures - 1L, 0, 9));
+    return new Backoff(look, look.multipliedBy(512)).pause(failures - 1);
   }
 }

@@ -1,5 +1,6 @@
 package coffer.node.storage.repair;
 
+import coffer.kms.stage.Backoff;
 import coffer.node.peer.Member;
 import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class Deletions {
   private static final Logger LOG = LoggerFactory.getLogger(Deletions.class);
   private static final Duration PAUSE_MIN = Intervals.seconds(2);
-  private static final Duration PAUSE_MAX = Intervals.seconds(60);
+  private static final Backoff PAUSES = new Backoff(PAUSE_MIN, Intervals.seconds(60));
 
   /** After a round, the next waits so many times as long as that one took. */
   private static final int REST = 2;
@@ -102,7 +103,7 @@ final class Deletions {
   private void rest(Instant begun, boolean progressed) {
     var now = clock.instant();
     var took = Duration.between(begun, now);
-    pause = progressed ? PAUSE_MIN : Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX));
+    pause = progressed ? PAUSE_MIN : PAUSES.after(pause);
     var inVain = Collections.min(List.of(took.multipliedBy(REST_IN_VAIN), REST_IN_VAIN_MAX));
     earliest = now.plus(Collections.max(List.of(PAUSE_MIN, took.multipliedBy(REST))));
     next =

@@ -1,5 +1,6 @@
 package coffer.node.storage.replica;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.RequestScope;
 import coffer.kms.stage.StageFailure;
 import coffer.kms.stage.Timeline;
@@ -42,10 +43,8 @@ public final class ChunkCalls {
   /** For a node that is not reachable by then. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The first pause before a chunk is sent again to a node that had no room for it. */
-  static final Duration RESEND_PAUSE = Duration.ofMillis(100);
-
-  private static final Duration RESEND_PAUSE_MAX = Duration.ofSeconds(2);
+  /** The pauses before a chunk is sent again to a node that had no room for it. */
+  private static final Backoff RESEND = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
   private static final long SLOW_NANOS = Duration.ofSeconds(3).toNanos();
   private static final int SWAMPED_FACTOR = 4;
@@ -186,11 +185,11 @@ public final class ChunkCalls {
     options.addAll(ending);
     var path = path(ChunkPaths.WRITE, blobId, String.valueOf(chunk)) + query(options);
     var body = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
-    return send(to, path, body, RESEND_PAUSE.toNanos(), nanoTime.getAsLong());
+    return send(to, path, body, 0, nanoTime.getAsLong());
   }
 
   /** Takes a node's refusal of a chunk as back-pressure: the chunk is sent again, ever later. */
-  private CompletionStage<Void> send(Member to, String path, byte[] body, long pause, long begun) {
+  private CompletionStage<Void> send(Member to, String path, byte[] body, int pauses, long begun) {
     return done(patientCall(to, path, body))
         .exceptionallyCompose(
             failed -> {
@@ -201,12 +200,11 @@ public final class ChunkCalls {
               }
               var paused = new CompletableFuture<Void>();
               peer(to).unanswered.addAndGet(body.length);
-              timer.unless(paused, pause, () -> paused.complete(null));
+              timer.unless(paused, RESEND.pause(pauses).toNanos(), () -> paused.complete(null));
               return paused.thenCompose(
                   _ -> {
                     peer(to).unanswered.addAndGet(-body.length);
-                    long longer = Math.min(2 * pause, RESEND_PAUSE_MAX.toNanos());
-                    return send(to, path, body, longer, begun);
+                    return send(to, path, body, pauses + 1, begun);
                   });
             });
   }

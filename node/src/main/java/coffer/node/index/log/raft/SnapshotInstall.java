@@ -1,10 +1,12 @@
 package coffer.node.index.log.raft;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogPosition;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,10 +27,7 @@ final class SnapshotInstall implements AutoCloseable {
   /** Longest wait for another attempt to complete a partly installed state. */
   private static final long TORN_MS_MAX = 60_000;
 
-  /** The pause after a failed attempt doubles between these. */
-  private static final long PAUSE_MS_MIN = 100;
-
-  private static final long PAUSE_MS_MAX = 5_000;
+  private static final Backoff RETRY = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
 
   private final String group;
   private final LogGroup of;
@@ -39,7 +38,7 @@ final class SnapshotInstall implements AutoCloseable {
 
   private @Nullable InputStream installing;
   private volatile @Nullable Thread attempt;
-  private long pauseMs = PAUSE_MS_MIN;
+  private int failures;
   private String lastFailure = "";
   private boolean using;
   private boolean closed;
@@ -121,7 +120,7 @@ final class SnapshotInstall implements AutoCloseable {
       }
       var at = persist();
       LOG.info("{}: caught up to entry {}, and continues with the leader's log", group, at.index());
-      pauseMs = PAUSE_MS_MIN;
+      failures = 0;
       lastFailure = "";
     } catch (IOException | RuntimeException e) {
       pauseAfter(Reason.of(e));
@@ -134,8 +133,7 @@ final class SnapshotInstall implements AutoCloseable {
     }
     lastFailure = failure;
     try {
-      Thread.sleep(pauseMs);
-      pauseMs = Math.min(PAUSE_MS_MAX, 2 * pauseMs);
+      Thread.sleep(RETRY.pause(failures++));
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
