@@ -83,7 +83,7 @@ public record AuditEvent(
     var arn = who.path("arn").asText();
     return switch (who.path("type").asText()) {
       case "Root" -> "root";
-      case "IAMUser", "WebIdentityUser" -> who.path("userName").asText();
+      case "IAMUser", "WebIdentityUser", "LocalUser" -> who.path("userName").asText();
       case "AssumedRole", "FederatedUser" -> arn.substring(arn.lastIndexOf('/') + 1);
       default -> "";
     };

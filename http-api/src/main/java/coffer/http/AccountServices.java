@@ -1,5 +1,6 @@
 package coffer.http;
 
+import coffer.http.admin.AdminEndpoint;
 import coffer.http.auth.Authentication;
 import coffer.http.console.Console;
 import coffer.http.console.ConsoleRedirect;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class AccountServices {
   private final CountedResponses responses;
   private final HealthEndpoint health;
+  private final AdminEndpoint admin;
   private final KmsEndpoint kms;
   private final TrailEndpoint trail;
   private final QueryEndpoint query;
@@ -48,6 +50,7 @@ final class AccountServices {
     this.responses = responses;
     region = parts.region();
     health = new HealthEndpoint(parts.metrics(), parts.ready(), parts.status());
+    admin = new AdminEndpoint(authentication, parts.admin(), parts.clock(), parts.region());
     kms = new KmsEndpoint(authentication, parts.kms());
     trail = new TrailEndpoint(authentication, parts.trail(), audit, parts.clock(), parts.region());
     var sts =
@@ -69,6 +72,13 @@ final class AccountServices {
       if (request.rawPath().startsWith("/-/console")) {
         request.facts().operation("Console");
         return console().handle(request);
+      }
+      if (request.rawPath().startsWith("/-/admin/")) {
+        return responses.respond(
+            "Admin",
+            request,
+            () -> admin.handle(request),
+            of -> AdminEndpoint.refusal(request, of));
       }
       if (request.rawPath().startsWith(SignOnEndpoint.PATH)) {
         return responses.respond(

@@ -1,5 +1,6 @@
 package coffer.http;
 
+import coffer.admin.AdminApi;
 import coffer.audit.Audit;
 import coffer.audit.AuditTrail;
 import coffer.http.auth.Authentication;
@@ -55,7 +56,8 @@ public final class KeyServiceGateway {
       BooleanSupplier ready,
       Supplier<CompletionStage<String>> status,
       Optional<SignOnSettings> signOn,
-      Strictness strictness) {}
+      Strictness strictness,
+      AdminApi admin) {}
 
   public KeyServiceGateway(Dependencies parts) {
     strictness = parts.strictness();

@@ -164,7 +164,7 @@ public final class Metrics implements KmsCallListener {
       case "SQS" -> {
         // A long poll is slow by design.
       }
-      case "CreateJob", "DescribeJob", "ListJobs" -> {
+      case "CreateJob", "DescribeJob", "ListJobs", "Admin" -> {
         // Whoever watches a job should not make it yield.
       }
       default -> latencies.other(duration.toNanos());

@@ -1,5 +1,8 @@
 package coffer.http;
 
+import coffer.admin.AdminApi;
+import coffer.admin.AdminNode;
+import coffer.admin.AdminNodes;
 import coffer.audit.Audit;
 import coffer.audit.AuditTrail;
 import coffer.http.auth.SessionTickets;
@@ -60,7 +63,11 @@ record GatewayParts(
                 () -> true,
                 () -> CompletableFuture.completedFuture("{}"),
                 Optional.empty(),
-                Strictness.LENIENT),
+                Strictness.LENIENT,
+                new AdminApi(
+                    Samples.ACCOUNT,
+                    new AdminNodes.Standalone(new AdminNode("node", "zone", "", "")),
+                    call -> {})),
             buckets,
             new InMemorySessions(),
             objects,

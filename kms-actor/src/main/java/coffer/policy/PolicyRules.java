@@ -122,7 +122,8 @@ public final class PolicyRules {
     }
     int colon = pattern.indexOf(':');
     var service = pattern.substring(0, colon).toLowerCase(Locale.ROOT);
-    if (ofIdentity && AwsServices.has(service) && !hasTableOf(service)) {
+    boolean exists = AwsServices.has(service) || Statement.ADMIN_PREFIX.equals(service + ":");
+    if (ofIdentity && exists && !hasTableOf(service)) {
       return new Element(pattern, List.of(), true);
     }
     var found = known(one -> matches(pattern, one));

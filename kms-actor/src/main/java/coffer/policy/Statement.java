@@ -24,6 +24,8 @@ record Statement(
     List<String> resources,
     List<Condition> conditions) {
 
+  static final String ADMIN_PREFIX = "coffer:";
+
   Statement {
     actions = List.copyOf(actions);
     resources = List.copyOf(resources);
@@ -65,12 +67,24 @@ record Statement(
   }
 
   private boolean namesAction(String action) {
+    boolean byNameOnly = allow && isOfAdminApi(action);
+    if (byNameOnly && notActions) {
+      return false;
+    }
     for (var pattern : actions) {
-      if (Wildcard.matchesIgnoringCase(pattern, action)) {
+      if (Wildcard.matchesIgnoringCase(pattern, action) && (!byNameOnly || isOfAdminApi(pattern))) {
         return !notActions;
       }
     }
     return notActions;
+  }
+
+  /**
+   * Only an Allow that spells out this prefix covers the admin API, so that policies which were
+   * written without it in mind do not.
+   */
+  private static boolean isOfAdminApi(String action) {
+    return action.regionMatches(true, 0, ADMIN_PREFIX, 0, ADMIN_PREFIX.length());
   }
 
   private boolean namesResource(AccessRequest request) {

@@ -104,7 +104,7 @@ final class Disk {
       var first = linked.putIfAbsent(Files.getAttribute(file, "fileKey", NOFOLLOW_LINKS), copy);
       if (first != null) {
         Files.createLink(copy, first);
-      } else if (!file.endsWith("backup.sock")) {
+      } else if (!file.toString().endsWith(".sock")) {
         Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES, NOFOLLOW_LINKS);
       }
     }

@@ -172,7 +172,7 @@ final class DamageIT {
     Folders.delete(target);
     try (var walk = Files.walk(source)) {
       // A killed node leaves its socket.
-      for (var file : walk.filter(one -> !one.endsWith("backup.sock")).toList()) {
+      for (var file : walk.filter(one -> !one.toString().endsWith(".sock")).toList()) {
         Files.copy(
             file, target.resolve(source.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
       }

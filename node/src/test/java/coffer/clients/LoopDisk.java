@@ -67,7 +67,7 @@ final class LoopDisk implements AutoCloseable {
   void copyUnflushed(Path from, String name, Predicate<String> unflushed) throws IOException {
     try (var files = Files.walk(from)) {
       // A killed node leaves its socket.
-      for (var file : files.filter(one -> !one.endsWith("backup.sock")).toList()) {
+      for (var file : files.filter(one -> !one.toString().endsWith(".sock")).toList()) {
         var copy = folder.resolve(name).resolve(from.relativize(file).toString());
         Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
         if (Files.isRegularFile(copy) && !unflushed.test(copy.getFileName().toString())) {

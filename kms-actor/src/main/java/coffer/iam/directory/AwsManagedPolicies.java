@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The AWS managed policies about the services that Coffer has, with the statements that AWS gives
- * them for these services.
+ * them for these services, and two for the admin API.
  *
  * @see <a
  *     href="https://docs.aws.amazon.com/aws-managed-policy/latest/reference/policy-list.html">AWS
@@ -54,6 +54,8 @@ public final class AwsManagedPolicies {
                   allow(
                       "\"cloudtrail:Get*\", \"cloudtrail:Describe*\", \"cloudtrail:List*\","
                           + " \"cloudtrail:LookupEvents\"")),
+              policy("CofferAdminFullAccess", "/", allow("\"coffer:*\"")),
+              policy("CofferAdminReadOnlyAccess", "/", allow("\"coffer:Get*\", \"coffer:List*\"")),
               policy("IAMFullAccess", "/", allow("\"iam:*\"")),
               policy(
                   "IAMReadOnlyAccess",

@@ -39,7 +39,7 @@ public final class NodeConnection implements BackupKeys {
   /** Connects; empty when no node serves the folder. */
   public static Optional<NodeConnection> find(Path data) {
     try {
-      return Optional.of(new NodeConnection(data, FolderSocket.connect(data)));
+      return Optional.of(new NodeConnection(data, FolderSocket.BACKUP.connect(data)));
     } catch (IOException none) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.admin.AdminException;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
@@ -21,6 +22,7 @@ public final class CommandFailure {
   public static String message(RuntimeException failed) {
     return switch (StageFailure.cause(failed)) {
       case StartException _,
+          AdminException _,
           RemoteFailure _,
           StoreException _,
           RootKeyException _,

@@ -70,11 +70,13 @@ public final class RemoteFailure extends RuntimeException {
             .orElse(error.flatMap(found -> found.childText("Region")).orElse("")));
   }
 
-  /** The error of KMS, as S3 would write it. */
+  /** The error of KMS or the admin API, as S3 would write it. */
   private static Optional<XmlElement> ofJson(byte[] body) {
     try {
       var json = new ObjectMapper().readTree(body);
-      var code = new XmlElement("Code", json.path("__type").asText(), List.of());
+      var code =
+          new XmlElement(
+              "Code", json.path(json.has("code") ? "code" : "__type").asText(), List.of());
       var message = new XmlElement("Message", json.path("message").asText(), List.of());
       return Optional.of(new XmlElement("Error", "", List.of(code, message)));
     } catch (IOException other) {

@@ -209,7 +209,8 @@ public final class SignedClient implements AutoCloseable {
                         signer.signWithoutBody("PUT", rawPath, rawQuery, some, Instant.now()))));
   }
 
-  private Download open(
+  /** As {@link #send}, with an answer whose body the caller reads. */
+  public Download open(
       String service,
       String method,
       String path,

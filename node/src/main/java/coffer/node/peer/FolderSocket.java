@@ -10,18 +10,23 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * The Unix domain socket of a node, {@code backup.sock} in its data folder: who may enter the
- * folder may connect, and nobody else.
+ * The Unix domain sockets of a node in its data folder. Only the node's user and root may connect.
  */
-public final class FolderSocket {
-  private static final String NAME = "backup.sock";
+public enum FolderSocket {
+  ADMIN("admin.sock"),
+  BACKUP("backup.sock");
 
   /** Linux takes at most 107 bytes as the path of a socket. */
   private static final int PATH_BYTES_MAX = 107;
 
-  private FolderSocket() {}
+  private final String name;
+
+  FolderSocket(String name) {
+    this.name = name;
+  }
 
   /** A use of the socket's path. */
   @FunctionalInterface
@@ -29,25 +34,42 @@ public final class FolderSocket {
     T at(UnixDomainSocketAddress address) throws IOException;
   }
 
-  public static ServerSocketChannel listen(Path data) throws IOException {
+  public ServerSocketChannel listen(Path data) throws IOException {
     delete(data);
-    return with(
-        data, address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
+    var bound =
+        with(data, address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
+    try {
+      Files.setPosixFilePermissions(
+          data.resolve(name), PosixFilePermissions.fromString("rw-------"));
+    } catch (IOException failed) {
+      bound.close();
+      throw failed;
+    }
+    return bound;
   }
 
-  public static void delete(Path data) throws IOException {
-    Files.deleteIfExists(data.resolve(NAME));
+  /** Whether a node listens there, and this user may connect. */
+  public boolean isServed(Path data) {
+    try (var socket = connect(data)) {
+      return socket.isConnected();
+    } catch (IOException none) {
+      return false;
+    }
+  }
+
+  public void delete(Path data) throws IOException {
+    Files.deleteIfExists(data.resolve(name));
   }
 
   /**
    * @throws IOException when no node serves the folder
    */
-  public static SocketChannel connect(Path data) throws IOException {
+  public SocketChannel connect(Path data) throws IOException {
     return with(data, SocketChannel::open);
   }
 
-  private static <T> T with(Path data, Use<T> use) throws IOException {
-    var path = data.resolve(NAME);
+  private <T> T with(Path data, Use<T> use) throws IOException {
+    var path = data.resolve(name);
     if (path.toString().getBytes(StandardCharsets.UTF_8).length <= PATH_BYTES_MAX) {
       return use.at(UnixDomainSocketAddress.of(path));
     }
@@ -56,7 +78,7 @@ public final class FolderSocket {
         var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
       for (var descriptor : descriptors) {
         if (folder.isOpen() && Files.exists(descriptor) && Files.isSameFile(descriptor, data)) {
-          return use.at(UnixDomainSocketAddress.of(descriptor.resolve(NAME)));
+          return use.at(UnixDomainSocketAddress.of(descriptor.resolve(name)));
         }
       }
     }

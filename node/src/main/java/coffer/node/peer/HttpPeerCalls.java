@@ -132,12 +132,17 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
    */
   @Override
   public InputStream open(Member to, String path, Duration timeout) {
+    return open(to, path, new byte[0], timeout);
+  }
+
+  @Override
+  public InputStream open(Member to, String path, byte[] body, Duration timeout) {
     requirePath(path);
     var exchange = exchange(link(to), Traffic.STREAMS, timeout);
     var begun = new CompletableFuture<Void>();
     Timeouts.SHARED.unless(begun, timeout.toNanos(), exchange::expire);
     try {
-      return exchange.open(path, Math.toIntExact(timeout.toMillis()));
+      return exchange.open(path, body, Math.toIntExact(timeout.toMillis()));
     } finally {
       begun.complete(null);
     }

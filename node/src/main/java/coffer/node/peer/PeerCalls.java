@@ -64,6 +64,12 @@ public interface PeerCalls {
    */
   InputStream open(Member to, String path, Duration timeout) throws java.io.IOException;
 
+  /** As {@link #open(Member, String, Duration)}, for a call with a body. */
+  default InputStream open(Member to, String path, byte[] body, Duration timeout)
+      throws IOException {
+    throw new IOException("these calls have no body");
+  }
+
   /**
    * False once the node has refused a connection, or has answered nothing for two seconds, and
    * until it answers again. Probes find that out, so callers need not try. Prefer others then.

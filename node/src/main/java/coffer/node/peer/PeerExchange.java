@@ -85,9 +85,9 @@ final class PeerExchange {
    *
    * @param waitMillis limit of each wait for data
    */
-  InputStream open(String path, int waitMillis) {
+  InputStream open(String path, byte[] body, int waitMillis) {
     try {
-      var answering = begin("GET", path, new byte[0]);
+      var answering = begin(body.length == 0 ? "GET" : "POST", path, body);
       var head = head(answering);
       answering.waitAtMost(waitMillis);
       synchronized (this) {

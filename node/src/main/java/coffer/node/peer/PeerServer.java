@@ -48,6 +48,7 @@ public final class PeerServer implements AutoCloseable {
   private static final int READ_BYTES_MAX = Math.clamp(BODIES_BYTES_MAX / 256, 32 << 10, 256 << 10);
 
   private static final String FENCED = "fenced";
+  private static final String NO_HANDLER = "no handler for this path";
 
   private final NodeTls tls;
   private volatile Predicate<String> fenced = nodeId -> false;
@@ -135,6 +136,12 @@ public final class PeerServer implements AutoCloseable {
         && FENCED.equals(refused.getMessage());
   }
 
+  /** Whether a call failed because the node is of a release without it, or is still starting. */
+  public static boolean saysNoHandler(PeerException failure) {
+    return failure.status() == HttpResponseStatus.SERVICE_UNAVAILABLE.code()
+        && NO_HANDLER.equals(failure.getMessage());
+  }
+
   private final class Arriving implements PeerChannel.Calls {
     @Override
     public Admission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from) {
@@ -170,7 +177,7 @@ public final class PeerServer implements AutoCloseable {
               isKept(path));
         }
       }
-      return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, "no handler for this path", true);
+      return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, NO_HANDLER, true);
     }
 
     private boolean isKept(String path) {

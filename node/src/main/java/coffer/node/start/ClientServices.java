@@ -14,6 +14,7 @@ import coffer.kms.envelope.DataKeys;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
+import coffer.node.admin.StatusRoutes;
 import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
 import coffer.node.cluster.check.Answers;
@@ -132,6 +133,8 @@ final class ClientServices {
     base.layouts().register(keys.dependencies().metrics());
     var traffic = HttpServer.traffic(base.system());
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
+    var admin = keys.dependencies().admin();
+    StatusRoutes.addTo(admin, health::status);
     base.commands()
         .answerWith(
             new Answers(
@@ -147,7 +150,9 @@ final class ClientServices {
                 keys::rotateRootCredentials));
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(new Housekeeping());
-      return keys.listen(new KeyServiceGateway(keys.dependencies())::handle, Optional.empty());
+      int port = keys.listen(new KeyServiceGateway(keys.dependencies())::handle, Optional.empty());
+      NodeAdmin.serve(admin, folder.path(), base, stopWith);
+      return port;
     }
     var system = base.system();
     var index = base.index();
@@ -251,6 +256,7 @@ final class ClientServices {
         "review of listeners",
         () -> listeners.review().toCompletableFuture().join());
     // They stop before the server, which waits for its answers to end.
+    NodeAdmin.serve(admin, folder.path(), base, stopWith);
     stopWith.accept("listeners", listeners);
     stopWith.accept("long polls", queues.queues().polls());
     return port;

@@ -8,6 +8,7 @@ import coffer.http.KeyServiceGateway;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.admission.Admission;
 import coffer.http.observe.accesslog.AccessLog;
+import coffer.http.observe.audit.AuditRecords;
 import coffer.http.s3.access.UserPolicies;
 import coffer.http.server.ExchangeListener;
 import coffer.http.server.HttpServer;
@@ -189,7 +190,9 @@ final class KeyServices {
             ready,
             () -> health.status().thenApply(StatusPage::json),
             settings.clients().signOn(),
-            settings.clients().strictness());
+            settings.clients().strictness(),
+            NodeAdmin.create(
+                settings, folder, base, new AuditRecords(audit, clock, settings.region())));
   }
 
   /** The tickets follow the root key that all nodes have. */

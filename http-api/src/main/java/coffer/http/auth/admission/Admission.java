@@ -91,7 +91,7 @@ public final class Admission {
           S3Error.AccountProblem,
           "Account " + account + " is suspended. Ask the operator of this store.");
     }
-    if (!(service.equals("iam") && account.equals(operator))) {
+    if (!((service.equals("iam") || service.equals("coffer")) && account.equals(operator))) {
       now.of(caller).takeRequest();
     }
   }

@@ -10,7 +10,7 @@ import java.util.Set;
 /** The parsed credential of a signature: {@code AKID/yyyyMMdd/region/service/aws4_request}. */
 record Credential(String accessKeyId, String date, String region, String service) {
   private static final Set<String> SERVICES =
-      Set.of("s3", "s3express", "kms", "sts", "iam", "sqs", "cloudtrail");
+      Set.of("s3", "s3express", "kms", "sts", "iam", "sqs", "cloudtrail", "coffer");
   private static final String DATE_FORM = "00000000T000000Z";
   private static final int HEADER_NAME_CHARS_MAX = 8 * 1024;
   private static final String TOKEN_MARKS = "!#$%&'*+.^_`|~-";

@@ -18,7 +18,7 @@ import java.util.Set;
  * additional headers.
  */
 public final class SigV4Verifier {
-  private static final Set<String> GLOBAL = Set.of("iam", "sts");
+  private static final Set<String> GLOBAL = Set.of("iam", "sts", "coffer");
 
   private final String region;
   private final Clock clock;

@@ -1,5 +1,6 @@
 package coffer.http.observe.audit;
 
+import coffer.admin.AdminRecord;
 import coffer.audit.Audit;
 import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
@@ -200,6 +201,32 @@ public final class AuditRecords implements KmsCallListener {
       record.remove("errorMessage");
     }
     addOutcome(record, readOnly, owner, false);
+    audit.record(record);
+  }
+
+  /** CloudTrail's {@code userIdentity} of a caller. */
+  public static Map<String, Object> identity(Caller caller) {
+    return UserIdentity.of(caller);
+  }
+
+  /** Records a call of the admin API, which is an event of the operator's account. */
+  public void recordAdminCall(AdminRecord call, String operator) {
+    var caller = call.caller();
+    var record =
+        newRecord(
+            "admin.coffer",
+            call.operation(),
+            caller.identity(),
+            caller.address(),
+            caller.userAgent());
+    addError(
+        record,
+        Optional.ofNullable(call.error()).map(why -> new ErrorDetails(why.code(), why.message())));
+    record.put("requestParameters", call.parameters());
+    record.put("responseElements", null);
+    record.put("additionalEventData", call.details());
+    record.put("requestID", caller.requestId());
+    addOutcome(record, call.readOnly(), operator, false);
     audit.record(record);
   }
 

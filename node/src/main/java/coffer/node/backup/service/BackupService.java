@@ -113,7 +113,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
 
   private static Optional<ServerSocketChannel> listen(Path data) {
     try {
-      return Optional.of(FolderSocket.listen(data));
+      return Optional.of(FolderSocket.BACKUP.listen(data));
     } catch (IOException | UnsupportedOperationException failed) {
       LOG.warn(
           "coffer backup cannot reach this node: no socket in {}: {}", data, Reason.of(failed));
@@ -248,7 +248,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
   public void close() throws IOException {
     if (socket.isPresent()) {
       socket.get().close();
-      FolderSocket.delete(data);
+      FolderSocket.BACKUP.delete(data);
     }
     for (var connection : connections) {
       connection.close();

@@ -23,7 +23,7 @@ public final class ServingNode implements AutoCloseable {
   /** Connects; empty when no node serves the folder, or this user may not enter it. */
   public static Optional<ServingNode> of(Path data) {
     try {
-      return Optional.of(new ServingNode(FolderSocket.connect(data)));
+      return Optional.of(new ServingNode(FolderSocket.BACKUP.connect(data)));
     } catch (IOException none) {
       return Optional.empty();
     }

@@ -1,0 +1,91 @@
+package coffer.node.admin;
+
+import coffer.admin.AdminJson;
+import coffer.admin.AdminReader;
+import coffer.admin.AdminRoute;
+import coffer.node.client.SignedClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client of the admin API, by a data folder's socket or a node's S3 port. It needs no class of
+ * the AWS SDK. Calls block, are never repeated, and fail with {@link AdminException}.
+ */
+public final class AdminClient implements AutoCloseable {
+  private final AdminTransport transport;
+  private final @Nullable String node;
+
+  private AdminClient(AdminTransport transport, @Nullable String node) {
+    this.transport = transport;
+    this.node = node;
+  }
+
+  /** For the node that serves a data folder. Each call connects. */
+  public static AdminClient ofFolder(Path data) {
+    return new AdminClient(new SocketTransport(data), null);
+  }
+
+  /** For the node at the endpoint of a client, which is closed with this one. */
+  public static AdminClient of(SignedClient client) {
+    return new AdminClient(new PortTransport(client), null);
+  }
+
+  /**
+   * A client with the same connections, whose calls are forwarded.
+   *
+   * @param word see {@link coffer.admin.AdminNode#named}; null for the node that is asked
+   */
+  public AdminClient on(@Nullable String word) {
+    return new AdminClient(transport, word);
+  }
+
+  /** Calls an operation that has no input. */
+  public <O> O call(AdminRoute<AdminRoute.None, O> route) {
+    return call(route, AdminRoute.NONE);
+  }
+
+  public <I, O> O call(AdminRoute<I, O> route, I input) {
+    return AdminJson.output(whole(route, input), route.output());
+  }
+
+  /** The answer as the node wrote it, with members that this release does not know. */
+  public <I> String json(AdminRoute<I, ?> route, I input) {
+    return new String(whole(route, input), StandardCharsets.UTF_8);
+  }
+
+  private <I> byte[] whole(AdminRoute<I, ?> route, I input) {
+    try (var answer = open(route, input)) {
+      return answer.whole();
+    }
+  }
+
+  /** Passes on the lines of a stream until it ends. An exception of {@code lines} leaves it. */
+  public <I, O> void follow(AdminRoute<I, O> route, I input, Consumer<O> lines) {
+    follow(route, input, () -> true, lines);
+  }
+
+  /** As {@link #follow}, but leaves once {@code wanted} is false, which is asked every second. */
+  public <I, O> void follow(
+      AdminRoute<I, O> route, I input, BooleanSupplier wanted, Consumer<O> lines) {
+    try (var answer = open(route, input)) {
+      answer.forEach(wanted, json -> lines.accept(AdminJson.output(json, route.output())));
+    }
+  }
+
+  private <I> AdminReader open(AdminRoute<I, ?> route, I input) {
+    var query = new HashMap<>(AdminJson.query(route, input));
+    if (node != null) {
+      query.put(AdminRoute.NODE, node);
+    }
+    return transport.open(route, query, AdminJson.body(route, input));
+  }
+
+  @Override
+  public void close() {
+    transport.close();
+  }
+}
