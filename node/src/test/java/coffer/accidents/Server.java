@@ -1,10 +1,10 @@
 package coffer.accidents;
 
+import coffer.node.admin.ServingNode;
 import coffer.node.cli.drive.DriveTable;
 import coffer.node.cluster.check.DriveAnswer;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.Question.Drive.Action;
-import coffer.node.cluster.check.ServingNode;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeOptions;

@@ -1,9 +1,9 @@
 package coffer.node.cli;
 
+import coffer.node.admin.ServingNode;
 import coffer.node.cluster.check.CheckEvent;
 import coffer.node.cluster.check.CheckReport;
 import coffer.node.cluster.check.Question;
-import coffer.node.cluster.check.ServingNode;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,12 +1,12 @@
 package coffer.node.cli;
 
+import coffer.node.admin.ServingNode;
 import coffer.node.cli.drive.DrainWatch;
 import coffer.node.cli.drive.DriveTable;
 import coffer.node.cluster.check.DriveAnswer;
 import coffer.node.cluster.check.DriveAnswer.Drive;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.Question.Drive.Action;
-import coffer.node.cluster.check.ServingNode;
 import coffer.node.cluster.status.DriveReport;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StopCheck;

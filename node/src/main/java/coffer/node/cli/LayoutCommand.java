@@ -1,9 +1,9 @@
 package coffer.node.cli;
 
 import coffer.kms.stage.Reason;
+import coffer.node.admin.ServingNode;
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.check.Question;
-import coffer.node.cluster.check.ServingNode;
 import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;

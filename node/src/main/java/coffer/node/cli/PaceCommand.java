@@ -1,8 +1,8 @@
 package coffer.node.cli;
 
+import coffer.node.admin.ServingNode;
 import coffer.node.cluster.check.NodePace;
 import coffer.node.cluster.check.Question;
-import coffer.node.cluster.check.ServingNode;
 import coffer.node.cluster.status.ActivityText;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;

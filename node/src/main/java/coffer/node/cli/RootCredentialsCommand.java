@@ -1,6 +1,6 @@
 package coffer.node.cli;
 
-import coffer.node.cluster.check.ServingNode;
+import coffer.node.admin.ServingNode;
 import coffer.node.cluster.credentials.Rotation;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;

@@ -1,8 +1,8 @@
 package coffer.node.start;
 
+import coffer.node.admin.FolderCommands;
 import coffer.node.backup.service.GarbageHold;
 import coffer.node.bucket.ShardedBuckets.BucketActors;
-import coffer.node.cluster.check.FolderCommands;
 import coffer.node.cluster.layout.Layouts;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.tls.ClusterAuthority;

@@ -1,6 +1,6 @@
 package coffer.node.cli.doctor;
 
-import coffer.node.cluster.check.ServingNode;
+import coffer.node.admin.ServingNode;
 import coffer.node.cluster.status.Condition;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -38,7 +38,7 @@ public final class DriveRequests {
     this.blobs = blobs;
   }
 
-  DriveAnswer answer(Question.Drive asked) {
+  public DriveAnswer answer(Question.Drive asked) {
     var folder = Optional.ofNullable(asked.folder()).map(Path::of);
     try {
       return switch (asked.action()) {

@@ -10,13 +10,13 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /** Values as lines of JSON on a stream. Blocks. */
-final class JsonLines {
+public final class JsonLines {
   /** Above the longest key with every byte escaped, and the status of the largest cluster. */
   private static final int LINE_BYTES_MAX = 4 << 20;
 
   private JsonLines() {}
 
-  static void write(OutputStream out, Object value) throws IOException {
+  public static void write(OutputStream out, Object value) throws IOException {
     out.write((StatusPage.json(value) + "\n").getBytes(StandardCharsets.UTF_8));
     out.flush();
   }
@@ -24,7 +24,7 @@ final class JsonLines {
   /**
    * @throws IOException also when the stream ends first, or the line is something else
    */
-  static <T> T read(InputStream in, Class<T> type) throws IOException {
+  public static <T> T read(InputStream in, Class<T> type) throws IOException {
     var line = new ByteArrayOutputStream();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0 || line.size() == LINE_BYTES_MAX) {
@@ -40,7 +40,7 @@ final class JsonLines {
   }
 
   /** Passes events on up to the end, which is left out. */
-  static void relay(InputStream answer, CheckEvent.Sink sink) throws IOException {
+  public static void relay(InputStream answer, CheckEvent.Sink sink) throws IOException {
     var in = new BufferedInputStream(answer);
     for (var event = read(in, CheckEvent.class);
         !(event instanceof CheckEvent.End);

@@ -67,7 +67,7 @@ public final class StoreCheck implements PeerHandler {
   }
 
   /** Sends all events but the end. Blocks. */
-  void run(Question.Check question, CheckEvent.Sink sink) throws IOException {
+  public void run(Question.Check question, CheckEvent.Sink sink) throws IOException {
     if (mirrors.filter(kept -> kept.status().diverged()).isPresent()) {
       sink.accept(new CheckEvent.Gap("a drive has another history; see coffer history"));
     } else if (question.deep() && question.bucket() == null) {

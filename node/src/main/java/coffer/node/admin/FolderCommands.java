@@ -1,4 +1,4 @@
-package coffer.node.cluster.check;
+package coffer.node.admin;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,11 @@
-package coffer.node.cluster.check;
+package coffer.node.admin;
 
+import coffer.node.cluster.check.CheckEvent;
+import coffer.node.cluster.check.DriveAnswer;
+import coffer.node.cluster.check.JsonLines;
+import coffer.node.cluster.check.LayoutReport;
+import coffer.node.cluster.check.NodePace;
+import coffer.node.cluster.check.Question;
 import coffer.node.cluster.credentials.Rotation;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.peer.FolderSocket;
