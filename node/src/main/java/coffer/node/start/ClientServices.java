@@ -6,6 +6,7 @@ import coffer.http.s3.access.LifecycleAccess;
 import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.operation.event.Listeners;
 import coffer.http.s3.operation.event.Notifications;
+import coffer.http.server.ExchangeListener;
 import coffer.http.server.HttpServer;
 import coffer.kms.actor.KmsActor;
 import coffer.kms.actor.KmsActorClient;
@@ -135,6 +136,7 @@ final class ClientServices {
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     var admin = keys.dependencies().admin();
     StatusRoutes.addTo(admin, health::status);
+    var trace = NodeTrace.addTo(admin, base, folder.nodeId());
     base.commands()
         .answerWith(
             new Answers(
@@ -150,7 +152,8 @@ final class ClientServices {
                 keys::rotateRootCredentials));
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(new Housekeeping());
-      int port = keys.listen(new KeyServiceGateway(keys.dependencies())::handle, Optional.empty());
+      int port =
+          keys.listen(new KeyServiceGateway(keys.dependencies())::handle, Optional.of(trace));
       NodeAdmin.serve(admin, folder.path(), base, stopWith);
       return port;
     }
@@ -250,7 +253,7 @@ final class ClientServices {
     int port =
         keys.listen(
             settings.s3() ? gateway::handle : new KeyServiceGateway(services)::handle,
-            Optional.of(deliveries.logs(metrics, clock)));
+            Optional.of(ExchangeListener.both(trace, deliveries.logs(metrics, clock))));
     housekeeping.every(
         Listeners.REVIEW_INTERVAL,
         "review of listeners",

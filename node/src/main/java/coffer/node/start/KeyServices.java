@@ -379,7 +379,7 @@ final class KeyServices {
   /**
    * Starts listening; returns the port.
    *
-   * @param more is called for each request, beside access log and traces
+   * @param more begins each request and hears of its end, beside access log and traces
    */
   int listen(
       Function<S3Request, CompletionStage<S3Response>> handler, Optional<ExchangeListener> more) {
@@ -393,7 +393,7 @@ final class KeyServices {
     var log = accessLog();
     var listener =
         log.isPresent() && more.isPresent()
-            ? Optional.of(ExchangeListener.both(log.get(), more.get()))
+            ? Optional.of(ExchangeListener.both(more.get(), log.get()))
             : log.or(() -> more);
     if (traces.isPresent()) {
       listener = Optional.of(traces.get().listener(listener));

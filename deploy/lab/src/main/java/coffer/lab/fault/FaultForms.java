@@ -114,7 +114,7 @@ public final class FaultForms {
               "drive-slow",
               "DRIVE TIME",
               "each call to the drive is delayed by TIME",
-              words -> new Fault.DriveSlow(words.drive(), words.delay())),
+              words -> new Fault.DriveSlow(words.anyDrive(), words.delay())),
           new FaultForm(
               "drive-hung",
               "DRIVE",

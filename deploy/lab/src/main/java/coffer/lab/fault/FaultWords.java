@@ -53,10 +53,19 @@ public final class FaultWords {
 
   /** Takes the name of a drive beside a data folder, for example {@code z1n1d2}. */
   public DriveId drive() {
+    return drive(1);
+  }
+
+  /** Takes the name of any drive; {@code z1n1d1} holds the objects in a data folder. */
+  DriveId anyDrive() {
+    return drive(0);
+  }
+
+  private DriveId drive(int skipped) {
     var name = word("a drive");
     var drives =
         topology.nodes().stream()
-            .flatMap(node -> topology.drivesOf(node).stream().skip(1))
+            .flatMap(node -> topology.drivesOf(node).stream().skip(skipped))
             .toList();
     var advice =
         drives.isEmpty()

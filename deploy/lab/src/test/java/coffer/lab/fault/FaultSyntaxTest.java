@@ -64,7 +64,7 @@ final class FaultSyntaxTest {
         List.of(
             "drive-gone z1n1d2 for 5s",
             "drive-hung z3n1d3",
-            "drive-slow z2n1d2 300ms",
+            "drive-slow z2n1d1 300ms",
             "drives-swapped z1n1d2 z2n1d3")) {
       assertEquals(text, withDrives.parse(text).toString());
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.cluster.trace;
+
+import org.jspecify.annotations.NullMarked;
