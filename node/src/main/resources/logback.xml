@@ -21,7 +21,7 @@
   <logger name="org.apache.pekko.io.TcpListener" level="OFF"/>
   <logger name="org.apache.ratis" level="ERROR"/>
   <logger name="io.netty" level="WARN"/>
-  <!-- The clients of backups, webhooks and sites. At DEBUG these write out requests, with session tokens. -->
+  <!-- The clients for outgoing requests. At DEBUG these write out requests, with tokens and keys. -->
   <logger name="org.apache.hc" level="WARN"/>
   <logger name="software.amazon.awssdk" level="ERROR"/>
   <root level="${COFFER_LOG_LEVEL:-INFO}">

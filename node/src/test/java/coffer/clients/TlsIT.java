@@ -10,6 +10,7 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.IssuedPem;
 import coffer.node.peer.tls.TlsContexts;
+import coffer.outbound.Authorities;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -381,7 +382,7 @@ final class TlsIT {
 
   /** Trusts the operator's authority alone. */
   private static SSLSocket connect(StartedServer node) throws Exception {
-    var trust = TlsContexts.trustingOnly(IssuedPem.AUTHORITY.getBytes(StandardCharsets.US_ASCII));
+    var trust = Authorities.only(IssuedPem.AUTHORITY.getBytes(StandardCharsets.US_ASCII));
     return (SSLSocket) trust.getSocketFactory().createSocket("127.0.0.1", node.port());
   }
 

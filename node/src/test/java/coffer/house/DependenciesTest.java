@@ -144,6 +144,20 @@ final class DependenciesTest {
   }
 
   @Test
+  void httpClientsAreMadeInOnePlace() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("coffer.outbound")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("java.net.http..", "org.apache.hc.client5.http.impl..")
+        .orShould()
+        .dependOnClassesThat()
+        .haveFullyQualifiedName("java.net.HttpURLConnection")
+        .check(CLASSES);
+  }
+
+  @Test
   void onlyPeerCallsUseNetty() {
     noClasses()
         .that()

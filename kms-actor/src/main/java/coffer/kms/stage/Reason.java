@@ -53,7 +53,9 @@ public final class Reason {
       case FileSystemException file when file.getReason() == null -> message + ": " + kind(file);
       case UnknownHostException _ when message != null -> "unknown host " + message;
       case UnresolvedAddressException _ -> "unknown host";
-      case ConnectException _ when message == null -> "connection refused";
+      case ConnectException _
+          when message == null || message.endsWith("failed: Connection refused") ->
+          "connection refused";
       case EOFException _ when message == null -> "unexpected end of data";
       case CharacterCodingException _ -> "invalid character encoding";
       case RejectedExecutionException _ -> "the node is overloaded or shutting down";

@@ -1,6 +1,7 @@
 package coffer.node.client;
 
 import coffer.kms.stage.Reason;
+import coffer.outbound.Authorities;
 import coffer.store.StoreException;
 import coffer.store.text.XmlElement;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -33,7 +34,7 @@ public final class RemoteFailure extends RuntimeException {
 
   /** A connection that failed, or an answer that ended early. */
   public static RemoteFailure unanswered(URI server, IOException failed) {
-    boolean untrusted = CaBundle.isUntrusted(failed);
+    boolean untrusted = Authorities.isRefusal(failed);
     var what = untrusted ? " has a certificate that is not trusted: " : " does not answer: ";
     return new RemoteFailure(0, "", server + what + Reason.of(failed), untrusted, "");
   }

@@ -2,6 +2,7 @@ package coffer.node.client;
 
 import coffer.http.auth.sigv4.RequestSigner;
 import coffer.node.config.StartException;
+import coffer.outbound.OutboundClient;
 import coffer.store.text.Ascii;
 import coffer.store.text.PercentCoding;
 import coffer.store.text.XmlElement;
@@ -24,13 +25,11 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.net.ssl.TrustManager;
+import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
-import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
-import org.apache.hc.core5.io.CloseMode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +55,7 @@ public final class SignedClient implements AutoCloseable {
   private final URI endpoint;
   private final HttpHost host;
   private final String hostHeader;
-  private final CloseableHttpClient http;
+  private final OutboundClient http;
   private final Map<String, Signer> signers = new ConcurrentHashMap<>();
 
   /** A signer keeps its derived key; credentials may be renewed. */
@@ -73,15 +72,16 @@ public final class SignedClient implements AutoCloseable {
   /**
    * Needs no class of the AWS SDK, which a serving node does not have.
    *
-   * @param trust empty for Java's certificate authorities
+   * @param trust empty for the machine's certificate authorities
    */
   public SignedClient(
-      URI endpoint, String region, Supplier<Keys> credentials, Optional<TrustManager[]> trust) {
-    this(endpoint, region, credentials, Connections.of(endpoint, trust));
+      URI endpoint, String region, Supplier<Keys> credentials, Optional<SSLContext> trust) {
+    this(endpoint, region, credentials, OutboundClient.pooled(trust));
   }
 
-  private SignedClient(
-      URI endpoint, String region, Supplier<Keys> credentials, CloseableHttpClient http) {
+  /** Over connections that it closes at its end. */
+  public SignedClient(
+      URI endpoint, String region, Supplier<Keys> credentials, OutboundClient http) {
     this.credentials = credentials;
     this.region = region;
     this.endpoint = endpoint;
@@ -114,7 +114,7 @@ public final class SignedClient implements AutoCloseable {
           "the URL of " + endpoint.getHost() + " must have only a scheme, a host and a port");
     }
     return new SignedClient(
-        endpoint, access.region(), access::keys, access.authorities().map(CaBundle::trustManagers));
+        endpoint, access.region(), access::keys, access.authorities().map(CaBundle::context));
   }
 
   /**
@@ -282,10 +282,9 @@ public final class SignedClient implements AutoCloseable {
     if (body != null && body.getContentLength() > UNANNOUNCED_BYTES_MAX) {
       request.addHeader("expect", "100-continue");
     }
-    request.addHeader("user-agent", "coffer");
     request.setEntity(body);
     try {
-      var response = http.executeOpen(host, request, null);
+      var response = http.open(host, request);
       var headers = new HashMap<String, String>();
       for (var header : response.getHeaders()) {
         headers.merge(
@@ -354,6 +353,6 @@ public final class SignedClient implements AutoCloseable {
 
   @Override
   public void close() {
-    http.close(CloseMode.IMMEDIATE);
+    http.close();
   }
 }

@@ -1,20 +1,17 @@
 package coffer.node.replication;
 
 import coffer.node.client.SignedClient;
-import coffer.node.peer.tls.TlsContexts;
 import coffer.node.runtime.pace.Throttle;
+import coffer.outbound.Authorities;
 import coffer.store.event.Site;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import javax.net.ssl.TrustManager;
 
 /** The connections of one rule to its site. */
 final class Link implements AutoCloseable {
@@ -35,17 +32,10 @@ final class Link implements AutoCloseable {
     this.ownNodes = ownNodes;
     this.site = site;
     var keys = new SignedClient.Keys(site.accessKeyId(), secret, Optional.empty());
-    var trust = Optional.ofNullable(site.authorities()).map(Link::trust);
+    var trust =
+        Optional.ofNullable(site.authorities()).map(pem -> Authorities.ofTarget(pem).orElseThrow());
     client = new SignedClient(site.endpoint(), site.region(), () -> keys, trust);
     this.rate = rate;
-  }
-
-  private static TrustManager[] trust(String pem) {
-    try {
-      return new TrustManager[] {TlsContexts.trustOnly(pem.getBytes(StandardCharsets.UTF_8))};
-    } catch (CertificateException malformed) {
-      throw new IllegalStateException("its certificate authorities are unreadable", malformed);
-    }
   }
 
   Site site() {

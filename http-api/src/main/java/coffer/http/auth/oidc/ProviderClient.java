@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
-import com.fasterxml.jackson.core.JacksonException;
+import coffer.outbound.Call;
+import coffer.outbound.Call.Reply;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,16 +80,18 @@ public final class ProviderClient {
     return http.send(request).whenComplete((_, _) -> calls.release()).thenApply(this::answer);
   }
 
-  private HttpRequest request(
+  private Call request(
       ProviderMetadata provider,
       ClientRegistration client,
       String endpoint,
       Map<String, String> parameters) {
-    var request = http.request(endpoint);
+    var headers = new HashMap<String, String>();
+    headers.put("Content-Type", "application/x-www-form-urlencoded");
+    headers.put("Accept", "application/json");
     var form = new HashMap<>(parameters);
     if (client.secret().isPresent() && provider.basicAuthentication()) {
       var pair = encoded(client.clientId()) + ":" + encoded(client.secret().get());
-      request.header(
+      headers.put(
           "Authorization", "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
     } else {
       form.put("client_id", client.clientId());
@@ -100,26 +101,22 @@ public final class ProviderClient {
         form.entrySet().stream()
             .map(one -> one.getKey() + "=" + encoded(one.getValue()))
             .collect(Collectors.joining("&"));
-    return request
-        .header("Content-Type", "application/x-www-form-urlencoded")
-        .header("Accept", "application/json")
-        .POST(BodyPublishers.ofString(body))
-        .build();
+    return http.request(endpoint, headers, body.getBytes(UTF_8));
   }
 
   private static String encoded(String text) {
     return URLEncoder.encode(text, UTF_8);
   }
 
-  private ProviderAnswer answer(HttpResponse<String> response) {
+  private ProviderAnswer answer(Reply response) {
     JsonNode json;
     try {
       json = JSON.readTree(response.body());
-    } catch (JacksonException notJson) {
+    } catch (IOException notJson) {
       json = JSON.missingNode();
     }
     var answer = new ProviderAnswer(json);
-    int status = response.statusCode();
+    int status = response.status();
     if (status >= 500 || status == 429 || status != 200 && answer.error().isEmpty()) {
       throw unusable("it answered with status " + status);
     }

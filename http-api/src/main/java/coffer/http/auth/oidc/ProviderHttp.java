@@ -3,15 +3,19 @@ package coffer.http.auth.oidc;
 import coffer.http.error.S3Errors;
 import coffer.iam.IamException;
 import coffer.kms.stage.Reason;
+import coffer.outbound.Call;
+import coffer.outbound.Call.Reply;
+import coffer.outbound.OutboundClient;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +30,6 @@ final class ProviderHttp {
   private final Duration timeMax;
   private final Function<String, IamException> failed;
 
-  /** Made at first use, because most nodes never need it. */
-  private @Nullable HttpClient client;
-
   /**
    * @param timeMax for one request, from connecting to the last byte of the answer
    * @param failed makes the failure for a reason such as "it cannot be reached"
@@ -38,56 +39,44 @@ final class ProviderHttp {
     this.failed = failed;
   }
 
-  private synchronized HttpClient client() {
-    var made = client;
-    if (made == null) {
-      made = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER).build();
-      client = made;
-    }
-    return made;
-  }
-
-  HttpRequest.Builder request(String url) {
+  /** A GET, or with a body a POST. */
+  Call request(String url, Map<String, String> headers, byte @Nullable [] body) {
     try {
-      return HttpRequest.newBuilder(URI.create(url));
-    } catch (IllegalArgumentException notOne) {
-      throw failed.apply("it has an address that is not valid");
+      var parsed = new URI(url);
+      if (parsed.getHost() != null && url.matches("(?i)https?:.*")) {
+        return new Call(parsed, headers, body, timeMax);
+      }
+    } catch (URISyntaxException notOne) {
+      // Refused below.
     }
+    throw failed.apply("it has an address that is not valid");
   }
 
   /** The body of an answer with status 200. */
   CompletionStage<String> get(String url) {
-    return send(request(url).build())
+    return send(request(url, Map.of(), null))
         .thenApply(
             answer -> {
-              if (answer.statusCode() != 200) {
-                throw failed.apply("it answered with status " + answer.statusCode());
+              if (answer.status() != 200) {
+                throw failed.apply("it answered with status " + answer.status());
               }
-              return answer.body();
+              return new String(answer.body(), StandardCharsets.UTF_8);
             });
   }
 
-  CompletionStage<HttpResponse<String>> send(HttpRequest request) {
-    var body = BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), BYTES_MAX);
-    var exchange = client().sendAsync(request, body);
-    // The timeout of a request ends with the headers of the answer, so it would not do.
-    return exchange
-        .copy()
-        .orTimeout(timeMax.toMillis(), TimeUnit.MILLISECONDS)
-        .handle(
-            (answer, failure) -> {
-              if (failure != null) {
-                exchange.cancel(true);
-                throw failed.apply(reason(S3Errors.cause(failure)));
-              }
-              return answer;
+  CompletionStage<Reply> send(Call request) {
+    return OutboundClient.once(request, BYTES_MAX, Optional.empty())
+        .exceptionally(
+            failure -> {
+              throw failed.apply(reason(S3Errors.cause(failure)));
             });
   }
 
   private static String reason(Throwable failure) {
-    if (failure instanceof TimeoutException) {
-      return "it did not answer in time";
-    }
-    return failure.getMessage() == null ? "it cannot be reached" : Reason.of(failure);
+    return switch (failure) {
+      case TimeoutException _, SocketTimeoutException _ -> "it did not answer in time";
+      case ConnectException _, UnknownHostException _ -> "it cannot be reached";
+      default -> Reason.of(failure);
+    };
   }
 }

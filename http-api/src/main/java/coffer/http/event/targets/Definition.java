@@ -1,11 +1,11 @@
 package coffer.http.event.targets;
 
-import coffer.http.event.webhook.Authorities;
 import coffer.http.event.webhook.Signature;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.directory.AccountDirectory;
 import coffer.iam.operation.IamParameters;
+import coffer.outbound.Authorities;
 import coffer.store.event.Bound;
 import coffer.store.event.OperatorTarget;
 import coffer.store.event.Site;
@@ -169,7 +169,7 @@ record Definition(IamParameters given, AccountDirectory accounts, TargetSecrets 
     if (pem.get().isEmpty()) {
       return null;
     }
-    if (pem.get().contains("PRIVATE KEY") || Authorities.trusting(pem.get()).isEmpty()) {
+    if (pem.get().contains("PRIVATE KEY") || Authorities.ofTarget(pem.get()).isEmpty()) {
       throw invalid("The authorities must be certificates in PEM, without a private key.");
     }
     if (!url.getScheme().equals("https")) {

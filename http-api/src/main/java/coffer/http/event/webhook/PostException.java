@@ -2,21 +2,19 @@ package coffer.http.event.webhook;
 
 import coffer.http.error.S3Errors;
 import coffer.kms.stage.Reason;
+import coffer.outbound.Authorities;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.hc.client5.http.ClientProtocolException;
 import org.apache.hc.client5.http.utils.DateUtils;
 import org.apache.hc.core5.http.MessageConstraintException;
@@ -75,9 +73,9 @@ public final class PostException extends IOException {
 
   private static String reason(Throwable failure) {
     return switch (failure) {
-      case TimeoutException _ -> "it did not answer in time";
+      case TimeoutException _, SocketTimeoutException _ -> "it did not answer in time";
       case ClientProtocolException _, MessageConstraintException _ -> "its answer is not HTTP";
-      case SSLException _ when isAboutCertificate(failure) ->
+      case SSLException _ when Authorities.isRefusal(failure) ->
           "its certificate is not trusted, has expired, or is for another host";
       case SSLException _ -> "the TLS connection failed";
       case ConnectException _ -> "connection refused";
@@ -86,14 +84,6 @@ public final class PostException extends IOException {
       case IOException _ -> "it closed the connection without an answer in HTTP";
       default -> Reason.kind(failure);
     };
-  }
-
-  private static boolean isAboutCertificate(Throwable failure) {
-    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-        .anyMatch(
-            cause ->
-                cause instanceof CertificateException
-                    || cause instanceof SSLPeerUnverifiedException);
   }
 
   /** A phrase that can follow a colon. */

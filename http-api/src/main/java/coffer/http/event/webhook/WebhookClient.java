@@ -2,10 +2,15 @@ package coffer.http.event.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import coffer.outbound.Authorities;
+import coffer.outbound.Call;
+import coffer.outbound.OutboundClient;
 import coffer.store.event.Entry;
 import coffer.store.event.EventMessage;
 import coffer.store.event.TargetSecrets;
 import coffer.store.event.Webhook;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -13,14 +18,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** The requests to one webhook, over connections that it shares with no other. For one thread. */
 final class WebhookClient implements AutoCloseable {
+  /** A longer answer costs its connection. */
+  private static final int ANSWER_BYTES_MAX = 64 << 10;
+
   /** What follows from a webhook's secret and authorities, until the operator changes them. */
   private record Prepared(
       Webhook of,
-      ConnectionPool http,
+      OutboundClient http,
       Optional<String> authorization,
       Optional<Signature> signature) {}
 
@@ -58,7 +69,34 @@ final class WebhookClient implements AutoCloseable {
     headers.put("webhook-timestamp", Long.toString(seconds));
     with.authorization.ifPresent(value -> headers.put("Authorization", value));
     with.signature.ifPresent(key -> headers.put("webhook-signature", key.of(id, seconds, body)));
-    return with.http.post(webhook.url(), headers, body, webhook.timeoutSeconds());
+    var timeMax = Duration.ofSeconds(webhook.timeoutSeconds());
+    return post(with.http, new Call(webhook.url(), headers, body, timeMax));
+  }
+
+  /** The status alone decides. The body is read only so that the connection can be used again. */
+  private static CompletionStage<Void> post(OutboundClient http, Call call) {
+    var head = new AtomicReference<@Nullable HttpResponse>();
+    return http.submit(
+            call,
+            answer -> {
+              head.set(answer);
+              var body = answer.getEntity();
+              return body == null ? 0 : body.getContent().readNBytes(ANSWER_BYTES_MAX).length;
+            })
+        .handle((_, failure) -> outcome(head.get(), failure))
+        .thenCompose(outcome -> outcome);
+  }
+
+  private static CompletionStage<Void> outcome(@Nullable HttpResponse answer, Throwable failure) {
+    if (answer == null) {
+      return CompletableFuture.failedFuture(failure);
+    }
+    var retryAfter =
+        Optional.ofNullable(answer.getFirstHeader("Retry-After")).map(Header::getValue).orElse("");
+    return answer.getCode() / 100 == 2
+        ? CompletableFuture.completedFuture(null)
+        : CompletableFuture.failedFuture(
+            PostException.ofStatus(answer.getCode(), retryAfter, Instant.now()));
   }
 
   private Prepared prepared(Webhook webhook) {
@@ -87,8 +125,8 @@ final class WebhookClient implements AutoCloseable {
     }
     var trust =
         Optional.ofNullable(webhook.authorities())
-            .map(pem -> Authorities.trusting(pem).orElseThrow());
-    return new Prepared(webhook, new ConnectionPool(trust), authorization, signature);
+            .map(pem -> Authorities.ofTarget(pem).orElseThrow());
+    return new Prepared(webhook, OutboundClient.pooled(trust), authorization, signature);
   }
 
   /** As in MinIO, a token of two words brings its own scheme. */

@@ -2,7 +2,10 @@ package coffer.node.backup.place;
 
 import coffer.node.client.CaBundle;
 import coffer.node.client.S3Access;
+import coffer.outbound.Authorities;
+import coffer.outbound.OutboundClient;
 import java.time.Duration;
+import javax.net.ssl.TrustManager;
 import javax.xml.stream.XMLStreamException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -45,12 +48,11 @@ final class S3Clients {
   static S3Client of(S3Access access, Patience patience) {
     var http =
         Apache5HttpClient.builder()
-            .connectionTimeout(Duration.ofSeconds(10))
+            .connectionTimeout(OutboundClient.CONNECT_TIME_MAX)
             .socketTimeout(patience.silence);
-    access
-        .authorities()
-        .map(CaBundle::trustManagers)
-        .ifPresent(trust -> http.tlsTrustManagersProvider(() -> trust));
+    var trust = access.authorities().<TrustManager>map(CaBundle::trust);
+    http.tlsTrustManagersProvider(
+        () -> new TrustManager[] {trust.orElseGet(Authorities::ofMachine)});
     var client =
         S3Client.builder()
             .credentialsProvider(access.credentials())

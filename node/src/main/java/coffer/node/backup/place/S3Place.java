@@ -2,9 +2,9 @@ package coffer.node.backup.place;
 
 import coffer.kms.stage.Reason;
 import coffer.node.backup.place.S3Clients.Patience;
-import coffer.node.client.CaBundle;
 import coffer.node.client.S3Access;
 import coffer.node.config.StartException;
+import coffer.outbound.Authorities;
 import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -214,7 +214,7 @@ public final class S3Place implements BackupPlace {
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
-    if (CaBundle.isUntrusted(failed)) {
+    if (Authorities.isRefusal(failed)) {
       return "its certificate is not trusted: %s. Set AWS_CA_BUNDLE to a PEM file with its certificate authority"
           .formatted(Reason.of(cause));
     }

@@ -1,6 +1,6 @@
 package coffer.node.backup.place;
 
-import coffer.node.client.CaBundle;
+import coffer.outbound.Authorities;
 import software.amazon.awssdk.retries.api.AcquireInitialTokenRequest;
 import software.amazon.awssdk.retries.api.AcquireInitialTokenResponse;
 import software.amazon.awssdk.retries.api.RecordSuccessRequest;
@@ -15,7 +15,7 @@ record UnlessUntrusted(RetryStrategy retries) implements RetryStrategy {
 
   @Override
   public RefreshRetryTokenResponse refreshRetryToken(RefreshRetryTokenRequest request) {
-    if (CaBundle.isUntrusted(request.failure())) {
+    if (Authorities.isRefusal(request.failure())) {
       throw new TokenAcquisitionFailedException(
           "the certificate is refused", request.token(), request.failure());
     }

@@ -50,20 +50,18 @@ public final class Login {
    */
   public void signIn(
       Flow flow, Optional<String> role, Function<List<String>, Optional<String>> chooser) {
-    try (var server = SignOnServer.of(endpoint, authorities)) {
-      var offer = new Flows(server, out).run(flow);
-      var arns = offer.roles().stream().map(Offer.Role::arn).toList();
-      boolean several = arns.size() > 1;
-      var chosen = offer.role(role.or(() -> several ? chooser.apply(arns) : Optional.empty()));
-      var issued = server.assume(offer, chosen);
-      cache.locked(() -> save(offer, chosen.arn(), issued));
-      out.printf("Signed in as %s, with the role %s.%n", offer.name(), chosen.arn());
-      if (offer.refreshToken().isEmpty()) {
-        out.printf(
-            "The provider gave no refresh token: sign in again at %s.%n", issued.expiration());
-      }
-      out.print(profile(offer.region(), several ? " --role " + chosen.arn() : ""));
+    var server = SignOnServer.of(endpoint, authorities);
+    var offer = new Flows(server, out).run(flow);
+    var arns = offer.roles().stream().map(Offer.Role::arn).toList();
+    boolean several = arns.size() > 1;
+    var chosen = offer.role(role.or(() -> several ? chooser.apply(arns) : Optional.empty()));
+    var issued = server.assume(offer, chosen);
+    cache.locked(() -> save(offer, chosen.arn(), issued));
+    out.printf("Signed in as %s, with the role %s.%n", offer.name(), chosen.arn());
+    if (offer.refreshToken().isEmpty()) {
+      out.printf("The provider gave no refresh token: sign in again at %s.%n", issued.expiration());
     }
+    out.print(profile(offer.region(), several ? " --role " + chosen.arn() : ""));
   }
 
   private SavedLogin save(Offer offer, String role, RoleCredentials issued) {
@@ -135,7 +133,8 @@ public final class Login {
     if (token == null) {
       throw signInAgain("no current credentials" + role.map(name -> " for " + name).orElse(""));
     }
-    try (var server = SignOnServer.of(endpoint, authorities)) {
+    try {
+      var server = SignOnServer.of(endpoint, authorities);
       var offer = Offer.of(server.call("Redeem", Map.of("RefreshToken", token)));
       var next = login.withRefreshToken(offer.refreshToken().orElse(token));
       // At once, as the provider may have retired the old one.
@@ -169,7 +168,8 @@ public final class Login {
   }
 
   private void revoke(String token) {
-    try (var server = SignOnServer.of(endpoint, authorities)) {
+    try {
+      var server = SignOnServer.of(endpoint, authorities);
       var result = server.call("Revoke", Map.of("RefreshToken", token));
       if (!SignOnServer.text(result, "Revoked").equals("true")) {
         out.println("The refresh token is deleted here, but the provider cannot revoke it.");

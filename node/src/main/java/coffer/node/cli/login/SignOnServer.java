@@ -4,43 +4,27 @@ import coffer.http.iam.SignOnEndpoint;
 import coffer.node.client.CaBundle;
 import coffer.node.client.RemoteFailure;
 import coffer.node.config.StartException;
+import coffer.outbound.Call;
+import coffer.outbound.OutboundClient;
 import coffer.store.StoreException;
 import coffer.store.text.PercentCoding;
 import coffer.store.text.XmlElement;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
-import java.security.GeneralSecurityException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /** The unsigned calls of a sign-in. They block for a limited time, and fail with RemoteFailure. */
-record SignOnServer(URI endpoint, HttpClient http) implements AutoCloseable {
-  private static final int SECONDS_MAX = 20;
+record SignOnServer(URI endpoint, Optional<SSLContext> trust) {
+  private static final Duration TIME_MAX = Duration.ofSeconds(20);
   private static final int ANSWER_BYTES_MAX = 1 << 20;
 
   static SignOnServer of(URI endpoint, Optional<CaBundle> authorities) {
-    var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    authorities.map(SignOnServer::tls).ifPresent(http::sslContext);
-    return new SignOnServer(endpoint, http.build());
-  }
-
-  private static SSLContext tls(CaBundle bundle) {
-    try {
-      var context = SSLContext.getInstance("TLS");
-      context.init(null, bundle.trustManagers(), null);
-      return context;
-    } catch (GeneralSecurityException impossible) {
-      throw new IllegalStateException("this Java has no TLS", impossible);
-    }
+    return new SignOnServer(endpoint, authorities.map(CaBundle::context));
   }
 
   XmlElement call(String action, Map<String, String> parameters) {
@@ -61,30 +45,20 @@ record SignOnServer(URI endpoint, HttpClient http) implements AutoCloseable {
   }
 
   private XmlElement post(String path, String action, Map<String, String> parameters) {
-    var request =
-        HttpRequest.newBuilder(endpoint.resolve(path))
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .header("User-Agent", "coffer login")
-            .POST(BodyPublishers.ofString(encoded(parameters)))
-            .build();
+    var headers =
+        Map.of("Content-Type", "application/x-www-form-urlencoded", "User-Agent", "coffer login");
+    var body = encoded(parameters).getBytes(StandardCharsets.UTF_8);
+    var call = new Call(endpoint.resolve(path), headers, body, TIME_MAX);
     try {
-      var answer =
-          http.sendAsync(
-                  request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX))
-              .orTimeout(SECONDS_MAX, TimeUnit.SECONDS)
-              .join();
-      if (answer.statusCode() != 200) {
-        throw RemoteFailure.refused(answer.statusCode(), answer.body());
+      var answer = OutboundClient.await(OutboundClient.once(call, ANSWER_BYTES_MAX, trust));
+      if (answer.status() != 200) {
+        throw RemoteFailure.refused(answer.status(), answer.body());
       }
       return XmlElement.parse(answer.body(), action + "Response")
           .child(action + "Result")
           .orElseThrow(this::foreign);
-    } catch (CompletionException failed) {
-      throw RemoteFailure.unanswered(
-          endpoint,
-          failed.getCause() instanceof IOException cause
-              ? cause
-              : new HttpTimeoutException("no answer in " + SECONDS_MAX + " s"));
+    } catch (IOException failed) {
+      throw RemoteFailure.unanswered(endpoint, failed);
     } catch (StoreException notXml) {
       throw foreign();
     }
@@ -112,10 +86,5 @@ record SignOnServer(URI endpoint, HttpClient http) implements AutoCloseable {
   /** Text of others without what would steer a terminal. */
   static String printable(String text) {
     return text.replaceAll("\\p{Cc}", " ");
-  }
-
-  @Override
-  public void close() {
-    http.shutdownNow();
   }
 }

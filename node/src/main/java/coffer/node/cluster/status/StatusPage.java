@@ -4,28 +4,28 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.tls.EndpointTls;
+import coffer.outbound.Call;
+import coffer.outbound.Call.Reply;
+import coffer.outbound.OutboundClient;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
+import org.apache.hc.core5.http.NoHttpResponseException;
 
 /** The status page: as JSON, and as text for people. */
 public final class StatusPage {
   private static final JsonMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final int BYTES_MAX = 64 << 20;
 
   private StatusPage() {}
 
@@ -59,13 +59,13 @@ public final class StatusPage {
    * Requests the status from a node.
    *
    * @param url of its S3 port
-   * @param trust for HTTPS; empty for Java's default authorities
+   * @param trust for HTTPS; empty for the machine's authorities
    * @throws StartException when it does not answer
    */
   public static ClusterStatus ask(URI url, Optional<SSLContext> trust) {
     var answer = get(url, "/-/status", trust);
-    if (answer.statusCode() != 200) {
-      throw new StartException(url + " answers " + answer.statusCode());
+    if (answer.status() != 200) {
+      throw new StartException(url + " answers " + answer.status());
     }
     try {
       return parse(answer.body(), ClusterStatus.class);
@@ -80,16 +80,14 @@ public final class StatusPage {
    * @throws StartException when it does not answer
    */
   public static boolean isReady(URI url, Optional<SSLContext> trust) {
-    return get(url, "/-/ready", trust).statusCode() == 200;
+    return get(url, "/-/ready", trust).status() == 200;
   }
 
-  private static HttpResponse<byte[]> get(URI url, String path, Optional<SSLContext> trust) {
+  private static Reply get(URI url, String path, Optional<SSLContext> trust) {
     try {
-      var page = url.resolve(path);
-      var client = HttpClient.newBuilder();
-      trust.ifPresent(client::sslContext);
+      var page = new Call(url.resolve(path), Map.of(), null, TIMEOUT);
       try {
-        return send(client, page);
+        return OutboundClient.await(OutboundClient.once(page, BYTES_MAX, trust));
       } catch (SSLHandshakeException refused) {
         return underOwnName(page, trust.orElseThrow(() -> refused), refused);
       }
@@ -103,39 +101,22 @@ public final class StatusPage {
     } catch (IOException | IllegalArgumentException failed) {
       // A port with TLS closes the connection of a client without.
       var hint =
-          String.valueOf(failed.getMessage()).contains("received no bytes")
+          failed instanceof NoHttpResponseException
               ? "; if the node has TLS, its address begins with https://"
               : "";
       throw new StartException("no status from " + url + ": " + reason(failed) + hint);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new StartException("interrupted");
     }
   }
 
   /** Asks for the certificate of the cluster's authority, where the port shows the operator's. */
-  private static HttpResponse<byte[]> underOwnName(
-      URI page, SSLContext trust, SSLHandshakeException refused)
-      throws SSLHandshakeException, InterruptedException {
-    var parameters = trust.getDefaultSSLParameters();
-    parameters.setServerNames(List.of(EndpointTls.OWN_NAME));
+  private static Reply underOwnName(Call page, SSLContext trust, SSLHandshakeException refused)
+      throws SSLHandshakeException {
     try {
-      // The client sends this name only to an address; a host name would replace it.
-      var address = InetAddress.getByName(page.getHost()).getHostAddress();
-      return send(
-          HttpClient.newBuilder().sslContext(trust).sslParameters(parameters),
-          new URI("https", null, address, page.getPort(), page.getPath(), null, null));
-    } catch (IOException | URISyntaxException alsoFailed) {
+      return OutboundClient.await(
+          OutboundClient.once(page, BYTES_MAX, Optional.of(trust), EndpointTls.OWN_NAME));
+    } catch (IOException alsoFailed) {
       refused.addSuppressed(alsoFailed);
       throw refused;
-    }
-  }
-
-  private static HttpResponse<byte[]> send(HttpClient.Builder builder, URI page)
-      throws IOException, InterruptedException {
-    try (var client = builder.connectTimeout(TIMEOUT).build()) {
-      var request = HttpRequest.newBuilder(page).timeout(TIMEOUT).build();
-      return client.send(request, HttpResponse.BodyHandlers.ofByteArray());
     }
   }
 

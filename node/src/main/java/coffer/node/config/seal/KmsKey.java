@@ -121,11 +121,7 @@ public final class KmsKey implements WrappingKey {
     headers.put("host", settings.url.getRawAuthority());
     headers.put("content-type", "application/x-amz-json-1.1");
     headers.put("x-amz-target", "TrentService." + operation);
-    var signed =
-        new HashMap<>(signer.sign("POST", "/", "", headers, body, Clock.systemUTC().instant()));
-    // The client sends this one itself.
-    signed.remove("host");
-    return signed;
+    return signer.sign("POST", "/", "", headers, body, Clock.systemUTC().instant());
   }
 
   private AwsCredentials credentials() {

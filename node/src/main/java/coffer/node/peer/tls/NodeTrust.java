@@ -1,5 +1,6 @@
 package coffer.node.peer.tls;
 
+import coffer.outbound.Authorities;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -21,7 +22,7 @@ public final class NodeTrust extends X509ExtendedTrustManager {
    * @param cluster the cluster's id
    */
   public NodeTrust(X509Certificate authority, String cluster) {
-    this(EndpointTrust.ofAuthorities(List.of(authority)), cluster, nodeId -> false);
+    this(Authorities.only(List.of(authority)), cluster, nodeId -> false);
   }
 
   private NodeTrust(X509ExtendedTrustManager authority, String cluster, Predicate<String> fenced) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.service.MovableClock;
+import coffer.outbound.Authorities;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -102,7 +103,7 @@ final class TlsHandshakeTest {
         new OperatorCertificate(folder.resolve("fullchain.pem"), folder.resolve("privkey.pem"));
     files.open(Instant.now());
     var server = new EndpointTls(authority, List.of(), Optional.of(files)).context();
-    var anybody = TlsContexts.trustingOnly(IssuedPem.AUTHORITY.getBytes(StandardCharsets.UTF_8));
+    var anybody = Authorities.only(IssuedPem.AUTHORITY.getBytes(StandardCharsets.UTF_8));
     assertEquals(ECHO, exchange(server, false, anybody, "old.example.org"));
 
     var keys = IssuedPem.keys(algorithm, bits);
