@@ -20,10 +20,9 @@ import coffer.node.admin.StatusRoutes;
 import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
 import coffer.node.cluster.check.DriveRequests;
-import coffer.node.cluster.health.BacklogHealth;
+import coffer.node.cluster.health.BacklogMetrics;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.health.PaceMetrics;
-import coffer.node.cluster.health.StandaloneHealth;
 import coffer.node.cluster.status.OverloadReport;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
@@ -111,7 +110,8 @@ final class ClientServices {
     var quarantine = base.others().map(ClusterServices::quarantine).orElseGet(this::ownQuarantine);
     var events = new NodeEvents(base, stopWith);
     var load = HttpServer.loadControl(base.system());
-    var health = new BacklogHealth(health(folder, quarantine, mirrors), events::backlogs);
+    var health = health(folder, quarantine, mirrors);
+    health.watchBacklogs(events::backlogs);
     health.watchOverload(
         () ->
             load.overload()
@@ -130,7 +130,7 @@ final class ClientServices {
             lockedObjectKeys);
     keys.dependencies().metrics().timeWith(pacing.clients());
     PaceMetrics.register(keys.dependencies().metrics(), health, pacing);
-    health.register(keys.dependencies().metrics());
+    BacklogMetrics.register(keys.dependencies().metrics(), events::backlogs);
     base.layouts().register(keys.dependencies().metrics());
     var traffic = HttpServer.traffic(base.system());
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
@@ -282,18 +282,21 @@ final class ClientServices {
     mirrors.ifPresent(
         all -> base.blobs().minRedundancy().includeMirrors(() -> all.status().current().size()));
     var repair = base.repair().orElseThrow();
-    var health =
-        new StandaloneHealth(
+    var parts =
+        new NodeHealth.Parts(
             folder.clusterId(),
             settings,
             base.index(),
             base.disk(),
-            new StandaloneHealth.Repair(repair.copies(), repair::healing),
-            mirrors,
+            repair.copies(),
+            repair::healing,
             base.layouts()::status,
             quarantine,
+            base.time(),
             pacing,
-            base.time());
+            base.workers());
+    var health = new NodeHealth(parts, Optional.empty(), mirrors);
+    health.start();
     stopWith.accept("health", health);
     return health;
   }

@@ -5,10 +5,8 @@ import coffer.kms.stage.Reason;
 import coffer.node.backup.service.BackupService;
 import coffer.node.cluster.IndexCatchUp;
 import coffer.node.cluster.MembershipHandler;
-import coffer.node.cluster.health.ClusterHealth;
-import coffer.node.cluster.health.RepairProgress;
+import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.layout.Layouts;
-import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.cluster.topology.TopologyKeeper;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupBlobLists;
@@ -32,6 +30,7 @@ import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.ChunkHandler;
+import coffer.worker.Workers;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
@@ -82,11 +81,10 @@ final class ClusterServices implements AutoCloseable {
   private final Members members;
   private final Layouts layouts;
   private final ClusterBlobs blobs;
-  private final RepairProgress repaired;
   private final KeptQuarantine quarantine;
   private final Healing healing;
   private final IndexCatchUp catchUp;
-  private final ClusterHealth health;
+  private final NodeHealth health;
   private final Announcer announcer;
   private final AdoptedPieces adopted;
   private final AtomicBoolean flushIsDue = new AtomicBoolean();
@@ -103,7 +101,8 @@ final class ClusterServices implements AutoCloseable {
       NodeSettings settings,
       Clock clock,
       NodeClock time,
-      Pacing pacing) {
+      Pacing pacing,
+      Workers workers) {
     this.peering = peering;
     this.index = index;
     this.layouts = layouts;
@@ -126,37 +125,29 @@ final class ClusterServices implements AutoCloseable {
     announcer = new Announcer(peering, index);
     adopted =
         new AdoptedPieces(settings.data(), disk, healing.copies(), pacing.throttle(Work.REPAIR));
-    repaired = new RepairProgress(healing, members);
     blobs = ClusterBlobs.of(index, disk, peering.calls(), chunkCalls, healing, settings.upkeep());
-    var status =
-        new ClusterStatusSource(
-            members,
-            index::replicas,
-            repaired,
-            time::reading,
-            peering.cluster()::membersUp,
-            settings.rootKey()::isLost,
-            disk::status);
     catchUp =
         new IndexCatchUp(
             this::barrier,
             (pause, task) -> thread.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS));
-    var cluster = peering.tls().name().cluster();
     health =
-        new ClusterHealth(
-            new ClusterHealth.Parts(
-                cluster,
+        new NodeHealth(
+            new NodeHealth.Parts(
+                peering.tls().name().cluster(),
                 settings,
                 index,
                 disk,
-                peering.calls(),
-                chunkCalls,
-                status,
-                healing,
+                healing.copies(),
+                () -> Optional.of(healing),
                 layouts::status,
                 quarantine(),
                 time,
-                pacing));
+                pacing,
+                workers),
+            Optional.of(
+                new NodeHealth.Peers(
+                    peering.server(), peering.calls(), chunkCalls, peering.cluster()::membersUp)),
+            Optional.empty());
   }
 
   static ClusterServices start(
@@ -167,8 +158,10 @@ final class ClusterServices implements AutoCloseable {
       NodeSettings settings,
       Clock clock,
       NodeClock time,
-      Pacing pacing) {
-    var peers = new ClusterServices(peering, index, disk, layouts, settings, clock, time, pacing);
+      Pacing pacing,
+      Workers workers) {
+    var peers =
+        new ClusterServices(peering, index, disk, layouts, settings, clock, time, pacing, workers);
     peers.start();
     peers.joinZone();
     return peers;
@@ -180,7 +173,7 @@ final class ClusterServices implements AutoCloseable {
     // First: without it, this node would pass for one of an earlier release.
     healing.handlers().forEach(server::register);
     server.register("/" + ChunkHandler.PREFIX, blobs.handler());
-    health.start(server);
+    health.start();
     layouts.start(server);
     server.register(
         MembershipHandler.PATH, new MembershipHandler(index, layouts::objectionToLeaving));
@@ -206,7 +199,6 @@ final class ClusterServices implements AutoCloseable {
     healing.onOpenBlobs(blobs.handler()::abandonIdle);
     healing.start();
     catchUp.start();
-    repeat("counting the blobs to move", repaired::countUnmoved, Duration.ofSeconds(2));
     repeat("asking for the layouts of blobs", blobs.files()::check, LAYOUTS_PAUSE);
     repeat("flushing the region's rows", index::flushRegion, Duration.ofSeconds(FLUSH_S));
     repeat("abandoning idle blobs", blobs.handler()::expireIdle, Duration.ofMinutes(1));
@@ -344,7 +336,7 @@ final class ClusterServices implements AutoCloseable {
     return blobs.store();
   }
 
-  ClusterHealth health() {
+  NodeHealth health() {
     return health;
   }
 

@@ -113,6 +113,7 @@ final class KeyServices {
     this.base = base;
     this.stopWith = stopWith;
     var index = base.index();
+    // A node whose log has failed may still reach a leader.
     BooleanSupplier ready = () -> started.getAsBoolean() && index.writable() && health.ready();
     HealthMetrics.register(metrics, health, ready);
     NodeMetrics.register(metrics, base);

@@ -75,7 +75,8 @@ final class MemberStart {
             opened.settings(),
             clock,
             opened.time(),
-            opened.pacing());
+            opened.pacing(),
+            opened.workers());
     stopWith.accept("membership", others);
     stopWith.accept("fence", new FenceWatch(fence, index, peering.calls(), restart));
     stopWith.accept("rotation of the root key", rotation);

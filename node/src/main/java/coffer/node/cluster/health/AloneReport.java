@@ -3,7 +3,9 @@ package coffer.node.cluster.health;
 import coffer.node.cluster.census.Census;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.peer.Member;
+import coffer.node.peer.Members;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Scope;
 import java.util.HashMap;
@@ -15,12 +17,32 @@ import java.util.Optional;
  * The name of a standalone node in its status. That is {@code self}, as in all releases, while its
  * layouts and counts have the id of its folder.
  */
-final class AloneReport {
+final class AloneReport implements Members {
   static final String ID = ClusterStatus.Node.STANDALONE;
 
+  private final ClusterView view;
   private Optional<Renamed> last = Optional.empty();
 
   private record Renamed(ClusterMap from, ClusterMap to) {}
+
+  AloneReport(ClusterView view) {
+    this.view = view;
+  }
+
+  @Override
+  public Member self() {
+    return all().getFirst();
+  }
+
+  @Override
+  public List<Member> all() {
+    return of(view.map()).members();
+  }
+
+  @Override
+  public Optional<Member> byRaftPeer(String raftPeer) {
+    return Optional.of(self());
+  }
 
   /** The map with the node's name in place of its id. */
   synchronized ClusterMap of(ClusterMap map) {

@@ -3,24 +3,17 @@ package coffer.node.cluster.health;
 import coffer.node.cluster.status.Activity;
 import coffer.node.cluster.status.Activity.Kind;
 import coffer.node.cluster.status.Background;
-import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.GroupRows;
-import coffer.node.index.IndexNode;
 import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.scrub.RowScrubs;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.MemoryCatalogue;
-import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
 import coffer.node.runtime.scrub.ScrubProgress;
-import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.drive.Drives;
-import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.repair.Scrub;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,43 +21,39 @@ import java.util.stream.Stream;
 
 /** The scrubs of this node's blobs and rows, and its report on all background work. */
 final class BackgroundWork implements AutoCloseable {
-  private final Parts parts;
+  private final NodeHealth.Parts parts;
+  private final List<GroupRows> groups;
   private final Scrub blobs;
   private final RowScrubs rows;
+  private final RepairEstimate estimate = new RepairEstimate();
 
-  record Parts(
-      NodeSettings settings,
-      IndexNode index,
-      List<GroupRows> groups,
-      LocalBlobs disk,
-      LocalCopies copies,
-      Pacing pacing,
-      InstantSource clock) {}
-
-  BackgroundWork(Parts parts) {
+  BackgroundWork(NodeHealth.Parts parts, List<GroupRows> groups) {
     this.parts = parts;
-    rows = new RowScrubs(parts.index(), parts.groups());
+    this.groups = groups;
+    rows = new RowScrubs(parts.index(), groups);
     var data = Optional.of(parts.settings().data());
     blobs =
         new Scrub(
-            parts.disk(), this::catalogue, parts.copies(), parts.pacing(), data, parts.clock());
+            parts.disk(),
+            this::catalogue,
+            parts.copies(),
+            parts.pacing(),
+            data,
+            parts.time().dates());
   }
 
   /** A standalone node without S3 opens its chunk store only if a restore has brought objects. */
   private Catalogue catalogue() {
-    return isOpened() || parts.groups().stream().anyMatch(GroupRows::hasBuckets)
+    return parts.disk().isOpened() || groups.stream().anyMatch(GroupRows::hasBuckets)
         ? parts.disk().catalogue()
         : new MemoryCatalogue(List.of());
   }
 
-  private boolean isOpened() {
-    return parts.disk() instanceof Drives drives && drives.isOpened();
-  }
-
-  /** Starts the scrubs, with the least pause between two passes. */
-  void start(Duration pause) {
+  /** Starts the scrubs, with the least pause between two passes; tests shorten it. */
+  void start(Duration usual) {
+    var pause = Duration.ofMillis(Long.getLong("coffer.scrub.pause.ms", usual.toMillis()));
     blobs.start(pause);
-    rows.start(parts.settings().data(), pause, parts.pacing(), parts.clock());
+    rows.start(parts.settings().data(), pause, parts.pacing(), parts.time().dates());
   }
 
   /** The start of the last whole pass over the blobs. */
@@ -73,7 +62,8 @@ final class BackgroundWork implements AutoCloseable {
   }
 
   /** Never blocks. */
-  Background report(Optional<Activity> repair, Optional<Activity> move) {
+  Background report(Optional<Activity> move) {
+    var repair = parts.healing().get().flatMap(running -> estimate.next(running, parts.pacing()));
     var ofBlobs = blobs.progress();
     var ofRows = rows.progress();
     var slowest =
@@ -115,7 +105,7 @@ final class BackgroundWork implements AutoCloseable {
   }
 
   private Optional<Activity> catalogueBuild() {
-    if (!isOpened() || parts.disk().catalogue().complete()) {
+    if (!parts.disk().isOpened() || parts.disk().catalogue().complete()) {
       return Optional.empty();
     }
     long sofar = parts.disk().catalogue().totals().blobs();
@@ -125,7 +115,7 @@ final class BackgroundWork implements AutoCloseable {
   private Optional<Activity> listBuild() {
     // Rows that wait for their replacement have no list either, and a condition of their own.
     boolean repairing =
-        parts.groups().stream().anyMatch(group -> group.damage() == GroupRows.Damage.REPAIRING);
+        groups.stream().anyMatch(group -> group.damage() == GroupRows.Damage.REPAIRING);
     return repairing || GroupBlobLists.of(parts.index()).complete()
         ? Optional.empty()
         : Optional.of(new Activity(Kind.LIST_BUILD.label(), null, null, null, null));

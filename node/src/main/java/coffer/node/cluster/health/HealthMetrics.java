@@ -23,6 +23,8 @@ public final class HealthMetrics {
   private HealthMetrics() {}
 
   /**
+   * Adds the metrics.
+   *
    * @param ready as {@code /-/ready} answers
    */
   public static void register(Metrics metrics, NodeHealth health, BooleanSupplier ready) {

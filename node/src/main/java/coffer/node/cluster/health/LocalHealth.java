@@ -5,74 +5,111 @@ import coffer.node.cluster.census.Census;
 import coffer.node.cluster.census.CensusTaker;
 import coffer.node.cluster.census.Holding;
 import coffer.node.cluster.census.NodeCopies;
-import coffer.node.cluster.census.OwnCopies;
 import coffer.node.cluster.census.ReadFindings;
 import coffer.node.cluster.status.Activity;
+import coffer.node.cluster.status.Background;
+import coffer.node.cluster.status.ClusterStatusSource;
+import coffer.node.cluster.status.ClusterStatusSource.Copies;
 import coffer.node.cluster.status.Findings;
+import coffer.node.cluster.status.NodeStatus;
+import coffer.node.cluster.status.OverloadReport;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
+import coffer.node.peer.Members;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.CertificateState;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.storage.SuspectChunks;
 import coffer.node.storage.disk.FreeSpace;
-import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.drive.Drives;
-import coffer.node.storage.quarantine.Quarantine;
-import coffer.node.storage.repair.LocalCopies;
+import coffer.node.storage.repair.Healing;
 import coffer.node.storage.replica.MinRedundancy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** What a node finds out by itself: the state of its disk and rows, and its counts of blobs. */
+/** A node's report on itself: the state of its drives and rows, its counts of blobs, its repair. */
 final class LocalHealth implements AutoCloseable {
+  private final NodeHealth.Parts parts;
   private final NodeSettings settings;
   private final IndexNode index;
-  private final Optional<Drives> disk;
-  private final LocalBlobs blobs;
-  private final LocalCopies copies;
+  private final Drives disk;
   private final FreeSpace room;
   private final List<GroupRows> groups;
   private final ReadFindings reads;
   private final List<CensusTaker> takers;
+  private final BackgroundWork work;
+  private final ClusterStatusSource source;
+  private volatile Supplier<Optional<OverloadReport>> overload = Optional::empty;
   private volatile List<String> emptyGroups = List.of();
-  private final Quarantine quarantine;
 
   /**
+   * @param members under the names that the status shows
    * @param recount the least pause after a count that found nothing
    */
-  LocalHealth(
-      NodeSettings settings,
-      IndexNode index,
-      OwnCopies own,
-      NodeCopies nodes,
-      Quarantine quarantine,
-      Duration recount) {
-    this.quarantine = quarantine;
-    this.settings = settings;
-    this.index = index;
-    // Asking any other would open it: a node without S3 does so only for backups.
-    disk = own.local() instanceof Drives drives ? Optional.of(drives) : Optional.empty();
-    blobs = own.local();
-    copies = own.known();
+  LocalHealth(NodeHealth.Parts parts, Members members, NodeCopies nodes, Duration recount) {
+    this.parts = parts;
+    settings = parts.settings();
+    index = parts.index();
+    disk = parts.disk();
     try {
       room = FreeSpace.of(settings.data());
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot measure the disk of " + settings.data(), failed);
     }
     groups = GroupRows.of(index);
-    reads = new ReadFindings(copies, nodes, index.view());
+    reads = new ReadFindings(parts.copies(), nodes, index.view());
     takers =
         groups.stream()
             .map(rows -> new CensusTaker(rows, nodes, reads::withoutCopy, recount))
             .toList();
-    blobs.onServiceChange(() -> takers.forEach(CensusTaker::restart));
+    disk.onServiceChange(() -> takers.forEach(CensusTaker::restart));
+    work = new BackgroundWork(parts, groups);
+    source = new ClusterStatusSource(members, index, disk, parts.time(), settings.rootKey());
+  }
+
+  /** Starts counting and scrubbing, with the least pause between two scrubs. */
+  void start(Duration scrubPause) {
+    takers.forEach(CensusTaker::start);
+    work.start(scrubPause);
+  }
+
+  void watchOverload(Supplier<Optional<OverloadReport>> from) {
+    overload = from;
+  }
+
+  boolean isOverloaded() {
+    return overload.get().isPresent();
+  }
+
+  /** See {@link ClusterStatusSource#own}. */
+  NodeStatus report(
+      Findings found, Copies copies, @Nullable Integer zoneMembers, Set<String> unheard) {
+    return source.own(found, copies, background(), zoneMembers, unheard, overload.get());
+  }
+
+  /** The state of the repair; a node without one misses nothing. */
+  Copies repair(long unmoved) {
+    var repair = parts.healing().get().map(Healing::progress);
+    return new Copies(
+        repair.map(progress -> progress.missing() + progress.lost()).orElse(0L),
+        repair.map(Healing.Progress::healed).orElse(0L),
+        unmoved,
+        repair.map(progress -> progress.lastFullComparison().isPresent()).orElse(true),
+        work.scrubbed().map(Instant::toEpochMilli).orElse(0L));
+  }
+
+  Background background() {
+    return work.report(move());
   }
 
   List<GroupRows> groups() {
@@ -98,7 +135,7 @@ final class LocalHealth implements AutoCloseable {
 
   /** Never blocks. */
   Findings findings() {
-    return findings(index.view().map(), blobs.drivesAbsent(), censuses());
+    return findings(index.view().map(), disk.drivesAbsent(), censuses());
   }
 
   List<Census> censuses() {
@@ -106,7 +143,7 @@ final class LocalHealth implements AutoCloseable {
   }
 
   /** The share of the counted blobs that is in place, while any is moving. */
-  Optional<Activity> move() {
+  private Optional<Activity> move() {
     var counted = censuses();
     long moving = counted.stream().mapToLong(one -> one.in(Holding.State.MOVING)).sum();
     long all = counted.stream().mapToLong(Census::blobs).sum();
@@ -120,14 +157,14 @@ final class LocalHealth implements AutoCloseable {
   /** As {@link #findings()}, with what the caller has looked up already. */
   Findings findings(ClusterMap map, int drivesAbsent, List<Census> censuses) {
     var damage = groups.stream().map(GroupRows::damage).toList();
-    var swept = quarantine.state();
+    var swept = parts.quarantine().state();
     return new Findings(
         // A standalone node with one drive has no other copies: its census shows them as lost.
-        index.members().isPresent() || !map.layouts().isEmpty() ? copies.damaged().size() : 0,
-        !room.forChanges()
-            || disk.filter(Drives::isFull).isPresent()
-            || MinRedundancy.lacksRoom(blobs, map),
-        disk.filter(Drives::isOpened).filter(Drives::isRoomScarce).isPresent(),
+        index.members().isPresent() || !map.layouts().isEmpty()
+            ? parts.copies().damaged().size()
+            : 0,
+        !room.forChanges() || disk.isFull() || MinRedundancy.lacksRoom(disk, map),
+        disk.isOpened() && disk.isRoomScarce(),
         !index.writable(),
         damage.contains(GroupRows.Damage.LASTING),
         damage.contains(GroupRows.Damage.REPAIRING),
@@ -152,6 +189,7 @@ final class LocalHealth implements AutoCloseable {
 
   @Override
   public void close() {
+    work.close();
     takers.forEach(CensusTaker::close);
   }
 }

@@ -1,48 +1,221 @@
 package coffer.node.cluster.health;
 
+import coffer.kms.rootkey.RootKeySource;
+import coffer.node.cluster.census.ClusterCopies;
+import coffer.node.cluster.census.NodeCopies;
+import coffer.node.cluster.census.OwnCopies;
+import coffer.node.cluster.census.OwnShare;
 import coffer.node.cluster.check.NodePace;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.StoreCheck;
 import coffer.node.cluster.status.Background;
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.OverloadReport;
+import coffer.node.cluster.status.Reports;
+import coffer.node.cluster.status.Safeguards;
+import coffer.node.cluster.status.TargetBacklog;
+import coffer.node.config.NodeSettings;
+import coffer.node.folder.mirror.Mirrors;
+import coffer.node.index.IndexNode;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerServer;
+import coffer.node.runtime.clock.NodeClock;
+import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.SuspectChunks;
+import coffer.node.storage.drive.DriveStatus;
+import coffer.node.storage.drive.Drives;
+import coffer.node.storage.quarantine.Quarantine;
+import coffer.node.storage.repair.Healing;
+import coffer.node.storage.repair.LocalCopies;
+import coffer.node.storage.replica.ChunkCalls;
+import coffer.worker.Workers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** The health of a store as one of its nodes sees it. No method but {@link #close} blocks. */
-public interface NodeHealth extends AutoCloseable {
-  /** Asks all nodes now; for those that take more than a moment, their last answers count. */
-  CompletionStage<ClusterStatus> status();
+/**
+ * The health of a store as one of its nodes sees it. Each node reports on itself ({@link
+ * LocalHealth}), a {@link Survey} gathers the reports, and {@link ClusterStatus} judges them. A
+ * standalone node is a cluster of one. Once it has started, no method but {@link #close} blocks.
+ */
+public final class NodeHealth implements AutoCloseable {
+  private final Parts parts;
+  private final Optional<Peers> peers;
+  private final Optional<Mirrors> mirrors;
+  private final Optional<String> keyFileSystem;
+  private final NodeCopies copies;
+  private final LocalHealth local;
+  private final Survey survey;
+  private final StoreCheck check;
+  private final ClusterPace pace;
+  private volatile Supplier<List<TargetBacklog>> backlogs = List::of;
 
-  /** By the last answers of the nodes, which are seconds old; empty until all have been asked. */
-  Optional<ClusterStatus> recent();
+  /**
+   * The parts of the node that its health is taken from.
+   *
+   * @param store its id
+   * @param healing empty while a standalone node has one drive
+   * @param time is told the clocks of the other nodes
+   */
+  public record Parts(
+      String store,
+      NodeSettings settings,
+      IndexNode index,
+      Drives disk,
+      LocalCopies copies,
+      Supplier<Optional<Healing>> healing,
+      Supplier<LayoutStatus> layouts,
+      Quarantine quarantine,
+      NodeClock time,
+      Pacing pacing,
+      Workers workers) {}
+
+  /**
+   * The ways to and from the other nodes.
+   *
+   * @param zoneMembers the number of nodes that are up in the zone's actor cluster
+   */
+  public record Peers(
+      PeerServer server, PeerCalls calls, ChunkCalls chunks, IntSupplier zoneMembers) {}
+
+  /**
+   * @param peers empty for a standalone node
+   * @param mirrors empty in a cluster
+   */
+  public NodeHealth(Parts parts, Optional<Peers> peers, Optional<Mirrors> mirrors) {
+    this.parts = parts;
+    this.peers = peers;
+    this.mirrors = mirrors;
+    var index = parts.index();
+    var view = index.view();
+    var own = new OwnCopies(parts.disk(), parts.copies(), new OwnShare(index));
+    if (peers.isPresent()) {
+      var others = peers.get();
+      keyFileSystem = Optional.empty();
+      copies = new ClusterCopies(own, view, others.calls(), others.chunks());
+      local = new LocalHealth(parts, index.members().orElseThrow(), copies, Duration.ofSeconds(3));
+      survey = new PeerSurvey(parts, others, local, this::judge);
+      pace = new ClusterPace(parts.pacing(), view, others.calls());
+    } else {
+      var named = new AloneReport(view);
+      keyFileSystem = fileSystemOf(parts.settings().rootKey());
+      copies = own;
+      local = new LocalHealth(parts, named, copies, Duration.ofHours(1));
+      survey = new SoleSurvey(parts, named, local, this::judge);
+      pace = new ClusterPace(parts.pacing(), named, PeerCalls.NONE);
+    }
+    var asked = peers.map(others -> new StoreCheck.Peers(others.calls(), index::caughtUp));
+    check = new StoreCheck(local.groups(), copies, view, asked, mirrors);
+  }
+
+  private static Optional<String> fileSystemOf(RootKeySource key) {
+    try {
+      return key instanceof RootKeySource.KeyFile(var file)
+          ? Optional.of(DriveStatus.fileSystemOf(file))
+          : Optional.empty();
+    } catch (IOException notOnDisk) {
+      // A pipe, or a file that was removed once it had been read.
+      return Optional.empty();
+    }
+  }
+
+  /** Starts watching and scrubbing, and answering other nodes. */
+  public void start() {
+    if (copies instanceof ClusterCopies all) {
+      var server = peers.orElseThrow().server();
+      server.register(ClusterCopies.PATH, all);
+      server.register(StoreCheck.PATH, check);
+      server.register(ClusterPace.PATH, pace);
+      parts.pacing().watchPeers(pace);
+    }
+    survey.start();
+  }
 
   /** Adds this node's overload to its reports from now on; the source must not block. */
-  void watchOverload(Supplier<Optional<OverloadReport>> source);
+  public void watchOverload(Supplier<Optional<OverloadReport>> source) {
+    local.watchOverload(source);
+  }
+
+  /** Adds the backlogs of events, which every node has; the source must not block. */
+  public void watchBacklogs(Supplier<List<TargetBacklog>> source) {
+    backlogs = source;
+  }
+
+  /** Asks all nodes now; for those that take more than a moment, their last answers count. */
+  public CompletionStage<ClusterStatus> status() {
+    // An overloaded node is late enough with its answer.
+    return survey.ask(!local.isOverloaded()).thenApply(this::judge);
+  }
+
+  /** By the last answers of the nodes, which are seconds old; empty until all have been asked. */
+  public Optional<ClusterStatus> recent() {
+    return survey.recent().map(this::judge);
+  }
+
+  private ClusterStatus judge(Reports reports) {
+    var mirrored = mirrors.map(Mirrors::status);
+    boolean keyOnDrive = keyFileSystem.filter(this::hasDriveOn).isPresent();
+    var own = new Safeguards(parts.settings().upkeep().minRedundancy(), mirrored, keyOnDrive);
+    var status = ClusterStatus.of(parts.store(), reports, own).with(parts.layouts().get());
+    return mirrored.map(status::with).orElse(status).with(backlogs.get());
+  }
+
+  private boolean hasDriveOn(String fileSystem) {
+    return parts.disk().status().stream().anyMatch(drive -> fileSystem.equals(drive.fileSystem()));
+  }
 
   /** Whether this node can serve any bucket. */
-  boolean ready();
+  public boolean ready() {
+    return survey.ready();
+  }
+
+  /** Number of other nodes that are not down. */
+  public int reached() {
+    return survey.reached();
+  }
 
   /** Number of copies that this node lacks, and that it has counted for nodes that are down. */
-  long missingCopies();
+  public long missingCopies() {
+    return survey.missingCopies();
+  }
 
   /** Number of different copies that were found damaged on this node since its start. */
-  long damagedCopies();
+  public long damagedCopies() {
+    return parts
+        .healing()
+        .get()
+        .map(its -> its.progress().damaged())
+        .orElseGet(parts.copies()::found);
+  }
 
   /** What this node does in the background. */
-  Background background();
+  public Background background() {
+    return local.background();
+  }
 
   /** Tells the pace of that work, after changing it if the question says so. */
-  CompletionStage<NodePace.All> pace(Question.Pace asked);
+  public CompletionStage<NodePace.All> pace(Question.Pace asked) {
+    return pace.answer(asked);
+  }
 
   /** The memory of what reads have found. */
-  SuspectChunks suspects();
+  public SuspectChunks suspects() {
+    return local.suspects();
+  }
 
   /** The search for unreadable objects. */
-  StoreCheck check();
+  public StoreCheck check() {
+    return check;
+  }
 
   @Override
-  void close();
+  public void close() {
+    survey.close();
+    local.close();
+  }
 }

@@ -18,6 +18,7 @@ public final class PaceMetrics {
 
   private PaceMetrics() {}
 
+  /** Adds the metrics. */
   public static void register(Metrics metrics, NodeHealth health, Pacing pacing) {
     metrics.gauge(
         "coffer_work_running",

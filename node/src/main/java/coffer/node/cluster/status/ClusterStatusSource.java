@@ -1,31 +1,28 @@
 package coffer.node.cluster.status;
 
+import coffer.kms.rootkey.RootKeySource;
 import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.index.IndexNode;
 import coffer.node.index.IndexNode.Replica;
 import coffer.node.index.log.LogPeer;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
-import coffer.node.runtime.clock.ClockReading;
-import coffer.node.storage.drive.DriveStatus;
-import java.util.List;
+import coffer.node.runtime.clock.NodeClock;
+import coffer.node.storage.drive.Drives;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** The source of this node's report to the others. */
+/** The source of this node's report. */
 public final class ClusterStatusSource {
   /** The path of the question. */
   public static final String PATH = "/status";
 
   private final Members members;
-  private final Supplier<List<Replica>> replicas;
-  private final Supplier<Copies> copies;
-  private final Supplier<ClockReading> clock;
-  private final IntSupplier zoneMembers;
-  private final BooleanSupplier sealLost;
-  private final Supplier<List<DriveStatus>> drives;
+  private final IndexNode index;
+  private final Drives drives;
+  private final NodeClock time;
+  private final RootKeySource rootKey;
 
   /**
    * The state of this node's blobs; see {@link NodeStatus}.
@@ -37,36 +34,28 @@ public final class ClusterStatusSource {
       long missing, long healed, long unmoved, boolean compared, long scrubbedAt) {}
 
   public ClusterStatusSource(
-      Members members,
-      Supplier<List<Replica>> replicas,
-      Supplier<Copies> copies,
-      Supplier<ClockReading> clock,
-      IntSupplier zoneMembers,
-      BooleanSupplier sealLost,
-      Supplier<List<DriveStatus>> drives) {
+      Members members, IndexNode index, Drives drives, NodeClock time, RootKeySource rootKey) {
     this.members = members;
-    this.replicas = replicas;
-    this.copies = copies;
-    this.clock = clock;
-    this.zoneMembers = zoneMembers;
-    this.sealLost = sealLost;
+    this.index = index;
     this.drives = drives;
+    this.time = time;
+    this.rootKey = rootKey;
   }
 
   /**
    * This node's report, with the parts that its health adds. May wait for locks.
    *
-   * @param found taken first, so that a comparison is never reported with a newer layout than its
-   *     own
+   * @param found taken before the copies, so that a comparison is never reported with a newer
+   *     layout than its own
    */
   public NodeStatus own(
       Findings found,
+      Copies now,
       Background background,
-      LevelStatus level,
+      @Nullable Integer zoneMembers,
       Set<String> unheard,
       Optional<OverloadReport> overload) {
-    var now = copies.get();
-    var disks = drives.get();
+    var disks = drives.status();
     return new NodeStatus(
         members.self().nodeId(),
         now.missing(),
@@ -74,14 +63,14 @@ public final class ClusterStatusSource {
         now.unmoved(),
         now.compared(),
         now.scrubbedAt(),
-        replicas.get().stream().map(this::group).toList(),
-        clock.get(),
-        zoneMembers.getAsInt(),
-        sealLost.getAsBoolean(),
+        index.replicas().stream().map(this::group).toList(),
+        time.reading(),
+        zoneMembers,
+        rootKey.isLost(),
         DiskRoom.of(disks),
         found,
         background,
-        level,
+        LevelStatus.of(index.level().levels()),
         disks.stream().map(DriveReport::of).toList(),
         unheard.stream().sorted().toList(),
         overload.orElse(null));

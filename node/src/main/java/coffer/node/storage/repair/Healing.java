@@ -67,7 +67,6 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final Shortfall shortfall = new Shortfall();
   private final AtomicBoolean comparing = new AtomicBoolean();
   private final AtomicLong suspected = new AtomicLong();
-  private volatile Supplier<Optional<Instant>> scrubbed = Optional::empty;
   private Consumer<String> leftOpen = blobId -> {};
 
   /**
@@ -96,7 +95,6 @@ public final class Healing implements DamageReports, AutoCloseable {
    * @param damaged replicas found damaged since the start
    * @param deleted surplus pieces deleted since the start
    * @param lastFullComparison empty also while blobs may be missing that are not counted
-   * @param scrubbed start of the last completed scrub
    */
   public record Progress(
       long missing,
@@ -105,8 +103,7 @@ public final class Healing implements DamageReports, AutoCloseable {
       long bytes,
       long damaged,
       long deleted,
-      Optional<Instant> lastFullComparison,
-      Optional<Instant> scrubbed) {}
+      Optional<Instant> lastFullComparison) {}
 
   /**
    * The copying since this process last found nothing missing.
@@ -175,11 +172,6 @@ public final class Healing implements DamageReports, AutoCloseable {
   /** The answers to the repair of other nodes, by the path to register them for. */
   public Map<String, PeerHandler> handlers() {
     return Map.of(RepairHandler.PATH, handler);
-  }
-
-  /** Sets the source of {@link Progress#scrubbed}. */
-  public void scrubbedBy(Supplier<Optional<Instant>> lastScrub) {
-    scrubbed = lastScrub;
   }
 
   /** Starts the repair, with a comparison. */
@@ -266,8 +258,7 @@ public final class Healing implements DamageReports, AutoCloseable {
         shortfall.healedBytes(),
         suspected.get() + parts.copies().found(),
         deletions.count(),
-        compared,
-        scrubbed.get());
+        compared);
   }
 
   public Backlog backlog() {

@@ -1,0 +1,204 @@
+package coffer.node.cluster.health;
+
+import coffer.node.cluster.census.Census;
+import coffer.node.cluster.status.CensusDuties;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.ClusterStatusSource;
+import coffer.node.cluster.status.NodeStatus;
+import coffer.node.cluster.status.OwnReport;
+import coffer.node.cluster.status.Reachability;
+import coffer.node.cluster.status.Readiness;
+import coffer.node.cluster.status.RecentReports;
+import coffer.node.cluster.status.Reports;
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.index.IndexNode;
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.Scope;
+import coffer.worker.Workers;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * The survey of a cluster. Each node looks after its own copies; once one of them lacks any or is
+ * silent, one node of each group counts what is left of the blobs.
+ */
+final class PeerSurvey implements Survey {
+  private static final Duration TICK = Duration.ofMillis(500);
+  private static final Duration UNMOVED_PAUSE = Duration.ofSeconds(2);
+
+  /** Several of Raft's heartbeats. */
+  private static final Duration RAFT_HEARD = Duration.ofSeconds(1);
+
+  /** Stands for a number that is yet to be counted: anything but none. */
+  private static final long UNCOUNTED = 1;
+
+  private final NodeHealth.Parts parts;
+  private final NodeHealth.Peers peers;
+  private final IndexNode index;
+  private final LocalHealth local;
+  private final Function<Reports, ClusterStatus> judge;
+  private final Workers workers;
+  private final RecentReports recent;
+  private final Reachability reachability;
+  private final Readiness readiness = new Readiness(System::nanoTime);
+  private final OwnReport own;
+  private volatile long unmoved = UNCOUNTED;
+
+  /** By node id, the number of its calls at the last tick; for the thread that watches. */
+  private final Map<String, Long> callsSeen = new HashMap<>();
+
+  private final ExecutorService reporting =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().name("coffer-report").daemon().factory());
+
+  PeerSurvey(
+      NodeHealth.Parts parts,
+      NodeHealth.Peers peers,
+      LocalHealth local,
+      Function<Reports, ClusterStatus> judge) {
+    this.parts = parts;
+    this.peers = peers;
+    this.local = local;
+    this.judge = judge;
+    index = parts.index();
+    workers = parts.workers().group();
+    recent = new RecentReports(index.view(), index::known, System::nanoTime);
+    reachability =
+        new Reachability(
+            index.view(),
+            peers.calls(),
+            report -> parts.time().observe(report.id(), report.clock()),
+            System::nanoTime);
+    own = new OwnReport(this::report, reporting, System::nanoTime);
+  }
+
+  private NodeStatus report() {
+    boolean leaving = isLeaving();
+    if (!leaving) {
+      // A decommission can be cancelled and begun again.
+      unmoved = UNCOUNTED;
+    }
+    return local.report(
+        local.findings(),
+        local.repair(leaving ? unmoved : 0),
+        peers.zoneMembers().getAsInt(),
+        reachability.unheard());
+  }
+
+  private boolean isLeaving() {
+    return index.view().self().state() == Member.State.LEAVING;
+  }
+
+  @Override
+  public void start() {
+    peers.server().register(ClusterStatusSource.PATH, own);
+    local.start(Duration.ofMinutes(10));
+    workers.every(Reachability.TICK, "calling the other nodes", this::watch);
+    // It may wait for the index and for locks, unlike the one that watches the other nodes.
+    workers.every(TICK, "watching the health", this::tick);
+    workers.every(UNMOVED_PAUSE, "counting the blobs to move", this::countUnmoved);
+    // The first status loads hundreds of classes, which takes seconds on a busy machine.
+    var _ = CompletableFuture.runAsync(() -> StatusPage.json(judge.apply(lastReports())));
+  }
+
+  private void watch() {
+    var _ = own.fresh();
+    reachability.tick(node -> hasCalled(node) || answersRaft(node), own.last());
+    // Here, so that a node does not turn unready while the other thread waits.
+    readiness.ready(serves(own.last()));
+  }
+
+  private boolean hasCalled(Member node) {
+    long calls = peers.server().callsFrom(node.nodeId());
+    return calls > Objects.requireNonNullElse(callsSeen.put(node.nodeId(), calls), 0L);
+  }
+
+  private boolean answersRaft(Member node) {
+    return !peers.calls().reachable(node)
+        && index.replicas().stream()
+            .map(replica -> replica.log().silences().getOrDefault(node.raftPeer(), RAFT_HEARD))
+            .anyMatch(silence -> silence.compareTo(RAFT_HEARD) < 0);
+  }
+
+  private boolean serves(NodeStatus self) {
+    var heard = reachability.heard();
+    return Readiness.serves(self.id(), reports(self, heard), heard.unjudged());
+  }
+
+  private Reports lastReports() {
+    return reports(own.last(), reachability.heard());
+  }
+
+  private Reports reports(NodeStatus self, Reachability.Heard heard) {
+    var byNode = new HashMap<>(heard.byNode());
+    byNode.put(self.id(), self);
+    return recent.of(byNode, own.isStale() ? heard.recency().withSlow(self.id()) : heard.recency());
+  }
+
+  private void tick() {
+    var self = own.last().id();
+    var reports = recent();
+    for (var taker : local.takers()) {
+      var scope = Scope.parse(taker.group());
+      taker.assign(reports.flatMap(all -> CensusDuties.of(self, scope, all, taker.basis())));
+    }
+    local.refresh();
+  }
+
+  /** Counts the blobs that other nodes still lack, while this node leaves. */
+  private void countUnmoved() throws ExecutionException, InterruptedException {
+    if (isLeaving()) {
+      unmoved = parts.healing().get().orElseThrow().unmoved().toCompletableFuture().get();
+    }
+  }
+
+  @Override
+  public CompletionStage<Reports> ask(boolean waits) {
+    // Reports that are old count as slow.
+    return CompletableFuture.allOf(reachability.askAll(), own.fresh().toCompletableFuture())
+        .completeOnTimeout(null, waits ? Reachability.WAIT.toMillis() : 0, TimeUnit.MILLISECONDS)
+        .thenApply(_ -> lastReports());
+  }
+
+  @Override
+  public Optional<Reports> recent() {
+    var heard = reachability.heard();
+    return heard.unjudged().isEmpty() ? Optional.of(reports(own.last(), heard)) : Optional.empty();
+  }
+
+  @Override
+  public boolean ready() {
+    if (readiness.ready(false) || readiness.ready(serves(own.last()))) {
+      return true;
+    }
+    // A leader may have been elected since the last report.
+    return readiness.ready(serves(report()));
+  }
+
+  @Override
+  public long missingCopies() {
+    return own.last().missingRuns()
+        + local.censuses().stream().mapToLong(Census::onSilentNodes).sum();
+  }
+
+  @Override
+  public int reached() {
+    return reachability.reached();
+  }
+
+  @Override
+  public void close() {
+    workers.interrupt();
+    reporting.shutdownNow();
+  }
+}
