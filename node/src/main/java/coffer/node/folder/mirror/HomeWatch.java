@@ -10,7 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** The folder that a node runs from: what its mirrors copy, and whether it has failed. */
+/**
+ * The watch over the folder that a node runs from: its log, key files and tables, which the mirrors
+ * copy. The blobs on the same drive have a watch of their own, since their failure only takes that
+ * drive out of service, while a failure here restarts the node.
+ */
 final class HomeWatch {
   /** A verification reads the whole index. */
   private static final Duration VERIFICATION_PAUSE = Duration.ofMinutes(10);

@@ -22,9 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keeper of a running standalone node's mirrors. It looks at all drives every second, replaces
- * mirrors that fail, and restarts the node from a mirror when the folder that it runs from fails.
- * It does nothing while the node has never had a second drive.
+ * The keeper of a running standalone node's mirrors, by which the node outlives the drive with its
+ * keys and index. The package's description has its invariants.
+ *
+ * <p>It looks at all drives every second, replaces mirrors that fail, and restarts the node from a
+ * current mirror when the folder that it runs from fails. It does nothing while the node has never
+ * had a second drive.
  */
 public final class Mirrors implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Mirrors.class);

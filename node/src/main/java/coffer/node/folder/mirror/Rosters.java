@@ -195,6 +195,7 @@ final class Rosters implements AutoCloseable {
 
   /** Changes the home and the current drives. */
   synchronized void begin(String home, Set<String> current) throws IOException {
+    requireCurrent(home, current);
     broken = Optional.empty();
     var before = roster.orElseThrow();
     // By the clock if that is later, to outrank a roster that a crash left on one missing drive.
@@ -234,6 +235,7 @@ final class Rosters implements AutoCloseable {
     if (current != isCurrent(seat) && seats.containsKey(seat.id())) {
       var ids = new HashSet<>(roster.orElseThrow().current());
       var _ = current ? ids.add(seat.id()) : ids.remove(seat.id());
+      requireCurrent(roster.orElseThrow().home(), ids);
       write(ids);
     }
   }
@@ -258,6 +260,13 @@ final class Rosters implements AutoCloseable {
   private void unseat(Seat seat) {
     seats.remove(seat.id());
     var _ = seat.drive().unlock();
+  }
+
+  /** The next start would otherwise prefer a mirror, which may lack the latest writes. */
+  private static void requireCurrent(String home, Set<String> current) {
+    if (!current.contains(home)) {
+      throw new IllegalArgumentException("the folder that the node runs from must be current");
+    }
   }
 
   private void requireWhole() throws IOException {

@@ -6,8 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What follows from the ways whose bytes were not authentic. A tag blames a single source; among
- * several, checksums find the damaged one, and if they all hold, each is left out in turn.
+ * The search for the piece that made a chunk fail its authentication tag. If the chunk came from
+ * one piece, that one is wrong. If it came from several shards, they are read again with their
+ * checksums, which find damage on the disk. If those all hold, a shard was written wrong, and each
+ * is left out in turn until a decoding passes.
  *
  * @param blamed the sources that gave wrong bytes on their own
  * @param checked whether shards are read with their checksums

@@ -20,8 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /**
- * The reader of a blob from any of its pieces, which also triggers the repair of those that fail.
- * Chunks that a {@link ChunkSearch} finds together wait here until they are asked for.
+ * The reader of a blob, which keeps a download going although pieces are missing, slow or wrong.
+ * The package's description has its invariants.
+ *
+ * <p>A {@link ChunkSearch} gets each chunk from the cheapest pieces that answer. If the chunk then
+ * fails its authentication tag, {@link Doubts} chooses other pieces for the next search. Once a tag
+ * holds, {@link Suspects} reports the pieces that failed to the repair. Chunks that one search
+ * finds together wait here until they are asked for.
  */
 final class PieceReader implements BlobReader {
   /** How long a chunk waits for its download, which may have been cancelled. */

@@ -1,10 +1,12 @@
 package coffer.node.storage.coded;
 
+import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.StoredRange;
 import coffer.node.storage.erasure.ReedSolomon;
 import coffer.node.storage.erasure.Stripes;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,18 @@ import java.util.stream.IntStream;
 record ShardWay(
     Stripes stripes, StoredRange range, List<PlacedPiece> sources, List<Integer> missing)
     implements Way {
+
+  ShardWay {
+    var numbers = new BitSet();
+    for (var source : sources) {
+      if (!(source.piece() instanceof PieceId.Shard(var _, var code, int number))
+          || !code.equals(stripes.code())
+          || numbers.get(number)) {
+        throw new IllegalArgumentException("the sources must be different shards of one code");
+      }
+      numbers.set(number);
+    }
+  }
 
   /**
    * @param shards of this code, the nearest first

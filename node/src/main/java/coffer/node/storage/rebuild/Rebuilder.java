@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The building of pieces on this node's drives. One thread keeps many steps in flight, so that
@@ -61,6 +62,14 @@ public final class Rebuilder {
    */
   public record Job(
       List<PieceId> pieces, long storedBytes, List<Source> sources, Set<String> surplus) {
+
+    /** Each piece of another blob would pass its own checksums. */
+    public Job {
+      var all = Stream.concat(pieces.stream(), sources.stream().map(Source::piece));
+      if (all.map(PieceId::blobId).distinct().count() > 1) {
+        throw new IllegalArgumentException("the pieces and sources of a job must be of one blob");
+      }
+    }
 
     /** The same job for other pieces. */
     public Job building(List<PieceId> others) {

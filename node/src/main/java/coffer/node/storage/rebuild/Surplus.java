@@ -23,6 +23,9 @@ public final class Surplus {
    * @param stock what all nodes hold of the blob; matters only if the piece {@link #hasArrived}
    */
   public static boolean mayGo(PieceId piece, List<Slot> slots, Set<Slot> confirmed, Stock stock) {
+    if (!slots.containsAll(confirmed)) {
+      throw new IllegalArgumentException("a piece outside its slot cannot stand in for another");
+    }
     if (isReplaced(slots, confirmed)) {
       return true;
     }

@@ -33,14 +33,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
- * The repair of a node's pieces. It checks that those of newly committed blobs have arrived,
- * compares the index with the catalogue at start, when the map or the drives change and every
- * minute, and builds missing or damaged pieces from any others. That also moves data to a new
- * layout, and converts it between copies and codes. It deletes surplus pieces once the wanted ones
- * are in place.
+ * The repair of a node's pieces, which restores redundancy before a second failure needs it. The
+ * package's description has its invariants.
+ *
+ * <p>It learns of a missing or damaged piece in three ways. It checks that the pieces of each newly
+ * committed blob have arrived. It compares the index with the catalogue at the start, when the
+ * layout or the drives change, and every minute. And reads and the scrub report what they find. It
+ * then builds the piece from any others, which also moves data to a new layout and converts it
+ * between copies and codes. Surplus pieces are deleted once the wanted ones are in place.
  */
 public final class Healing implements DamageReports, AutoCloseable {
   private static final Duration ROUTINE = Intervals.seconds(60);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,6 +66,17 @@ final class HistoriesTest extends MirrorsFixture {
       assertTrue(store.has("newer"));
       assertFalse(store.has("x"));
       assertEquals(List.of(drive(0)), store.current());
+    }
+  }
+
+  @Test
+  void noRosterCallsTheHomeOutdated() throws IOException {
+    try (var store = MirroredStore.create(root(), 2)) {
+      var rosters = store.home.drives().rosters();
+      var home = rosters.home();
+      assertThrows(IllegalArgumentException.class, () -> rosters.set(home, false));
+      assertThrows(IllegalArgumentException.class, () -> rosters.begin(home.id(), Set.of()));
+      assertTrue(rosters.isCurrent(home));
     }
   }
 

@@ -2,6 +2,7 @@ package coffer.node.storage.rebuild;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.placement.PieceId;
@@ -106,6 +107,13 @@ final class PlanTest {
     assertEquals(List.of(), plan(copies("a")).build(), "b fetches its own");
     copySlots = "adc";
     assertEquals(OWN, plan(copies("a")).build(), "d never looks");
+  }
+
+  @Test
+  void pieceOutsideItsSlotConfirmsNothing() {
+    var slots = List.of(new Slot(BLOB.copy(0), "a"));
+    var more = List.of(slots.getFirst(), new Slot(BLOB.copy(0), "b"));
+    assertThrows(IllegalArgumentException.class, () -> mayGo(BLOB.copy(0), slots, more, List.of()));
   }
 
   private static boolean mayGo(

@@ -106,6 +106,12 @@ final class RebuilderTest {
   }
 
   @Test
+  void sourcesOfAnotherBlobAreRefused() {
+    blob.put(other.disk, blob.copy(0));
+    assertThrows(IllegalArgumentException.class, () -> build(new SampleBlob(2, 1).copy(0)));
+  }
+
+  @Test
   void shardThatExistsIsCopiedEvenIfItsBlobIsLost() throws InterruptedException {
     put(other, "2+2", 3);
     assertBuilds(blob.shard("2+2", 3));
