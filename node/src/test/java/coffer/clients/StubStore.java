@@ -1,6 +1,6 @@
 package coffer.clients;
 
-import coffer.node.importer.side.Digests;
+import coffer.store.checksum.Hashes;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -146,7 +146,7 @@ final class StubStore implements AutoCloseable {
   }
 
   private static String etag(String content) {
-    return HexFormat.of().formatHex(Digests.of("MD5", content.getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of().formatHex(Hashes.md5().digest(content.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override

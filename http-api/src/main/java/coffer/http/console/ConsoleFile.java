@@ -1,10 +1,9 @@
 package coffer.http.console;
 
+import coffer.store.checksum.Hashes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.zip.GZIPOutputStream;
 
@@ -15,7 +14,7 @@ import java.util.zip.GZIPOutputStream;
  */
 record ConsoleFile(String contentType, byte[] plain, byte[] gzipped, String entityTag) {
   static ConsoleFile of(String contentType, byte[] plain) {
-    var tag = HexFormat.of().formatHex(sha256(plain), 0, 12);
+    var tag = HexFormat.of().formatHex(Hashes.sha256().digest(plain), 0, 12);
     return new ConsoleFile(contentType, plain, gzip(plain), "W/\"" + tag + '"');
   }
 
@@ -27,13 +26,5 @@ record ConsoleFile(String contentType, byte[] plain, byte[] gzipped, String enti
       throw new UncheckedIOException(impossible);
     }
     return gzipped.toByteArray();
-  }
-
-  static byte[] sha256(byte[] plain) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(plain);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package coffer.http.console;
 
+import coffer.store.checksum.Hashes;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -53,6 +54,6 @@ final class ConsolePage {
 
   private static String hash(String script) {
     return Base64.getEncoder()
-        .encodeToString(ConsoleFile.sha256(script.getBytes(StandardCharsets.UTF_8)));
+        .encodeToString(Hashes.sha256().digest(script.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -5,7 +5,6 @@ import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -44,11 +43,7 @@ public sealed interface RunningChecksum {
   }
 
   private static RunningChecksum digest(String algorithm) {
-    try {
-      return new Digest(MessageDigest.getInstance(algorithm));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every JDK has these
-    }
+    return new Digest(Hashes.of(algorithm));
   }
 
   /** A CRC of the JDK. */

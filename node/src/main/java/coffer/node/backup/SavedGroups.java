@@ -13,6 +13,7 @@ import coffer.node.index.SavedName;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
+import coffer.store.checksum.Hashes;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -130,7 +131,7 @@ public final class SavedGroups implements AutoCloseable {
 
   private static void verify(
       InputStream in, long bytes, String sha256, String name, OutputStream to) throws IOException {
-    var digest = Manifest.digest();
+    var digest = Hashes.sha256();
     var buffer = new byte[BUFFER_BYTES];
     long length = 0;
     for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {

@@ -6,13 +6,12 @@ import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;
+import coffer.store.checksum.Hashes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.Consumer;
 
@@ -39,7 +38,7 @@ public record RowContents(long applied, String digest) {
 
   private static RowContents visit(IndexView view, Consumer<String> blobs) {
     try {
-      var sha256 = MessageDigest.getInstance("SHA-256");
+      var sha256 = Hashes.sha256();
       // Positions differ between replicas where entries changed nothing.
       RowSnapshot.write(
           view, LogPosition.NONE, new DigestOutputStream(OutputStream.nullOutputStream(), sha256));
@@ -48,8 +47,6 @@ public record RowContents(long applied, String digest) {
           PositionCodec.of(view).index(), HexFormat.of().formatHex(sha256.digest()));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
     }
   }
 }

@@ -4,6 +4,7 @@ import coffer.node.client.RemoteFailure;
 import coffer.node.client.copy.CopyHeaders;
 import coffer.node.client.listing.State;
 import coffer.node.client.listing.Version;
+import coffer.store.checksum.Hashes;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.TagSet;
 import coffer.store.replication.Replica;
@@ -70,7 +71,7 @@ record Candidate(SiteBucket bucket, Version there) {
   }
 
   private String md5() {
-    var digest = CopyHeaders.md5();
+    var digest = Hashes.md5();
     try (var download =
         bucket
             .link()

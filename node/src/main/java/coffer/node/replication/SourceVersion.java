@@ -3,6 +3,7 @@ package coffer.node.replication;
 import coffer.node.client.copy.CopyHeaders;
 import coffer.node.client.listing.State;
 import coffer.policy.Principal;
+import coffer.store.checksum.Hashes;
 import coffer.store.encryption.SseAlgorithm;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
@@ -95,7 +96,7 @@ record SourceVersion(
 
   private String computedMd5(long from, long length) {
     try {
-      var digest = CopyHeaders.md5();
+      var digest = Hashes.md5();
       copy(read(from, length), (bytes, count) -> digest.update(bytes, 0, count));
       return Base64.getEncoder().encodeToString(digest.digest());
     } catch (IOException impossible) {

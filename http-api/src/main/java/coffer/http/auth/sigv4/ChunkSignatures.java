@@ -2,6 +2,7 @@ package coffer.http.auth.sigv4;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.store.checksum.Hashes;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
@@ -14,7 +15,7 @@ public final class ChunkSignatures {
   private static final String EMPTY_HASH = Crypto.sha256Hex(new byte[0]);
 
   private final PayloadSigning.SignedChunks signing;
-  private final MessageDigest chunk = Crypto.sha256();
+  private final MessageDigest chunk = Hashes.sha256();
   private String previous;
 
   public ChunkSignatures(PayloadSigning.SignedChunks signing) {

@@ -1,8 +1,8 @@
 package coffer.http.auth.sigv4;
 
 import coffer.kms.mac.HmacSha256;
+import coffer.store.checksum.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 
@@ -20,16 +20,8 @@ final class Crypto {
     return HEX.formatHex(hmac(key, text));
   }
 
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e); // every JDK has it
-    }
-  }
-
   static String sha256Hex(byte[] bytes) {
-    return HEX.formatHex(sha256().digest(bytes));
+    return HEX.formatHex(Hashes.sha256().digest(bytes));
   }
 
   static String sha256Hex(String text) {

@@ -2,6 +2,7 @@ package coffer.http.batch.manifest;
 
 import static coffer.http.batch.manifest.ManifestObjects.invalid;
 
+import coffer.store.checksum.Hashes;
 import coffer.store.job.JobObjects;
 import coffer.store.job.Manifest;
 import coffer.store.job.TaskSource;
@@ -81,7 +82,7 @@ final class InventoryTasks implements TaskSource {
             : ManifestObjects.pinned(
                 new Manifest.Location(report.bucket(), file.key(), Optional.empty(), etag),
                 objects);
-    var packed = new DigestInputStream(ManifestObjects.read(object, 0, objects), RowFiles.md5());
+    var packed = new DigestInputStream(ManifestObjects.read(object, 0, objects), Hashes.md5());
     InputStream outermost = packed;
     try {
       outermost = new GZIPInputStream(packed, 16 << 10);

@@ -1,13 +1,12 @@
 package coffer.http.batch.manifest;
 
+import coffer.store.checksum.Hashes;
 import coffer.store.job.Destination;
 import coffer.store.job.JobException;
 import coffer.store.job.JobObjects;
 import coffer.store.job.Manifest;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -93,14 +92,6 @@ public final class RowFiles {
 
   /** The MD5 by which manifests identify files. */
   public static String md5Hex(byte[] content) {
-    return HexFormat.of().formatHex(md5().digest(content));
-  }
-
-  static MessageDigest md5() {
-    try {
-      return MessageDigest.getInstance("MD5");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every JDK has MD5", impossible);
-    }
+    return HexFormat.of().formatHex(Hashes.md5().digest(content));
   }
 }

@@ -2,6 +2,7 @@ package coffer.node.backup.format;
 
 import coffer.node.backup.format.Manifest.StoredFile;
 import coffer.node.backup.place.BackupPlace;
+import coffer.store.checksum.Hashes;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -78,7 +79,7 @@ public final class BlobList {
    * @throws IOException when it is missing or damaged, which may show only after the last visit
    */
   public static void read(BackupPlace place, StoredFile list, Visitor visitor) throws IOException {
-    var digest = Manifest.digest();
+    var digest = Hashes.sha256();
     read(new DigestInputStream(place.read(list.stored()), digest), visitor);
     if (!HexFormat.of().formatHex(digest.digest()).equals(list.sha256())) {
       throw new IOException(list.stored() + " in " + place + " is damaged");

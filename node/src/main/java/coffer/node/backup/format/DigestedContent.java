@@ -1,6 +1,7 @@
 package coffer.node.backup.format;
 
 import coffer.node.backup.place.BackupPlace.Content;
+import coffer.store.checksum.Hashes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
@@ -9,7 +10,7 @@ import java.util.HexFormat;
 /** A content whose SHA-256 is computed while it is read. */
 public final class DigestedContent implements Content {
   private final Content content;
-  private final MessageDigest digest = Manifest.digest();
+  private final MessageDigest digest = Hashes.sha256();
 
   public DigestedContent(Content content) {
     this.content = content;

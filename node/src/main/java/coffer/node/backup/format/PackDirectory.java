@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.storage.disk.ChunkLayout;
+import coffer.store.checksum.Hashes;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -181,7 +182,7 @@ public final class PackDirectory {
 
   private static Optional<String> fetch(PlaceFiles files, String name, OutputStream to)
       throws IOException {
-    var digest = Manifest.digest();
+    var digest = Hashes.sha256();
     try (var in = new DigestInputStream(files.place().read(name), digest)) {
       for (var slice = in.readNBytes(SLICE_BYTES);
           slice.length > 0;

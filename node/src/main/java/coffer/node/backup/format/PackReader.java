@@ -4,6 +4,7 @@ import coffer.node.backup.format.PackDirectory.Pack;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.runtime.scratch.ScratchTable;
 import coffer.node.storage.disk.ChunkLayout;
+import coffer.store.checksum.Hashes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -114,7 +115,7 @@ public final class PackReader {
   }
 
   private void compare(Pack pack, Optional<ByteBuffer> into) throws IOException {
-    var digest = Manifest.digest();
+    var digest = Hashes.sha256();
     long length = 0;
     try (var in = files.place().read(pack.file())) {
       for (int got = in.read(slice); got >= 0; got = in.read(slice)) {

@@ -5,6 +5,7 @@ import coffer.node.backup.format.PackDirectory.Piece;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.BackupPlace.Content;
 import coffer.node.storage.disk.ChunkLayout;
+import coffer.store.checksum.Hashes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -116,7 +117,7 @@ public final class PackWriter implements AutoCloseable {
   }
 
   private Pack write(ByteBuffer bytes, int count, List<Piece> listed) throws IOException {
-    var digest = Manifest.digest();
+    var digest = Hashes.sha256();
     digest.update(bytes.slice(0, count));
     var pack =
         new Pack(

@@ -3,11 +3,10 @@ package coffer.node.backup.place;
 import coffer.node.backup.place.BackupPlace.Content;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
+import coffer.store.checksum.Hashes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -125,11 +124,7 @@ record S3Uploads(S3Client client, String bucket) {
   }
 
   private @Nullable String md5(byte[] bytes) {
-    try {
-      return isDirectory() ? null : base64(MessageDigest.getInstance("MD5").digest(bytes));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return isDirectory() ? null : base64(Hashes.md5().digest(bytes));
   }
 
   private @Nullable String crc32(byte[] bytes) {

@@ -1,8 +1,7 @@
 package coffer.node.cli.login;
 
+import coffer.store.checksum.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 
@@ -19,12 +18,8 @@ record Attempt(String state, String nonce, String verifier) {
   }
 
   String challenge() {
-    try {
-      var bytes = verifier.getBytes(StandardCharsets.US_ASCII);
-      return encoded(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    var bytes = verifier.getBytes(StandardCharsets.US_ASCII);
+    return encoded(Hashes.sha256().digest(bytes));
   }
 
   private static String random() {

@@ -3,10 +3,9 @@ package coffer.node.client.copy;
 import coffer.http.s3.header.EncodedWords;
 import coffer.http.s3.header.ObjectHeaders;
 import coffer.node.client.listing.State;
+import coffer.store.checksum.Hashes;
 import coffer.store.object.TagSet;
 import coffer.store.text.Ascii;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
@@ -140,14 +139,6 @@ public final class CopyHeaders {
 
   /** The headers of a document, with the checksum that stores require. */
   public static Map<String, String> ofDocument(byte[] document) {
-    return Map.of(MD5, Base64.getEncoder().encodeToString(md5().digest(document)));
-  }
-
-  public static MessageDigest md5() {
-    try {
-      return MessageDigest.getInstance("MD5");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return Map.of(MD5, Base64.getEncoder().encodeToString(Hashes.md5().digest(document)));
   }
 }

@@ -6,13 +6,12 @@ import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Folders;
 import coffer.node.storage.drive.KnownDrives;
+import coffer.store.checksum.Hashes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -128,16 +127,12 @@ final class KeyFiles {
 
   /** A digest of the root key's files and the certificate authority. */
   String secrets() {
-    try {
-      var digest = MessageDigest.getInstance("SHA-256");
-      for (var name : SECRETS) {
-        digest.update(name.getBytes(StandardCharsets.UTF_8));
-        digest.update(files.getOrDefault(name, new byte[0]));
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
+    var digest = Hashes.sha256();
+    for (var name : SECRETS) {
+      digest.update(name.getBytes(StandardCharsets.UTF_8));
+      digest.update(files.getOrDefault(name, new byte[0]));
     }
+    return HexFormat.of().formatHex(digest.digest());
   }
 
   /** Throws unless a folder has these files. */

@@ -1,7 +1,7 @@
 package coffer.node.importer.bucket;
 
-import coffer.node.importer.side.Digests;
 import coffer.policy.PolicyDocument;
+import coffer.store.checksum.Hashes;
 import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -79,7 +79,7 @@ record SettingMerge(
                   default -> content(XmlElement.parse(bytes, setting.root));
                 })
         .filter(text -> !text.isBlank())
-        .map(text -> Digests.of("SHA-256", text.getBytes(StandardCharsets.UTF_8)))
+        .map(text -> Hashes.sha256().digest(text.getBytes(StandardCharsets.UTF_8)))
         .map(hash -> HexFormat.of().formatHex(hash, 0, DIGEST_BYTES))
         .orElse(NONE);
   }

@@ -1,7 +1,7 @@
 package coffer.node.importer.object;
 
 import coffer.node.client.listing.Version;
-import coffer.node.importer.side.Digests;
+import coffer.store.checksum.Hashes;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -63,6 +63,6 @@ final class Positions {
   }
 
   private static String hash(String text) {
-    return HEX.formatHex(Digests.of("SHA-256", text.getBytes(StandardCharsets.UTF_8)), 0, 4);
+    return HEX.formatHex(Hashes.sha256().digest(text.getBytes(StandardCharsets.UTF_8)), 0, 4);
   }
 }

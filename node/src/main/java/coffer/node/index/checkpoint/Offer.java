@@ -1,5 +1,6 @@
 package coffer.node.index.checkpoint;
 
+import coffer.store.checksum.Hashes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -8,8 +9,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -46,7 +45,7 @@ record Offer(long index, String key, List<Offer.File> files) {
       var name = path.getFileName().toString();
       try (var file = new RandomAccessFile(path.toFile(), "r")) {
         long bytes = file.length();
-        var digest = MessageDigest.getInstance("SHA-256");
+        var digest = Hashes.sha256();
         digest.update((name + " " + bytes + " ").getBytes(StandardCharsets.UTF_8));
         var sample = new byte[(int) Math.min(SAMPLE_BYTES, bytes)];
         for (long from : new long[] {0, bytes - sample.length}) {
@@ -55,8 +54,6 @@ record Offer(long index, String key, List<Offer.File> files) {
           digest.update(sample);
         }
         return new File(name, bytes, HexFormat.of().formatHex(digest.digest(), 0, 16));
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException(e);
       }
     }
 

@@ -14,6 +14,7 @@ import coffer.store.StoreException;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.ChecksumMath;
+import coffer.store.checksum.Hashes;
 import coffer.store.object.CompletionDigest;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.PartChecksums;
@@ -21,8 +22,6 @@ import coffer.store.object.Uploads;
 import coffer.store.object.Uploads.Complete;
 import coffer.store.object.Uploads.ListedPart;
 import coffer.store.object.WholeChecksum;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -302,15 +301,11 @@ final class CompleteDecision {
   }
 
   private static String md5OfMd5s(List<Extent> parts) {
-    try {
-      var digest = MessageDigest.getInstance("MD5");
-      for (var part : parts) {
-        digest.update(HexFormat.of().parseHex(part.etag()));
-      }
-      return HexFormat.of().formatHex(digest.digest()) + "-" + parts.size();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
+    var digest = Hashes.md5();
+    for (var part : parts) {
+      digest.update(HexFormat.of().parseHex(part.etag()));
     }
+    return HexFormat.of().formatHex(digest.digest()) + "-" + parts.size();
   }
 
   private static void dropUnlisted(

@@ -8,10 +8,10 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowWriter;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.checksum.Hashes;
 import coffer.store.object.Objects.Rename;
 import coffer.store.object.WriteCondition;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -74,11 +74,7 @@ final class RenameDecision {
     var writer = new RowWriter(DIGEST_VERSION, 256).string(rename.sourceKey()).string(rename.key());
     write(writer, rename.sourceCondition());
     write(writer, rename.condition());
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(writer.toBytes());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return Hashes.sha256().digest(writer.toBytes());
   }
 
   private static void write(RowWriter writer, WriteCondition condition) {

@@ -1,10 +1,9 @@
 package coffer.node.index.row;
 
+import coffer.store.checksum.Hashes;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -224,13 +223,9 @@ public final class RowKeys {
 
   /** The extent group of an upload's parts; they keep it when the upload is completed. */
   public static String uploadGroup(String key, String uploadId) {
-    try {
-      var digest = MessageDigest.getInstance("SHA-256");
-      digest.update(terminated(utf8(key)));
-      return HexFormat.of().formatHex(digest.digest(utf8(uploadId)), 0, ID_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    var digest = Hashes.sha256();
+    digest.update(terminated(utf8(key)));
+    return HexFormat.of().formatHex(digest.digest(utf8(uploadId)), 0, ID_BYTES);
   }
 
   /** The key of the row of a garbage blob, by time. */

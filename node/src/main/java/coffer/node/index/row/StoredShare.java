@@ -5,9 +5,8 @@ import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
+import coffer.store.checksum.Hashes;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,12 +42,8 @@ public final class StoredShare {
             .map(
                 one -> new Member(one.getKey(), one.getValue(), "", 0, "", Member.State.ACTIVE, ""))
             .toList();
-    try {
-      var hash = MessageDigest.getInstance("SHA-256").digest(encode());
-      fingerprint = ByteBuffer.wrap(hash).getLong() | 1;
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    var hash = Hashes.sha256().digest(encode());
+    fingerprint = ByteBuffer.wrap(hash).getLong() | 1;
   }
 
   /** The part of a share that lies in a scope without a layout. */

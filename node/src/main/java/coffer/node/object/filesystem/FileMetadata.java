@@ -3,6 +3,7 @@ package coffer.node.object.filesystem;
 import coffer.kms.ring.RowCodec;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.checksum.Hashes;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
 import java.io.IOException;
@@ -13,8 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.UserDefinedFileAttributeView;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -116,10 +115,6 @@ final class FileMetadata {
   }
 
   static String md5(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(bytes));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return HexFormat.of().formatHex(Hashes.md5().digest(bytes));
   }
 }

@@ -2,9 +2,8 @@ package coffer.node.storage.disk;
 
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
+import coffer.store.checksum.Hashes;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.util.HexFormat;
 import java.util.function.BiConsumer;
@@ -40,7 +39,7 @@ public record BlobContents(int chunks, String digest, String fold) {
 
   private static BlobContents of(ChunkStore store, BlobId blob, int chunks) {
     try {
-      var sha256 = MessageDigest.getInstance("SHA-256");
+      var sha256 = Hashes.sha256();
       var fold = new byte[FOLD_BYTES];
       for (int chunk = 0; chunk < chunks; chunk++) {
         var bytes = store.readVerified(blob, chunk);
@@ -54,8 +53,6 @@ public record BlobContents(int chunks, String digest, String fold) {
           chunks, hex.formatHex(sha256.digest()), blob.isShard() ? hex.formatHex(fold) : "");
     } catch (ChunkStoreException unread) {
       return new BlobContents(0, unread.kind().name(), "");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
     }
   }
 }
