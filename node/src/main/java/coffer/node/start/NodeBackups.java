@@ -7,7 +7,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import java.util.Optional;
 
-/** The start of a node's {@link BackupService}. */
+/** The start of a node's {@link BackupService}, on its socket and towards other nodes. */
 final class NodeBackups {
   private NodeBackups() {}
 
