@@ -42,7 +42,7 @@
       ByteBufferBackingArray: these buffers are allocated on the heap by their callers
       DefaultCharset: it is UTF-8 since JDK 18
       EnumOrdinal: formats store positions
-      FutureReturnValueIgnored: failures are handled within the stage; periodic tasks use RepeatedTask
+      FutureReturnValueIgnored: failures are handled within the stage; periodic tasks are workers
       ImmutableEnumChecker: does not recognize unmodifiable lists and functions
       JavaUtilDate: the JDK has it in certificates
       MissingSummary: a comment may consist of its tags

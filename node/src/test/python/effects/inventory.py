@@ -11,7 +11,7 @@ from .table import Excepted, Proven
 CHECKOUT = pathlib.Path(__file__).parents[5]
 # What the gateway calls requests that have a table of their own, or no route.
 SERVICES = {"SQS", "KMS", "STS", "CloudTrail", "Console", "Health", "None"}
-REPEATED = re.compile(r'(?:new RepeatedTask|(?<![.\w])repeat|\bevery|\.onDemand|\.once|(?:orkers|tasks)(?:\(\))?\s*\.add)\((?:[^";{]*?,)?\s*"([^"]+)"')
+REPEATED = re.compile(r'(?:\bevery|\.onDemand|\.once|(?:orkers|tasks)(?:\(\))?\s*\.add)\((?:[^";{]*?,)?\s*"([^"]+)"')
 THREAD = re.compile(r"Thread\.of(Virtual|Platform)|new Thread\(|startVirtualThread|(schedule|startTimer)(With|At)Fixed"
                     r"|orkers\s*\.(add|every|once|onDemand)\(")
 
@@ -21,7 +21,7 @@ def sources():
     """The texts of the node's classes by PACKAGE/CLASS. Commands are clients, or work on a folder."""
     return {str(file.relative_to(root).with_suffix("")): file.read_text()
             for root in CHECKOUT.glob("*/src/main/java/coffer") for file in root.rglob("*.java")
-            if not file.is_relative_to(root / "node/cli")}
+            if not file.is_relative_to(root / "node/cli") and not file.is_relative_to(root / "node/importer")}
 
 
 def column(page, heading, number):

@@ -222,11 +222,11 @@ DELIVERY = Proven("s3:PutObject", "nothingIsWrittenAgainstThePolicyOfTheTarget")
 # Repeated tasks by PACKAGE/CLASS:NAME, and other classes that start threads or timers by PACKAGE/CLASS. Patterns stand only for
 # packages that work below objects and accounts.
 TASKS = {
-    "node/replication/Lane node/replication/Replicator":
+    "node/replication/Lane node/replication/Replicator:replication":
         {DATA: Proven("s3:GetObjectVersionForReplication", "test_key_policy_and_bucket_policy_keep_versions_here"),
          METADATA: Excepted("Replication"), KEY: Proven("kms:Decrypt", "test_key_policy_and_bucket_policy_keep_versions_here"),
          WRITES: Proven("s3:ReplicateTags", "test_each_missing_permission_fails_the_version_by_name")},
-    "http/observe/delivery/LogDelivery node/start/Deliveries:inventory": {METADATA: REPORTS, WRITES: DELIVERY},
+    "http/observe/delivery/LogDelivery:log-delivery node/start/Deliveries:inventory": {METADATA: REPORTS, WRITES: DELIVERY},
     "node/start/NodeJobs:review-of-jobs http/batch/JobRunner http/batch/Execution http/batch/Transfers":
         {DATA: Proven("s3:GetObject", "test_denials_hold_for_each_task"), KEY: Proven("kms:Decrypt", "test_denials_hold_for_each_task"),
          METADATA: Proven("s3:PutInventoryConfiguration", "test_generated_manifest_is_filtered_and_saved"),
@@ -235,16 +235,17 @@ TASKS = {
     "node/start/NodeJobs:expiry-of-jobs": {DELETES: Excepted("Lifecycle")},
     "node/index/outbox/ReplicatedOutboxes":
         {METADATA: REPORTS, WRITES: Proven("sqs:SendMessage", "test_policy_admits_a_foreign_bucket_and_shuts_it_out_again")},
-    """http/event/webhook/ConnectionPool http/event/webhook/Courier http/event/webhook/Webhooks
+    """http/event/webhook/ConnectionPool http/event/webhook/Courier:* http/event/webhook/Webhooks
        node/start/event/NodeTargets:review-of-webhooks""": {METADATA: REPORTS},
     "node/object/lifecycle/Housekeeping:lifecycle node/start/NodeEvents:bounds-of-outboxes": {DELETES: Excepted("Lifecycle")},
     "node/start/KeyServices:key-rotation-and-deletion": {WRITES: Excepted("Lifecycle"), DELETES: Excepted("Lifecycle")},
-    "node/backup/HeldGarbage node/backup/format/* node/backup/service/*": {DATA: UPKEEP, METADATA: UPKEEP, WRITES: UPKEEP},
-    """node/storage/* node/index/* node/cluster/* node/config/* node/start/ClientServices:sweep
+    "node/backup/HeldGarbage:* node/backup/format/* node/backup/service/*": {DATA: UPKEEP, METADATA: UPKEEP, WRITES: UPKEEP},
+    """node/storage/* node/index/* node/cluster/* node/folder/* node/start/ClientServices:sweep
        node/object/lifecycle/Housekeeping:garbage node/object/lifecycle/Housekeeping:garbage-while-room-is-scarce
        node/start/AbandonedParts node/start/ClusterServices:* node/start/StandaloneHealing:starting-the-repair""":
         {DATA: UPKEEP, WRITES: UPKEEP, DELETES: UPKEEP},
     """audit/AuditHistory logfile/LogQueue node/start/ClientServices:locked-objects-of-keys-to-be-deleted
+       node/start/ClientServices:review-of-configurations node/start/KeyServices:review-of-key-policies
        node/start/KeyServices:last-use-of-access-keys node/start/KeyServices:last-use-of-KMS-keys
        node/start/NodeEvents:failures-of-targets node/start/NodeEvents:backlogs-of-events
        node/start/NodeQuotas:use-of-accounts-in-other-zones node/start/event/NodeReplication:lag-of-replication""": {METADATA: UPKEEP},
@@ -253,10 +254,10 @@ TASKS = {
        node/replication/SiteTrial node/object/filesystem/FileThreads node/start/event/ForwardedMessages
        node/start/ClientServices:review-of-listeners""": {},
     # These touch nothing of an account.
-    """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer node/start/NodeSupervisor node/start/StartupFutures
+    """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:* node/start/NodeSupervisor node/start/StartupFutures
        node/start/ClientServices:reloading-the-TLS-certificate node/start/KeyServices:renewal-of-the-certificate-for-clients
-       node/start/FolderWatch:watching-the-data-folder node/start/NodeEvents:memory-of-queues
-       node/start/SealWatch:the-check-of-the-root-key's-seal""": {},
+       node/start/FolderWatch:watch-of-the-data-folder node/start/NodeEvents:memory-of-queues
+       node/start/Node:check-of-the-root-key's-seal""": {},
 }
 
 

@@ -4,7 +4,6 @@ import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.worker.WorkerStatus.State;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -53,9 +52,9 @@ public final class Worker implements AutoCloseable {
   private long positionOfRun;
   private int errors;
   private @Nullable String position;
-  private @Nullable Instant lastRun;
+  private @Nullable Long lastRunAt;
   private @Nullable String lastError;
-  private @Nullable Instant lastErrorAt;
+  private @Nullable Long lastErrorAt;
 
   Worker(String name, Callable<Duration> step, Consumer<Worker> ended) {
     this.name = name;
@@ -172,7 +171,7 @@ public final class Worker implements AutoCloseable {
     scheduled = false;
     if (running) {
       runsBegun++;
-      lastRun = Instant.now();
+      lastRunAt = System.currentTimeMillis();
     } else if (!stopped) {
       thread = null;
     }
@@ -217,7 +216,7 @@ public final class Worker implements AutoCloseable {
     errors += failedInRun == runsBegun ? 0 : 1;
     failedInRun = runsBegun;
     lastError = reason;
-    lastErrorAt = Instant.now();
+    lastErrorAt = System.currentTimeMillis();
     return news;
   }
 
@@ -227,8 +226,10 @@ public final class Worker implements AutoCloseable {
   }
 
   synchronized WorkerStatus status() {
-    var next = scheduled && !running ? Instant.now().plusNanos(dueNanos - System.nanoTime()) : null;
-    return new WorkerStatus(name, state(), lastRun, next, position, errors, lastError, lastErrorAt);
+    long leftMs = TimeUnit.NANOSECONDS.toMillis(dueNanos - System.nanoTime());
+    Long next = scheduled && !running ? System.currentTimeMillis() + leftMs : null;
+    return new WorkerStatus(
+        name, state(), lastRunAt, next, position, errors, lastError, lastErrorAt);
   }
 
   private State state() {

@@ -1,12 +1,11 @@
 package coffer.worker;
 
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Worker} does, for the operator.
+ * What a {@link Worker} does, for the operator. Times are in ms since 1970.
  *
- * @param lastRun when the present or the last run began
+ * @param lastRunAt when the present or the last run began
  * @param position how far its work has come, if it keeps track of that
  * @param errors the runs that have failed in a row
  * @param lastError stays after a success
@@ -14,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 public record WorkerStatus(
     String name,
     State state,
-    @Nullable Instant lastRun,
-    @Nullable Instant nextRun,
+    @Nullable Long lastRunAt,
+    @Nullable Long nextRunAt,
     @Nullable String position,
     int errors,
     @Nullable String lastError,
-    @Nullable Instant lastErrorAt) {
+    @Nullable Long lastErrorAt) {
   /** The phase of a worker. */
   public enum State {
     RUNNING,

@@ -11,7 +11,6 @@ import coffer.kms.stage.Backoff;
 import coffer.worker.WorkerStatus.State;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -97,11 +96,13 @@ final class WorkersTest {
                   }
                 })
             .retrying(new Backoff(HOUR, HOUR.multipliedBy(8)));
-    assertNull(workers.status().getFirst().lastRun());
+    assertNull(workers.status().getFirst().lastRunAt());
     for (int errors : List.of(1, 2)) {
       worker.wake();
       var status = await(now -> now.errors() == errors && now.state() == State.RETRYING);
-      var pause = Duration.between(Instant.now(), Objects.requireNonNull(status.nextRun()));
+      var pause =
+          Duration.ofMillis(
+              Objects.requireNonNull(status.nextRunAt()) - System.currentTimeMillis());
       assertEquals(errors, pause.plusMinutes(1).toHours());
     }
     worker.wake();
@@ -109,8 +110,8 @@ final class WorkersTest {
     assertEquals(0, status.errors());
     assertEquals("attempt 2", status.lastError());
     assertEquals("page 3", status.position());
-    assertNotNull(status.lastRun());
-    assertNull(status.nextRun());
+    assertNotNull(status.lastRunAt());
+    assertNull(status.nextRunAt());
     assertTrue(worker.awaitEnd(HOUR), "an idle worker has no thread");
   }
 

@@ -31,8 +31,13 @@ import org.slf4j.LoggerFactory;
  * matters after a crash or an election.
  */
 public final class JobRunner implements AutoCloseable {
-  /** The time between two calls of {@link #review}. */
+  /**
+   * The time between two calls of {@link #review} while there are jobs, or after one has changed.
+   */
   public static final Duration REVIEW_INTERVAL = Duration.ofMillis(200);
+
+  /** How soon an idle node notices that it has come to lead. */
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(3);
 
   private static final Logger LOG = LoggerFactory.getLogger(JobRunner.class);
 
@@ -102,8 +107,12 @@ public final class JobRunner implements AutoCloseable {
     this.nanoTime = nanoTime;
   }
 
-  /** Begins the steps that are due, and stops those that no longer are. Blocks. */
-  public void review() {
+  /**
+   * Begins the steps that are due, and stops those that no longer are. Blocks.
+   *
+   * @return the pause before the next review, unless a job changes
+   */
+  public Duration review() {
     boolean leading = leads.getAsBoolean();
     long now = shared.jobs().revision();
     if (!leading) {
@@ -113,7 +122,9 @@ public final class JobRunner implements AutoCloseable {
       open = shared.jobs().open();
       revision = now;
     }
-    assign(Schedule.of(open));
+    var due = Schedule.of(open);
+    assign(due);
+    return due.isEmpty() ? IDLE_INTERVAL : REVIEW_INTERVAL;
   }
 
   private synchronized void assign(List<Due> due) {

@@ -2,11 +2,10 @@ package coffer.node.backup;
 
 import coffer.node.backup.service.GarbageHold;
 import coffer.node.backup.service.NodeCall;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import org.slf4j.event.Level;
 
 /** The cluster's garbage, kept while a command runs; see {@link GarbageHold}. */
 public final class HeldGarbage implements AutoCloseable {
@@ -14,9 +13,7 @@ public final class HeldGarbage implements AutoCloseable {
 
   private final NodeConnection node;
   private final String job;
-  private final ScheduledExecutorService renewing =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("coffer-hold").factory());
+  private final Workers renewing = new Workers();
   private volatile long renewed = System.nanoTime();
 
   /** Whether the hold has ended at some time, as while the machine slept. */
@@ -38,8 +35,8 @@ public final class HeldGarbage implements AutoCloseable {
       held.close();
       throw refused;
     }
-    held.renewing.scheduleWithFixedDelay(
-        held::renewOrRetry, RENEWAL.toMillis(), RENEWAL.toMillis(), TimeUnit.MILLISECONDS);
+    // After a failure the next renewal is soon enough; requireHeld tells when none was.
+    held.renewing.every(RENEWAL, "renewing the hold", held::renew).logging(Level.DEBUG);
     return held;
   }
 
@@ -48,14 +45,6 @@ public final class HeldGarbage implements AutoCloseable {
     node.call(new NodeCall.Hold(job, false));
     lapsed |= isOverdue();
     renewed = now;
-  }
-
-  private void renewOrRetry() {
-    try {
-      renew();
-    } catch (IOException failed) {
-      // The next renewal is soon enough; requireHeld tells when none was.
-    }
   }
 
   private boolean isOverdue() {
@@ -71,7 +60,7 @@ public final class HeldGarbage implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    renewing.shutdownNow();
+    renewing.interrupt();
     try {
       node.call(new NodeCall.Release(job, false));
     } catch (IOException gone) {

@@ -1,10 +1,14 @@
 package coffer.node.cluster;
 
+import coffer.kms.stage.Backoff;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.event.Level;
 
 /**
  * The wait at start until a node's rows are as new as those of the other nodes. A node that was
@@ -14,35 +18,24 @@ import java.util.function.Supplier;
 public final class IndexCatchUp {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  private final Supplier<CompletionStage<Void>> barrier;
-  private final Pauses pauses;
+  private final Worker worker;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
-
-  /** A scheduler of delayed tasks. */
-  public interface Pauses {
-    void after(Duration pause, Runnable task);
-  }
 
   /**
    * @param barrier completes when the rows are as new as at the time of the call, or fails
    */
-  public IndexCatchUp(Supplier<CompletionStage<Void>> barrier, Pauses pauses) {
-    this.barrier = barrier;
-    this.pauses = pauses;
+  public IndexCatchUp(Supplier<CompletionStage<Void>> barrier, Workers workers) {
+    Workers.Task wait = () -> done.complete(barrier.get().toCompletableFuture().get());
+    worker =
+        workers
+            .once("catching up with the index", wait)
+            .retrying(new Backoff(PAUSE, PAUSE))
+            .logging(Level.DEBUG);
   }
 
   /** Retries until the barrier succeeds. */
   public void start() {
-    barrier
-        .get()
-        .whenComplete(
-            (nothing, failure) -> {
-              if (failure == null) {
-                done.complete(null);
-              } else {
-                pauses.after(PAUSE, this::start);
-              }
-            });
+    worker.wake();
   }
 
   public boolean done() {

@@ -1,5 +1,6 @@
 package coffer.node.cluster;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.Timeouts;
 import coffer.node.bucket.BucketActor;
@@ -14,6 +15,8 @@ import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.NodeTls;
 import coffer.store.Failure;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
@@ -22,9 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -46,7 +47,8 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
   private final Supplier<ZoneSystem> systems;
   private final Executor requests;
   private final Map<RejoinReason, Long> rejoins = new ConcurrentHashMap<>();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile boolean closed;
+  private volatile Optional<Worker> membership = Optional.empty();
   private volatile Optional<ZoneSurvey> survey = Optional.empty();
 
   // Changed under this object's monitor.
@@ -94,76 +96,80 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
    *
    * @param server receives the other nodes' requests for this one's state
    */
-  public void joinZone(PeerServer server, PeerCalls calls, Members members) {
-    joinZone(server, calls, members, Pace.USUAL);
+  public void joinZone(PeerServer server, PeerCalls calls, Members members, Workers workers) {
+    joinZone(server, calls, members, workers, Pace.USUAL);
   }
 
-  void joinZone(PeerServer server, PeerCalls calls, Members members, Pace pace) {
+  void joinZone(PeerServer server, PeerCalls calls, Members members, Workers workers, Pace pace) {
     var others = new ZoneSurvey(members, calls);
     survey = Optional.of(others);
     server.register(
         ZoneSurvey.PATH,
         _ -> CompletableFuture.completedFuture(new Answer.Whole(state().encode())));
-    Thread.ofVirtual().name("zone-membership").start(() -> stayJoined(others, pace));
+    var worker = workers.add("membership in the zone", new Membership(others, pace)::round);
+    membership = Optional.of(worker);
+    worker.retrying(new Backoff(pace.round, pace.round)).wake();
   }
 
-  private void stayJoined(ZoneSurvey others, Pace pace) {
-    var pause = Duration.ZERO;
-    do {
-      long began = System.nanoTime();
-      var reason = startSystem().flatMap(system -> follow(system, others, pace));
+  /** The rounds that follow one actor system after the other. For one thread. */
+  private final class Membership {
+    private final ZoneSurvey others;
+    private final Pace pace;
+    private Optional<ZoneBootstrap> bootstrap = Optional.empty();
+    private Duration pause = Duration.ZERO;
+    private long began;
+    private boolean announced = true;
+
+    Membership(ZoneSurvey others, Pace pace) {
+      this.others = others;
+      this.pace = pace;
+    }
+
+    Duration round() {
+      if (bootstrap.isEmpty()) {
+        began = System.nanoTime();
+        bootstrap =
+            startSystem().map(system -> new ZoneBootstrap(others, system.view(), System::nanoTime));
+      }
+      var reason = bootstrap.flatMap(ZoneBootstrap::round);
+      if (closed) {
+        return Worker.DONE;
+      } else if (bootstrap.isEmpty() || reason.isPresent()) {
+        return leave(reason);
+      } else if (!announced && member()) {
+        announced = true;
+        LOG.info("rejoined the zone's actor cluster");
+      }
+      return pace.round;
+    }
+
+    private Duration leave(Optional<RejoinReason> reason) {
       pause =
           ZoneDecisions.backOff(pace.rejoin, pause, Duration.ofNanos(System.nanoTime() - began));
-      if (reason.isPresent() && closed.getCount() > 0) {
+      if (reason.isPresent()) {
         LOG.warn(
             "{}; rejoining in {} s, and serving requests meanwhile",
             reason.get().clause(),
             pause.toSeconds());
         rejoins.merge(reason.get(), 1L, Long::sum);
+        announced = false;
       }
+      bootstrap = Optional.empty();
       stopSystem();
-    } while (staysOpen(pause));
-  }
-
-  /** Returns when the actor system must be replaced, or with nothing when the node stops. */
-  private Optional<RejoinReason> follow(ZoneSystem system, ZoneSurvey others, Pace pace) {
-    var bootstrap = new ZoneBootstrap(others, system.view(), System::nanoTime);
-    boolean announced = rejoins.isEmpty();
-    do {
-      try {
-        var reason = bootstrap.round();
-        if (reason.isPresent()) {
-          return reason;
-        }
-      } catch (RuntimeException failed) {
-        LOG.warn("cannot check the zone's actor cluster: {}", Reason.of(failed));
-      }
-      if (!announced && member()) {
-        announced = true;
-        LOG.info("rejoined the zone's actor cluster");
-      }
-    } while (staysOpen(pace.round));
-    return Optional.empty();
-  }
-
-  private boolean staysOpen(Duration pause) {
-    try {
-      return !closed.await(pause.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-      return false;
+      return pause;
     }
   }
 
   /** The running actor system, or a new one; empty if none starts, for example without its port. */
   private synchronized Optional<ZoneSystem> startSystem() {
-    if (current.isEmpty() && closed.getCount() > 0) {
+    if (current.isEmpty() && !closed) {
       try {
         var started = systems.get();
         current = Optional.of(started);
         buckets.ifPresent(started::startBuckets);
       } catch (Exception failed) {
         // Scala throws checked exceptions without declaring them.
+        Worker.recordFailure(failed);
         LOG.error("cannot rejoin the zone's actor cluster, retrying: {}", Reason.of(failed));
         return Optional.empty();
       }
@@ -254,7 +260,8 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
   /** Leaves the cluster, which hands over the buckets' actors. Blocks. */
   @Override
   public void close() {
-    closed.countDown();
+    closed = true;
+    membership.ifPresent(Worker::stop);
     stopSystem();
   }
 }

@@ -9,6 +9,7 @@ import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.KeyRingCodec;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,12 +130,13 @@ final class BoundRows implements AutoCloseable {
    *
    * @param room whether the disk has room for them
    */
-  void start(Map<String, IndexRows> rows, BooleanSupplier room) {
+  void start(Map<String, IndexRows> rows, BooleanSupplier room, Workers workers) {
     if (unfinished()) {
       migration =
           Optional.of(
               new RowMigration(
-                  "authenticate index rows of an older release",
+                  workers,
+                  "authenticating index rows of an older release",
                   rows.values(),
                   IndexRows::bindNext,
                   this::end,

@@ -23,6 +23,7 @@ import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.LevelKeeper;
 import coffer.node.peer.level.Sighting;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ final class ClusterCalls {
   private final GroupHistories histories;
   private final List<RowScrubber> scrubbers = new CopyOnWriteArrayList<>();
   private volatile @Nullable IndexClient client;
-  private volatile @Nullable LevelKeeper keeper;
+  private final Workers workers;
 
   /**
    * @param rows by group
@@ -66,7 +67,9 @@ final class ClusterCalls {
       Map<String, IndexRows> rows,
       BoundRows bound,
       Path raft,
-      Executor answers) {
+      Executor answers,
+      Workers workers) {
+    this.workers = workers.group();
     this.settings = settings;
     calls = new DispatchedPeerCalls(settings.calls(), answers);
     var region = Objects.requireNonNull(rows.get(BucketGroups.REGION));
@@ -76,7 +79,9 @@ final class ClusterCalls {
     transfers =
         new Transfers(
             rows, bound::keyring, raft, settings.keptLogBytes(), calls, this::snapshotSources);
-    histories = new GroupHistories(replica(), rows, raft, settings.calls(), this::byRaftPeer);
+    histories =
+        new GroupHistories(
+            replica(), rows, raft, settings.calls(), this::byRaftPeer, workers.group());
   }
 
   /** Opens the logs of the groups, by Raft. */
@@ -88,8 +93,8 @@ final class ClusterCalls {
       groups.put(
           group, transfers.logGroup(group, founder, this::termOf).behind(histories.gate(group)));
     }
-    var logs = RatisServer.start(folder, groups, settings.transport());
-    transfers.start(logs);
+    var logs = RatisServer.start(folder, groups, settings.transport(), workers.group());
+    transfers.start(logs, workers.group());
     return logs;
   }
 
@@ -213,9 +218,7 @@ final class ClusterCalls {
             return region.carryOut(new IndexCall.NoteLevels(sightings), Optional.empty());
           }
         };
-    var made = new LevelKeeper(members.level(), members, led, restart);
-    keeper = made;
-    made.start();
+    new LevelKeeper(members.level(), members, led, restart).start(workers);
   }
 
   /** The nodes that may hold a replica of the group, the leader first. */
@@ -227,7 +230,8 @@ final class ClusterCalls {
   }
 
   private RowScrubber care(String group, IndexRows rows, ReplicatedLog log) {
-    return new RowScrubber(group, rows, log, replica(), transfers.replacements(group), SCRUB_PAUSE);
+    return new RowScrubber(
+        group, rows, log, replica(), transfers.replacements(group), SCRUB_PAUSE, workers);
   }
 
   List<Installation> installations() {
@@ -238,7 +242,7 @@ final class ClusterCalls {
     histories.close();
     scrubbers.forEach(RowScrubber::close);
     transfers.close();
-    Optional.ofNullable(keeper).ifPresent(LevelKeeper::close);
+    workers.interrupt();
     var made = client;
     if (made != null) {
       made.close();

@@ -5,6 +5,7 @@ import coffer.node.index.row.BucketCount;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketUsage;
 import coffer.store.bucket.BucketUsages;
+import coffer.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,10 +49,11 @@ final class CountedBuckets implements BucketUsages, AutoCloseable {
    *
    * @param room whether the disk has room
    */
-  void start(BooleanSupplier room) {
+  void start(BooleanSupplier room, Workers workers) {
     var deriving =
         new RowMigration(
-            "count the objects of buckets and list their blobs",
+            workers,
+            "counting objects and listing blobs",
             rows.values(),
             of -> of.countNext() || of.blobs().buildNext(),
             () -> {},

@@ -1,6 +1,5 @@
 package coffer.node.index;
 
-import coffer.kms.stage.Reason;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.raft.LeadershipTransfer;
 import java.time.Duration;
@@ -15,9 +14,11 @@ import org.slf4j.LoggerFactory;
  * without room refuses every write of its group. A log that ran into the full disk stays stopped;
  * once there is room again, the node restarts.
  */
-final class DiskFullHandler implements AutoCloseable {
+final class DiskFullHandler {
   private static final Logger LOG = LoggerFactory.getLogger(DiskFullHandler.class);
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** The time between two calls of {@link #check}. */
+  static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** If every disk is full, leadership would otherwise move in circles. */
   private static final Duration HAND_OVER_PAUSE = Duration.ofMinutes(1);
@@ -34,7 +35,6 @@ final class DiskFullHandler implements AutoCloseable {
   private final LongSupplier nanoTime;
   private final long started;
   private final Map<String, Long> handedOver = new HashMap<>();
-  private final Thread thread = Thread.ofVirtual().name("coffer-room-care").unstarted(this::run);
   private boolean restarting;
 
   /**
@@ -50,25 +50,6 @@ final class DiskFullHandler implements AutoCloseable {
     this.room = room;
     this.nanoTime = nanoTime;
     this.started = nanoTime.getAsLong();
-  }
-
-  void start() {
-    thread.start();
-  }
-
-  private void run() {
-    try {
-      while (true) {
-        Thread.sleep(PAUSE);
-        try {
-          check();
-        } catch (RuntimeException failed) {
-          LOG.warn("cannot check free disk space: {}", Reason.of(failed));
-        }
-      }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /** Runs one check. */
@@ -98,10 +79,5 @@ final class DiskFullHandler implements AutoCloseable {
 
   private boolean since(long moment, Duration duration) {
     return nanoTime.getAsLong() - moment >= duration.toNanos();
-  }
-
-  @Override
-  public void close() {
-    thread.interrupt();
   }
 }

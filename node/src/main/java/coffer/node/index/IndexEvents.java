@@ -53,6 +53,17 @@ public final class IndexEvents {
             });
   }
 
+  /** Registers a listener for changes of batch jobs. */
+  public void onJobs(Runnable listener) {
+    Objects.requireNonNull(rows.get(BucketGroups.REGION))
+        .onApply(
+            changes -> {
+              if (changes.touches(RowKeys.JOB)) {
+                listener.run();
+              }
+            });
+  }
+
   /** Opens the outboxes of the events about objects; the caller closes them. */
   public ReplicatedOutboxes outboxes(ObjectIndex index) {
     return new ReplicatedOutboxes(

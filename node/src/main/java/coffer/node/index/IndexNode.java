@@ -25,9 +25,11 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.ClusterLevel;
+import coffer.node.runtime.rocksdb.BlobCollector;
 import coffer.node.runtime.rocksdb.DatabaseState;
 import coffer.store.bucket.BucketUsages;
 import coffer.store.job.JobRows;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,7 +89,7 @@ public final class IndexNode implements AutoCloseable {
   private final IndexCalls calls;
   private final ObjectIndex index;
   private final ReplicatedKeyRing keyRing;
-  private final DiskFullHandler roomCare;
+  private final Workers workers;
   private final BoundRows bound;
   private final CountedBuckets usages;
   private final ReplicatedView view;
@@ -103,7 +105,9 @@ public final class IndexNode implements AutoCloseable {
       BucketGroups buckets,
       Room room,
       BoundRows bound,
-      ReplicatedView view) {
+      ReplicatedView view,
+      Workers workers) {
+    this.workers = workers.group();
     this.view = view;
     this.bound = bound;
     this.logs = logs;
@@ -120,13 +124,17 @@ public final class IndexNode implements AutoCloseable {
     keyRing.attach(calls);
     view.attach(calls);
     cluster.ifPresent(others -> others.start(groups, rows, room.restart()));
-    roomCare =
+    var roomCare =
         new DiskFullHandler(
             logs(), cluster.map(ClusterCalls::replica).orElse(""), room, System::nanoTime);
-    roomCare.start();
-    bound.start(rows, room.forChanges());
+    this.workers.every(DiskFullHandler.PAUSE, "watch of the index's free space", roomCare::check);
+    this.workers.every(
+        BlobCollector.PAUSE,
+        "garbage in the index",
+        () -> rows.values().forEach(IndexRows::reviewGarbage));
+    bound.start(rows, room.forChanges(), workers);
     usages = new CountedBuckets(rows);
-    usages.start(room.forChanges());
+    usages.start(room.forChanges(), workers);
   }
 
   /**
@@ -147,7 +155,8 @@ public final class IndexNode implements AutoCloseable {
         Optional.empty(),
         Optional.empty(),
         IndexClocks.SYSTEM,
-        Room.ENOUGH);
+        Room.ENOUGH,
+        new Workers());
   }
 
   /**
@@ -167,7 +176,8 @@ public final class IndexNode implements AutoCloseable {
       Optional<BindingKey> binding,
       Optional<Cluster> cluster,
       IndexClocks clocks,
-      Room room) {
+      Room room,
+      Workers workers) {
     var opened = new LinkedHashMap<String, IndexRows>();
     var ofZone = BucketGroups.ofZone(zone);
     var cache = new RowCache(cacheBytes);
@@ -182,7 +192,8 @@ public final class IndexNode implements AutoCloseable {
       var others =
           cluster.map(
               settings ->
-                  new ClusterCalls(settings, opened, bound, raft, system.executionContext()));
+                  new ClusterCalls(
+                      settings, opened, bound, raft, system.executionContext(), workers));
       var view =
           others
               .map(ClusterCalls::view)
@@ -207,7 +218,7 @@ public final class IndexNode implements AutoCloseable {
                       cluster.isEmpty())));
       var buckets = new BucketGroups(zone, others.map(ClusterCalls::members));
       return new IndexNode(
-          logs, cache, opened, groups, others, keyRing, buckets, room, bound, view);
+          logs, cache, opened, groups, others, keyRing, buckets, room, bound, view, workers);
     } catch (RuntimeException e) {
       opened.values().forEach(IndexRows::close);
       cache.close();
@@ -403,7 +414,7 @@ public final class IndexNode implements AutoCloseable {
     }
     closed = true;
     try {
-      roomCare.close();
+      workers.interrupt();
       bound.close();
       usages.close();
       cluster.ifPresent(ClusterCalls::close);

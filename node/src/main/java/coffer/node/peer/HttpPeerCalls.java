@@ -7,7 +7,8 @@ import coffer.kms.stage.Timeouts;
 import coffer.metrics.CallTimes;
 import coffer.node.peer.tls.NodeTls;
 import coffer.node.runtime.clock.AwakeTime;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,8 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -48,9 +47,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   private final NodeTls tls;
   private final ConcurrentHashMap<Address, PeerLink> links = new ConcurrentHashMap<>();
   private final AwakeTime awake = new AwakeTime(System::nanoTime, TICK);
-  private final ScheduledExecutorService ticks =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("peer-watch").factory());
+  private final Worker ticks;
 
   /**
    * Virtual threads would queue behind those that encrypt chunks. The pools limit their number, and
@@ -65,13 +62,14 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
           new SynchronousQueue<>(),
           Thread.ofPlatform().daemon().name("peer-status-call").factory());
 
+  /** For a command, which lists no workers. */
   public HttpPeerCalls(NodeTls tls) {
+    this(tls, new Workers());
+  }
+
+  public HttpPeerCalls(NodeTls tls, Workers workers) {
     this.tls = tls;
-    ticks.scheduleWithFixedDelay(
-        new RepeatedTask("watching the connections to other nodes", this::tick),
-        TICK.toMillis(),
-        TICK.toMillis(),
-        TimeUnit.MILLISECONDS);
+    ticks = workers.every(TICK, "watching the connections to other nodes", this::tick);
   }
 
   @Override
@@ -219,7 +217,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   /** Closes connections once they are idle. No calls may follow. */
   @Override
   public void close() {
-    ticks.shutdownNow();
+    ticks.close();
     links.values().forEach(PeerLink::retire);
   }
 }

@@ -1,5 +1,6 @@
 package coffer.node.replication;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
@@ -19,6 +20,8 @@ import coffer.store.replication.ReplicationConfiguration;
 import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.SourceAccess;
 import coffer.store.replication.StrandedBuckets;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,19 +38,19 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.Materializer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Keeps a {@link Lane} running for each outbox of a site that has work, while this node leads. A
  * lane knows one state of its site and its bucket, and is replaced when either changes.
  */
 public final class Replicator implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final Duration STOP = Duration.ofSeconds(2);
-  private static final int REVIEWS_PER_SEARCH = 6;
-  private static final int REVIEWS_PER_CLEANUP = 120;
+  private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
+
+  /** Also the pause of a node without sites and lanes, unless an entry is added. */
+  private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(3);
 
   /** The entries in memory: for one lane, and for all together unless there are very many. */
   private static final int WINDOW_MAX = 256;
@@ -84,31 +87,40 @@ public final class Replicator implements AutoCloseable {
   private final Map<String, Lane> lanes = new ConcurrentHashMap<>();
   private final Map<String, Budget> budgets = new HashMap<>();
   private final Outboxes.Registration registration;
-  private final Thread thread;
+  private final Worker worker;
+  private long searchedAt = System.nanoTime();
+  private long cleanedAt = System.nanoTime();
   private boolean hasClaimed;
 
-  public Replicator(Parts parts) {
+  public Replicator(Parts parts, Workers workers) {
     this.parts = parts;
-    registration =
-        parts
-            .outboxes()
-            .onAdded(outbox -> Optional.ofNullable(lanes.get(outbox)).ifPresent(Lane::wake));
-    thread = Thread.ofPlatform().name("coffer-replication").daemon().start(this::run);
+    worker =
+        workers
+            .add("replication", this::run)
+            .retrying(new Backoff(INTERVAL, INTERVAL))
+            .logging(Level.DEBUG);
+    registration = parts.outboxes().onAdded(this::entriesAdded);
+    worker.wakeIn(INTERVAL);
   }
 
-  private void run() {
-    for (long round = 1; !Thread.currentThread().isInterrupted(); round++) {
-      try {
-        Waits.pause(INTERVAL);
-        review(round % REVIEWS_PER_SEARCH == 0);
-        if (round % REVIEWS_PER_CLEANUP == 0 && parts.outboxes().leads()) {
-          forgetDeletedRules();
-          forgetDeletedBuckets();
-        }
-      } catch (RuntimeException failure) {
-        LOG.debug("replication was not reviewed: {}", Reason.of(failure));
-      }
+  private void entriesAdded(String outbox) {
+    if (outbox.startsWith(Site.KIND)) {
+      Optional.ofNullable(lanes.get(outbox))
+          .ifPresentOrElse(Lane::wake, () -> worker.wakeIn(INTERVAL));
     }
+  }
+
+  private Duration run() {
+    long now = System.nanoTime();
+    boolean searches = now - searchedAt >= SEARCH_INTERVAL.toNanos();
+    searchedAt = searches ? now : searchedAt;
+    review(searches);
+    if (now - cleanedAt >= CLEANUP_INTERVAL.toNanos() && parts.outboxes().leads()) {
+      cleanedAt = now;
+      forgetDeletedRules();
+      forgetDeletedBuckets();
+    }
+    return lanes.isEmpty() && parts.sites().list(Site.KIND).isEmpty() ? SEARCH_INTERVAL : INTERVAL;
   }
 
   private void review(boolean searches) {
@@ -140,6 +152,7 @@ public final class Replicator implements AutoCloseable {
       try {
         reviewLane(outbox, Math.clamp(WINDOWS_MAX / due.size(), 2, WINDOW_MAX));
       } catch (RuntimeException failure) {
+        Worker.recordFailure(failure);
         parts.outages().accept(outbox, Reason.of(failure));
       }
     }
@@ -288,8 +301,8 @@ public final class Replicator implements AutoCloseable {
   @Override
   public void close() {
     registration.close();
-    thread.interrupt();
-    Waits.on(() -> thread.join(STOP));
+    worker.close();
+    worker.awaitEnd(STOP);
     lanes.values().forEach(Lane::stop);
 
     lanes.values().forEach(lane -> lane.awaitEnd(STOP));

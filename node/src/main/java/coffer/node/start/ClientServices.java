@@ -17,6 +17,7 @@ import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.node.admin.Answers;
 import coffer.node.admin.StatusRoutes;
+import coffer.node.admin.WorkerRoutes;
 import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
 import coffer.node.cluster.check.DriveRequests;
@@ -52,6 +53,7 @@ import coffer.store.event.Site;
 import coffer.store.event.Targets;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.job.Jobs;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -66,6 +68,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.stream.Materializer;
+import org.slf4j.event.Level;
 
 /**
  * The services for clients: the S3 and KMS gateway with everything behind it, and the periodic
@@ -136,6 +139,7 @@ final class ClientServices {
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     var admin = keys.dependencies().admin();
     StatusRoutes.addTo(admin, health::status);
+    WorkerRoutes.addTo(admin, base.workers());
     var trace = NodeTrace.addTo(admin, base, folder.nodeId());
     base.commands()
         .answerWith(
@@ -151,7 +155,7 @@ final class ClientServices {
                 base.layouts()::answer,
                 keys::rotateRootCredentials));
     if (!settings.s3() && base.others().isEmpty()) {
-      keys.addTo(new Housekeeping());
+      keys.addTo(base.workers().group());
       int port =
           keys.listen(new KeyServiceGateway(keys.dependencies())::handle, Optional.of(trace));
       NodeAdmin.serve(admin, folder.path(), base, stopWith);
@@ -192,7 +196,14 @@ final class ClientServices {
         new ShardedBuckets(base.buckets(), index.index(), settings.zone(), this::severalZones);
     var objects = new StoredObjects(index.index(), streams);
     var webhooks =
-        NodeTargets.start(index, events.outboxes(), events.failures(), rootKey, services, stopWith);
+        NodeTargets.start(
+            index,
+            events.outboxes(),
+            events.failures(),
+            rootKey,
+            services,
+            base.workers(),
+            stopWith);
     services.iam().findKeyDependentsWith(new KeyDependents(index.index(), kms.forS3()));
     var listeners = new Listeners(buckets, events.outboxes()::follow, clock);
     var replication =
@@ -243,6 +254,7 @@ final class ClientServices {
         rootKey,
         Materializer.matFromSystem(system),
         metrics,
+        base.workers(),
         stopWith);
     var housekeeping = housekeeping(keys.accounts()::ids, quarantine, metrics);
     NodeQuotas.start(index, keys.accounts(), housekeeping);
@@ -265,9 +277,8 @@ final class ClientServices {
     return port;
   }
 
-  /** On a thread of its own, since a run of the lifecycle rules can take hours. */
   private void watch(OperatorCertificate certificate) {
-    var tasks = new Housekeeping();
+    var tasks = base.workers().group();
     tasks.every(
         OperatorCertificate.REFRESH_INTERVAL,
         "reloading the TLS certificate",
@@ -302,7 +313,7 @@ final class ClientServices {
   }
 
   private Quarantine ownQuarantine() {
-    var kept = NodeQuarantine.start(settings, base.index(), base.disk(), clock);
+    var kept = NodeQuarantine.start(settings, base.index(), base.disk(), clock, base.workers());
     stopWith.accept("quarantine", kept);
     return kept.quarantine();
   }
@@ -336,24 +347,25 @@ final class ClientServices {
     }
   }
 
-  private Housekeeping housekeeping(
+  private Workers housekeeping(
       Supplier<Set<String>> accounts, Quarantine quarantine, Metrics metrics) {
     var index = base.index().index();
     var access = new LifecycleAccess(settings.clients().strictness(), clock);
     BooleanSupplier held = () -> base.hold().inForce() || base.index().diverged();
-    var housekeeping =
-        new Housekeeping(
-            index,
-            base.blobs(),
-            base.disk(),
-            accounts,
-            bucket -> index.leads(Scope.of(bucket).id()) && access.permits(bucket),
-            held,
-            base.others().isEmpty(),
-            settings.lifecycle(),
-            base.time(),
-            Optional.of(base.index().keyRing()),
-            metrics);
+    var housekeeping = base.workers().group();
+    Housekeeping.start(
+        housekeeping,
+        index,
+        base.blobs(),
+        base.disk(),
+        accounts,
+        bucket -> index.leads(Scope.of(bucket).id()) && access.permits(bucket),
+        held,
+        base.others().isEmpty(),
+        settings.lifecycle(),
+        base.time(),
+        Optional.of(base.index().keyRing()),
+        metrics);
     var grace = settings.lifecycle().garbageGrace();
     var delay = Collections.min(List.of(grace, SWEEP_DELAY_MAX));
     var sweep =
@@ -362,8 +374,10 @@ final class ClientServices {
             : Sweep.standalone(quarantine, delay, base.time().dates(), held);
     base.index().events().onReload(sweep::request);
     housekeeping.every(Intervals.seconds(2), "sweep", sweep::run);
-    housekeeping.once(
-        "review of configurations", () -> LegacyConfigurations.buckets(index, accounts.get()));
+    housekeeping
+        .once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts.get()))
+        .logging(Level.DEBUG)
+        .wakeIn(Intervals.seconds(2));
     housekeeping.every(
         LOCKED_KEYS_INTERVAL,
         "locked objects of keys to be deleted",

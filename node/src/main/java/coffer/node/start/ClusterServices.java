@@ -1,24 +1,19 @@
 package coffer.node.start;
 
 import coffer.audit.AuditSource;
-import coffer.kms.stage.Reason;
 import coffer.node.backup.service.BackupService;
 import coffer.node.cluster.IndexCatchUp;
 import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.layout.Layouts;
 import coffer.node.cluster.topology.TopologyKeeper;
-import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.raft.LeadershipTransfer;
-import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.peer.Members;
 import coffer.node.peer.placement.Scope;
-import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.clock.SteadyClock;
-import coffer.node.runtime.dispatch.RepeatedTask;
-import coffer.node.runtime.pace.Pacing;
+import coffer.node.runtime.dispatch.SerialExecutor;
 import coffer.node.runtime.pace.Work;
 import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.drive.Drives;
@@ -30,9 +25,9 @@ import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.ChunkHandler;
+import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,17 +35,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The background services of a clustered node: blob repair, replicas of the index, membership and
@@ -59,12 +51,12 @@ import org.slf4j.LoggerFactory;
 final class ClusterServices implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterServices.class);
 
-  private static final long KNOWN_PAUSE_MS = 50;
+  private static final Duration KNOWN_PAUSE = Duration.ofMillis(50);
   private static final Duration LAYOUTS_PAUSE = Duration.ofSeconds(2);
   private static final Duration RENEWAL_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.tls.renewal.ms", 600_000));
-  private static final long FLUSH_S = 60;
-  private static final long KEYS_FLUSH_MS = 200;
+  private static final Duration FLUSH_PAUSE = Duration.ofMinutes(1);
+  private static final Duration KEYS_FLUSH_PAUSE = Duration.ofMillis(200);
   private static final Duration LEADER_MAX = Duration.ofSeconds(45);
 
   /**
@@ -87,29 +79,24 @@ final class ClusterServices implements AutoCloseable {
   private final NodeHealth health;
   private final Announcer announcer;
   private final AdoptedPieces adopted;
-  private final AtomicBoolean flushIsDue = new AtomicBoolean();
   private final Deque<Runnable> parts = new ArrayDeque<>();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-membership").daemon().factory());
+  private final Workers workers;
+  private final Executor flushes = new SerialExecutor();
 
   private ClusterServices(
-      PeerEndpoint peering,
-      IndexNode index,
-      Drives disk,
-      Layouts layouts,
-      NodeSettings settings,
-      Clock clock,
-      NodeClock time,
-      Pacing pacing,
-      Workers workers) {
+      PeerEndpoint peering, IndexNode index, Drives disk, Layouts layouts, OpenedFolder opened) {
+    var settings = opened.settings();
+    var clock = opened.clock();
+    var time = opened.time();
+    var pacing = opened.pacing();
+    workers = opened.workers().group();
     this.peering = peering;
     this.index = index;
     this.layouts = layouts;
     var steady = SteadyClock.from(clock);
     members = index.members().orElseThrow();
     var chunkCalls = ChunkCalls.over(peering.calls());
-    quarantine = NodeQuarantine.start(settings, index, disk, clock);
+    quarantine = NodeQuarantine.start(settings, index, disk, clock, workers.group());
     healing =
         new Healing(
             new Healing.Parts(
@@ -118,18 +105,17 @@ final class ClusterServices implements AutoCloseable {
                 peering.calls(),
                 index.view(),
                 GroupBlobLists.of(index),
-                new LocalCopies(disk, Optional.of(settings.data())),
+                new LocalCopies(disk, Optional.of(settings.data()), workers.group()),
                 pacing.throttle(Work.REPAIR)),
             HealingSettings.usual(),
             steady);
-    announcer = new Announcer(peering, index);
+    announcer = new Announcer(peering, index, workers);
     adopted =
         new AdoptedPieces(settings.data(), disk, healing.copies(), pacing.throttle(Work.REPAIR));
     blobs = ClusterBlobs.of(index, disk, peering.calls(), chunkCalls, healing, settings.upkeep());
-    catchUp =
-        new IndexCatchUp(
-            this::barrier,
-            (pause, task) -> thread.schedule(task, pause.toMillis(), TimeUnit.MILLISECONDS));
+
+    catchUp = new IndexCatchUp(index::caughtUp, workers);
+
     health =
         new NodeHealth(
             new NodeHealth.Parts(
@@ -151,17 +137,8 @@ final class ClusterServices implements AutoCloseable {
   }
 
   static ClusterServices start(
-      PeerEndpoint peering,
-      IndexNode index,
-      Drives disk,
-      Layouts layouts,
-      NodeSettings settings,
-      Clock clock,
-      NodeClock time,
-      Pacing pacing,
-      Workers workers) {
-    var peers =
-        new ClusterServices(peering, index, disk, layouts, settings, clock, time, pacing, workers);
+      PeerEndpoint peering, IndexNode index, Drives disk, Layouts layouts, OpenedFolder opened) {
+    var peers = new ClusterServices(peering, index, disk, layouts, opened);
     peers.start();
     peers.joinZone();
     return peers;
@@ -178,81 +155,48 @@ final class ClusterServices implements AutoCloseable {
     server.register(
         MembershipHandler.PATH, new MembershipHandler(index, layouts::objectionToLeaving));
     var events = index.events();
-    events.onMembers(_ -> keep());
-    keep();
+    var keeping = workers.onDemand("saving the list of members", peering::keepMembers);
+    events.onMembers(_ -> keeping.wake());
+    keeping.wake();
     var replicas = index.replicas();
-    var topology =
-        new TopologyKeeper(
+    new TopologyKeeper(
             members,
             peering.calls(),
             peering::isFenced,
             replicas.getFirst().log(),
-            replicas.getLast().log());
-    parts.push(topology::close);
+            replicas.getLast().log())
+        .start(workers);
     parts.push(quarantine::close);
     parts.push(healing::close);
     parts.push(health::close);
     events.onBlob((group, blob) -> healing.applied(Scope.parse(group), blob));
     events.onReload(healing::requestComparison);
-    events.onKeysOrMembers(this::flushSoon);
-    flushSoon();
+    var flush = workers.every(FLUSH_PAUSE, "flushing the region's rows", index::flushRegion);
+    events.onKeysOrMembers(() -> flush.wakeIn(KEYS_FLUSH_PAUSE));
+    flush.wakeIn(KEYS_FLUSH_PAUSE);
     healing.onOpenBlobs(blobs.handler()::abandonIdle);
-    healing.start();
+    healing.start(workers);
     catchUp.start();
-    repeat("asking for the layouts of blobs", blobs.files()::check, LAYOUTS_PAUSE);
-    repeat("flushing the region's rows", index::flushRegion, Duration.ofSeconds(FLUSH_S));
-    repeat("abandoning idle blobs", blobs.handler()::expireIdle, Duration.ofMinutes(1));
-    parts.push(announcer::close);
+
+    workers.every(LAYOUTS_PAUSE, "asking for the layouts of blobs", blobs.files()::check);
+    workers.every(Duration.ofMinutes(1), "abandoning idle blobs", blobs.handler()::expireIdle);
     announcer.start();
-    parts.push(adopted::close);
-    adopted.start();
-    repeat("renewing this node's certificate", this::renewCertificate, RENEWAL_PAUSE);
-  }
-
-  private void repeat(String name, Runnable work, Duration pause) {
-    long first = Housekeeping.firstPause(pause).toMillis();
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask(name, work), first, pause.toMillis(), TimeUnit.MILLISECONDS);
-  }
-
-  private void flushSoon() {
-    if (flushIsDue.compareAndSet(false, true)) {
-      try {
-        thread.schedule(
-            () -> {
-              flushIsDue.set(false);
-              flushRegion();
-            },
-            KEYS_FLUSH_MS,
-            TimeUnit.MILLISECONDS);
-      } catch (RejectedExecutionException closing) {
-        LOG.debug("shutting down: the region's rows are flushed on close");
-      }
-    }
+    adopted.start(workers);
+    workers
+        .every(RENEWAL_PAUSE, "renewing this node's certificate", this::renewCertificate)
+        .logging(Level.ERROR);
   }
 
   /** Completes when a crash would keep the region's rows as they are applied now. */
   CompletionStage<Void> flushed() {
-    return CompletableFuture.completedFuture(index).thenAcceptAsync(IndexNode::flushRegion, thread);
-  }
-
-  private void flushRegion() {
-    try {
-      index.flushRegion();
-    } catch (RuntimeException failed) {
-      LOG.warn("cannot flush the region's rows: {}", Reason.of(failed));
-    }
+    return CompletableFuture.runAsync(index::flushRegion, flushes);
   }
 
   private void renewCertificate() {
-    try {
-      if (peering.tls().renewIfDue()) {
-        LOG.info(
-            "renewed this node's certificate, valid until {}",
-            peering.tls().identity().certificate().getNotAfter().toInstant());
-      }
-    } catch (RuntimeException failed) {
-      LOG.error("cannot renew this node's certificate, retrying", failed);
+    if (peering.tls().renewIfDue()) {
+      LOG.info(
+          "renewed this node's certificate, valid until {}",
+          peering.tls().identity().certificate().getNotAfter().toInstant());
     }
   }
 
@@ -261,28 +205,15 @@ final class ClusterServices implements AutoCloseable {
    * cluster of its own.
    */
   private void joinZone() {
-    catchUp.within(ALONE_AFTER).thenRunAsync(this::joinKnownZone, thread);
+    catchUp.within(ALONE_AFTER).thenRun(workers.add("joining the zone", this::joinKnownZone)::wake);
   }
 
-  private void joinKnownZone() {
-    if (index.known()) {
-      peering.cluster().joinZone(peering.server(), peering.calls(), members);
-    } else {
-      thread.schedule(this::joinKnownZone, KNOWN_PAUSE_MS, TimeUnit.MILLISECONDS);
+  private Duration joinKnownZone() {
+    if (!index.known()) {
+      return KNOWN_PAUSE;
     }
-  }
-
-  /** Completes when the local rows include everything acknowledged before the call. */
-  private CompletionStage<Void> barrier() {
-    return index.caughtUp();
-  }
-
-  private void keep() {
-    try {
-      thread.execute(peering::keepMembers);
-    } catch (RejectedExecutionException closing) {
-      LOG.debug("shutting down: the list of members is no longer stored");
-    }
+    peering.cluster().joinZone(peering.server(), peering.calls(), members, workers.group());
+    return Worker.DONE;
   }
 
   /** Announces the port for clients, if any free one was configured. */
@@ -379,7 +310,7 @@ final class ClusterServices implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    workers.interrupt();
     parts.forEach(Runnable::run);
   }
 }

@@ -7,16 +7,12 @@ import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.kms.service.S3Keys;
 import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
-import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.peer.placement.Scope;
-import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.store.bucket.Buckets;
 import coffer.store.object.Objects;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -52,7 +48,8 @@ record Deliveries(
 
   /** Starts the delivery of the access logs that buckets ask for. */
   LogDelivery logs(Metrics metrics, Clock clock) {
-    var logs = new LogDelivery(buckets, delivered, settings.region(), LOG_INTERVAL, clock);
+    var logs =
+        new LogDelivery(buckets, delivered, settings.region(), LOG_INTERVAL, clock, base.workers());
     metrics.counter(
         "coffer_bucket_log_lost_total",
         "Requests that are missing from the server access logs of their bucket.",
@@ -66,8 +63,7 @@ record Deliveries(
   }
 
   /**
-   * Starts the inventory reports, on a thread of their own: large buckets take minutes. The leader
-   * of a bucket's group writes them.
+   * Starts the inventory reports. The leader of a bucket's group writes them.
    *
    * @param accounts whose buckets have reports
    */
@@ -81,15 +77,12 @@ record Deliveries(
             accounts,
             bucket -> index.leads(Scope.of(bucket).id()),
             base.index().keyRing());
-    var thread =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().name("coffer-inventory").daemon().factory());
-    long millis = settings.lifecycle().interval().toMillis();
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask("inventory", () -> base.time().agreed().ifPresent(run::run)),
-        Housekeeping.firstPause(settings.lifecycle().interval()).toMillis(),
-        millis,
-        TimeUnit.MILLISECONDS);
-    stopWith.accept("inventory", thread::shutdownNow);
+    var worker =
+        base.workers()
+            .every(
+                settings.lifecycle().interval(),
+                "inventory",
+                () -> base.time().agreed().ifPresent(run::run));
+    stopWith.accept("inventory", worker);
   }
 }

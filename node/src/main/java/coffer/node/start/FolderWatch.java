@@ -1,17 +1,14 @@
 package coffer.node.start;
 
 import coffer.node.config.DataFolder;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,15 +18,13 @@ import org.slf4j.LoggerFactory;
  */
 final class FolderWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FolderWatch.class);
-  private static final long PAUSE_MS = 250;
+  private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final Path folder;
   private final boolean member;
   private final Optional<Object> opened;
   private final Runnable displaced;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-folder").daemon().factory());
+  private final Worker worker;
 
   /**
    * Starts watching. Blocks.
@@ -37,27 +32,17 @@ final class FolderWatch implements AutoCloseable {
    * @param member whether the node is in a cluster, whose log would go on even in an empty mount
    *     point
    */
-  FolderWatch(Path folder, boolean member, Runnable displaced) {
+  FolderWatch(Path folder, boolean member, Runnable displaced, Workers workers) {
     this.member = member;
     this.folder = folder;
     this.displaced = displaced;
     opened = identity();
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask("watching the data folder", this::look),
-        PAUSE_MS,
-        PAUSE_MS,
-        TimeUnit.MILLISECONDS);
+    worker = workers.every(PAUSE, "watch of the data folder", this::look);
   }
 
   /** Looks at once, but waits only briefly for a drive that hangs. */
   void lookNow() {
-    try {
-      CompletableFuture.runAsync(this::look, thread)
-          .completeOnTimeout(null, 2 * PAUSE_MS, TimeUnit.MILLISECONDS)
-          .join();
-    } catch (RejectedExecutionException ended) {
-      // It has found another folder, or the node has stopped.
-    }
+    worker.runNow(PAUSE.multipliedBy(2));
   }
 
   private void look() {
@@ -71,7 +56,7 @@ final class FolderWatch implements AutoCloseable {
           "another folder has taken the place of {}: was a disk mounted or unmounted? The process"
               + " must end at once, so that it writes nothing there",
           folder);
-      thread.shutdown();
+      worker.stop();
       displaced.run();
     }
   }
@@ -86,6 +71,6 @@ final class FolderWatch implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdown();
+    worker.stop();
   }
 }

@@ -35,9 +35,9 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.index.FeatureCheck;
-import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.EndpointTls;
+import coffer.node.runtime.clock.Intervals;
 import coffer.node.start.trace.TraceSwitch;
 import coffer.node.start.trace.Traces;
 import coffer.store.account.ReplicatedAccounts;
@@ -47,6 +47,7 @@ import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.identity.KeyUses;
 import coffer.store.identity.ReplicatedIdentities;
 import coffer.store.session.RevocationRows;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -64,6 +65,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The services for clients that need no objects: KMS, IAM and STS with identities, metrics, logs
@@ -217,7 +219,8 @@ final class KeyServices {
             saved,
             folder::save,
             credentials -> identities(accounts(settings, credentials)),
-            () -> base.index().require(FeatureCheck.ROOT_CREDENTIALS));
+            () -> base.index().require(FeatureCheck.ROOT_CREDENTIALS),
+            base.workers());
     stopWith.accept("root user", user);
     return Optional.of(user);
   }
@@ -329,7 +332,7 @@ final class KeyServices {
   }
 
   /** Adds the periodic tasks of these services. */
-  void addTo(Housekeeping housekeeping) {
+  void addTo(Workers housekeeping) {
     var index = base.index().index();
     var deadlines = kms.deadlines();
     var importExpiry = kms.importExpiry();
@@ -367,13 +370,16 @@ final class KeyServices {
                         endpoint.certificate().getNotAfter().toInstant());
                   }
                 }));
-    housekeeping.once(
-        "review of key policies",
-        () ->
-            kms.invalidPolicies()
-                .forEach(
-                    (key, wrong) ->
-                        LegacyConfigurations.report("the policy of key " + key, wrong)));
+    housekeeping
+        .once(
+            "review of key policies",
+            () ->
+                kms.invalidPolicies()
+                    .forEach(
+                        (key, wrong) ->
+                            LegacyConfigurations.report("the policy of key " + key, wrong)))
+        .logging(Level.DEBUG)
+        .wakeIn(Intervals.seconds(2));
     stopWith.accept("housekeeping", housekeeping);
   }
 

@@ -42,12 +42,19 @@ final class MemberStart {
     stopWith.accept("actor system", () -> LocalActorSystem.stop(system));
     var peering =
         PeerEndpoint.start(
-            opened.settings(), folder, fence, authority, taken, system.executionContext());
+            opened.settings(),
+            folder,
+            fence,
+            authority,
+            taken,
+            system.executionContext(),
+            opened.workers());
     stopWith.accept("actor cluster", peering.cluster());
     stopWith.accept("calls between nodes", peering);
-    var rotation = new RotationWatch(folder, opened.rootKey(), peering.calls(), clock);
+    var rotation =
+        new RotationWatch(folder, opened.rootKey(), peering.calls(), clock, opened.workers());
     peering.server().register(RotationWatch.PATH, rotation);
-    peering.findOthers(restart);
+    peering.findOthers(restart, opened.workers());
     var admission = rotation.admission();
     peering.requireAdmitted();
     admission.run();
@@ -66,19 +73,10 @@ final class MemberStart {
     stopWith.accept("chunk store", disk);
     var layouts = opened.layouts(index, disk, peering.calls());
     stopWith.accept("layouts", layouts);
-    var others =
-        ClusterServices.start(
-            peering,
-            index,
-            disk,
-            layouts,
-            opened.settings(),
-            clock,
-            opened.time(),
-            opened.pacing(),
-            opened.workers());
+    var others = ClusterServices.start(peering, index, disk, layouts, opened);
     stopWith.accept("membership", others);
-    stopWith.accept("fence", new FenceWatch(fence, index, peering.calls(), restart));
+    stopWith.accept(
+        "fence", new FenceWatch(fence, index, peering.calls(), restart).start(opened.workers()));
     stopWith.accept("rotation of the root key", rotation);
     rotation.start(index, restart);
     var server = peering.server();

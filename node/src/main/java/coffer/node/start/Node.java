@@ -23,9 +23,11 @@ import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
+import coffer.worker.WorkerStatus;
 import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -43,6 +45,8 @@ public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
   private static final long SLOW_STOP_S = 3;
+  private static final Duration SEAL_INTERVAL =
+      Duration.ofMillis(Long.getLong("coffer.seal.check.ms", 60_000));
 
   private final Deque<Running> running = new ArrayDeque<>();
   private final AbandonedParts abandoned = new AbandonedParts();
@@ -140,6 +144,11 @@ public final class Node implements AutoCloseable {
     return settings.data();
   }
 
+  /** The workers that have not ended. Never blocks. */
+  List<WorkerStatus> workers() {
+    return workers.status();
+  }
+
   boolean isStandalone() {
     return !several;
   }
@@ -167,7 +176,7 @@ public final class Node implements AutoCloseable {
     // The lock keeps a new mirror out of the folder while old parts may still write there.
     stopWith("data folder", () -> abandoned.afterAll(folder::close));
     several = settings.cluster().isPresent() || folder.place().isPresent();
-    watch = Optional.of(new FolderWatch(folder.path(), several, displaced));
+    watch = Optional.of(new FolderWatch(folder.path(), several, displaced, workers));
     stopWith("watch of the data folder", watch.get());
     store = Optional.of(folder.clusterId());
 
@@ -187,7 +196,7 @@ public final class Node implements AutoCloseable {
     UserPolicyReview.run(settings.accounts(), folder.path());
     folder.closeToEarlierReleases();
     LOG.info("sized for {}", Machine.here().describe(settings.indexCache()));
-    var time = NodeClock.start(folder.path(), clock);
+    var time = NodeClock.start(folder.path(), clock, workers);
     stopWith("clock", time);
     var kept =
         settings.rootCredentials().isPresent()
@@ -196,7 +205,10 @@ public final class Node implements AutoCloseable {
     var credentials =
         settings.rootCredentials().or(() -> kept.map(RootCredentials::credentials)).orElseThrow();
     if (settings.rootKey() instanceof RootKeySource.Outside(var seal)) {
-      stopWith("watch of the root key's seal", new SealWatch(seal));
+      // Without the key outside a node runs on, but does not start again.
+      stopWith(
+          "watch of the root key's seal",
+          workers.every(SEAL_INTERVAL, "check of the root key's seal", seal::check));
     }
     var pacing = new Pacing(settings.upkeep().pace());
     var opened =
@@ -221,11 +233,13 @@ public final class Node implements AutoCloseable {
             ? MemberStart.start(opened, fence, taken, this::stopWith)
             : new StandaloneStart(opened, this::stopWith).start();
     parts.opened(Part.LOG, Part.INDEX);
-    stopWith("records of the parts", PartRounds.start(parts, base.index()::appliedEntries));
+    stopWith(
+        "records of the parts", PartRounds.start(parts, base.index()::appliedEntries, workers));
     var mirrors =
         several
             ? Optional.<Mirrors>empty()
-            : Optional.of(NodeMirrors.start(home, base.index(), base.disk(), this::leaveHome));
+            : Optional.of(
+                NodeMirrors.start(home, base.index(), base.disk(), workers, this::leaveHome));
     if (mirrors.isPresent()) {
       stopWith("mirrors", mirrors.get());
       stopWith("list of the drives", () -> lastDrives = inService(base.disk()));
@@ -234,7 +248,9 @@ public final class Node implements AutoCloseable {
         new ClientServices(settings, clock, base, pacing, () -> ready, this::stopWith)
             .serve(folder, rootKey, credentials, mirrors);
     base.others().ifPresent(others -> others.listensAt(port));
-    stopWith("backups", NodeBackups.start(settings, folder, base, rootKey, kept));
+    var backups = NodeBackups.start(settings, folder, base, rootKey, kept);
+    stopWith("backups", backups);
+    stopWith("cleanup of backups", backups.startCleanup(workers)::stop);
     base.others().ifPresent(others -> stopWith("leadership", others::transferLeadership));
     stopWith("readiness", () -> ready = false);
     ready = true;

@@ -2,7 +2,6 @@ package coffer.node.start;
 
 import coffer.node.cluster.status.TargetBacklog;
 import coffer.node.index.outbox.ReplicatedOutboxes;
-import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.start.event.NodeQueues;
 import coffer.store.event.Outboxes;
 import coffer.store.event.TargetFailures;
@@ -20,8 +19,6 @@ final class NodeEvents {
   private volatile List<TargetBacklog> backlogs = List.of();
 
   /**
-   * Starts a thread of its own, since a run of the lifecycle rules can take hours.
-   *
    * @param stopWith registers started services, to be stopped in reverse order
    */
   NodeEvents(NodeComponents base, BiConsumer<String, AutoCloseable> stopWith) {
@@ -33,7 +30,7 @@ final class NodeEvents {
             .map(ClusterServices::peering)
             .map(of -> new NodeQueues.Peers(of.server(), of.calls()));
     queues = new NodeQueues(base.index(), outboxes, peers, time.dates());
-    var tasks = new Housekeeping();
+    var tasks = base.workers().group();
     failures = new TargetFailures(base.index().keyRing(), time.dates());
     tasks.every(
         INTERVAL,

@@ -2,8 +2,8 @@ package coffer.node.start;
 
 import coffer.http.Gateway;
 import coffer.http.batch.JobRunner;
+import coffer.kms.stage.Backoff;
 import coffer.metrics.Metrics;
-import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.pace.Pacing;
@@ -42,8 +42,13 @@ final class NodeJobs {
             base.time().dates());
     runner.register(metrics);
     stopWith.accept("jobs", runner);
-    var tasks = new Housekeeping();
-    tasks.every(JobRunner.REVIEW_INTERVAL, "review of jobs", runner::review);
+    var tasks = base.workers().group();
+    var review =
+        tasks
+            .add("review of jobs", runner::review)
+            .retrying(new Backoff(JobRunner.REVIEW_INTERVAL, Duration.ofSeconds(1)));
+    index.events().onJobs(() -> review.wakeIn(JobRunner.REVIEW_INTERVAL));
+    review.wakeIn(JobRunner.REVIEW_INTERVAL);
     tasks.every(
         EXPIRY_INTERVAL, "expiry of jobs", () -> base.time().agreed().ifPresent(runner::expire));
     stopWith.accept("review of jobs", tasks);

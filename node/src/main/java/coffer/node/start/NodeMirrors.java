@@ -9,6 +9,7 @@ import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
+import coffer.worker.Workers;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,7 +20,11 @@ final class NodeMirrors {
 
   /** Blocks. */
   static Mirrors start(
-      Home home, IndexNode index, Drives drives, Consumer<Mirrors.Departure> restart) {
+      Home home,
+      IndexNode index,
+      Drives drives,
+      Workers workers,
+      Consumer<Mirrors.Departure> restart) {
     var mirrors =
         Mirrors.start(
             home,
@@ -30,7 +35,8 @@ final class NodeMirrors {
                 index.backup().unbound(),
                 () -> inOrderOfChoice(drives),
                 () -> wanted(index, drives),
-                restart));
+                restart),
+            workers);
     drives.onChange(mirrors::wake);
     mirrors.wake();
     return mirrors;

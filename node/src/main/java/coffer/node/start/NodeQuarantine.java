@@ -6,6 +6,7 @@ import coffer.node.index.IndexNode;
 import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.KeptQuarantine;
+import coffer.worker.Workers;
 import java.time.Clock;
 import java.util.Optional;
 
@@ -14,13 +15,14 @@ final class NodeQuarantine {
   private NodeQuarantine() {}
 
   static KeptQuarantine start(
-      NodeSettings settings, IndexNode index, LocalBlobs disk, Clock clock) {
+      NodeSettings settings, IndexNode index, LocalBlobs disk, Clock clock, Workers workers) {
     return new KeptQuarantine(
         settings.data(),
         disk,
         GroupBlobLists.of(index),
         Optional.of(index.view()),
         settings.lifecycle().quarantine(),
-        SteadyClock.from(clock));
+        SteadyClock.from(clock),
+        workers);
   }
 }

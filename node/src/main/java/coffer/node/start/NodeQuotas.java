@@ -4,11 +4,11 @@ import coffer.iam.record.AccountQuota;
 import coffer.iam.record.AccountUse;
 import coffer.node.index.IndexNode;
 import coffer.node.index.quota.Quotas;
-import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.store.account.Accounts;
 import coffer.store.account.ReplicatedAccounts;
 import coffer.store.bucket.Quota;
+import coffer.worker.Workers;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class NodeQuotas {
     this.accounts = accounts;
   }
 
-  static void start(IndexNode index, ReplicatedAccounts accounts, Housekeeping tasks) {
+  static void start(IndexNode index, ReplicatedAccounts accounts, Workers tasks) {
     var quotas = index.index().quotas();
     quotas.start(
         new NodeQuotas(accounts)::current, () -> index.level().reached(FeatureLevel.PARTITIONS));

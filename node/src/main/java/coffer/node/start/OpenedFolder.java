@@ -77,7 +77,8 @@ record OpenedFolder(
             Optional.of(new FolderBinding(rootKey, folder.path())),
             others,
             new IndexClocks(time.dates(), time::agreed),
-            new IndexNode.Room(freeSpace(folder.path())::forChanges, restart));
+            new IndexNode.Room(freeSpace(folder.path())::forChanges, restart),
+            workers);
     var refusal = index.level().levels().refusal(FeatureLevel.OWN.number());
     if (refusal.isPresent()) {
       index.close();
@@ -104,7 +105,8 @@ record OpenedFolder(
             system,
             pacing.throttle(Work.REPAIR),
             () -> parts.opened(Part.CHUNKS),
-            guard);
+            guard,
+            workers);
     try {
       return Drives.open(setup, standalone && !settings.s3(), check);
     } catch (DriveException refused) {
@@ -123,7 +125,8 @@ record OpenedFolder(
                 folder.hasStrictDefaults(),
                 settings.upkeep().outAfter(),
                 settings.upkeep().minRedundancy(),
-                time.dates()));
+                time.dates()),
+            workers);
     drives.onChange(layouts::review);
     return layouts;
   }

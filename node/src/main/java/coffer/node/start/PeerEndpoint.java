@@ -27,6 +27,7 @@ import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -104,7 +105,8 @@ final class PeerEndpoint implements AutoCloseable {
       Fence fence,
       ClusterAuthority authority,
       Optional<List<Member>> taken,
-      Executor requests) {
+      Executor requests,
+      Workers workers) {
     var kept = folder.place();
     var book = new AddressBook(taken.orElseGet(folder::peers));
     if (kept.isEmpty()
@@ -159,7 +161,7 @@ final class PeerEndpoint implements AutoCloseable {
             fence,
             tls,
             cluster,
-            new HttpPeerCalls(tls),
+            new HttpPeerCalls(tls, workers),
             server,
             self,
             founded,
@@ -175,10 +177,10 @@ final class PeerEndpoint implements AutoCloseable {
    *
    * @throws StartException if this node runs elsewhere
    */
-  void findOthers(Runnable restart) {
+  void findOthers(Runnable restart, Workers workers) {
     discovery.enter(folder.place().map(this::selfAt).filter(former -> !former.sharesAddress(self)));
     keepMembers();
-    discovery.start(restart);
+    discovery.start(restart, workers);
   }
 
   private Member selfAt(Place at) {

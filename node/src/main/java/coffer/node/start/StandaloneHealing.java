@@ -6,7 +6,6 @@ import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.SteadyClock;
-import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Work;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
@@ -14,6 +13,7 @@ import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.replica.ChunkCalls;
+import coffer.worker.Worker;
 import java.util.Optional;
 
 /**
@@ -26,19 +26,16 @@ final class StandaloneHealing implements DamageReports, AutoCloseable {
   private final LocalBlobs disk;
   private final LocalCopies copies;
   private volatile Optional<Healing> healing = Optional.empty();
+  private final Worker starter;
   private boolean closed;
 
   StandaloneHealing(OpenedFolder opened, IndexNode index, LocalBlobs disk) {
     this.opened = opened;
     this.index = index;
     this.disk = disk;
-    copies = new LocalCopies(disk, Optional.of(opened.settings().data()));
-    index
-        .events()
-        .onMap(
-            () ->
-                StartupFutures.ASIDE.execute(
-                    new RepeatedTask("starting the repair", this::startIfLaidOut)));
+    copies = new LocalCopies(disk, Optional.of(opened.settings().data()), opened.workers());
+    starter = opened.workers().onDemand("starting the repair", this::startIfLaidOut);
+    index.events().onMap(starter::wake);
     startIfLaidOut();
   }
 
@@ -60,7 +57,7 @@ final class StandaloneHealing implements DamageReports, AutoCloseable {
             SteadyClock.from(opened.clock()));
     index.events().onBlob((group, blob) -> started.applied(Scope.parse(group), blob));
     index.events().onReload(started::requestComparison);
-    started.start();
+    started.start(opened.workers());
     healing = Optional.of(started);
   }
 
@@ -87,6 +84,7 @@ final class StandaloneHealing implements DamageReports, AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
+    starter.stop();
     healing.ifPresentOrElse(Healing::close, copies::close);
   }
 }

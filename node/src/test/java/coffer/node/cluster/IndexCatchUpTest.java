@@ -3,14 +3,18 @@ package coffer.node.cluster;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.worker.Workers;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class IndexCatchUpTest {
-  private final ArrayDeque<CompletableFuture<Void>> asked = new ArrayDeque<>();
-  private final ArrayDeque<Runnable> later = new ArrayDeque<>();
+  private final BlockingQueue<CompletableFuture<Void>> asked = new LinkedBlockingQueue<>();
+  private final Workers workers = new Workers();
   private final IndexCatchUp catchUp =
       new IndexCatchUp(
           () -> {
@@ -18,21 +22,29 @@ final class IndexCatchUpTest {
             asked.add(barrier);
             return barrier;
           },
-          (pause, task) -> later.add(task));
+          workers);
+
+  @AfterEach
+  void stop() {
+    workers.close();
+  }
 
   @Test
-  void waitsUntilRowsAreCurrent() {
+  @Timeout(30)
+  void waitsUntilRowsAreCurrent() throws InterruptedException {
     catchUp.start();
-    asked.remove().completeExceptionally(new IllegalStateException("no leader"));
+    asked.take().completeExceptionally(new IllegalStateException("no leader"));
     assertFalse(catchUp.done());
 
-    later.remove().run();
     var waiting = catchUp.within(Duration.ofDays(1)).toCompletableFuture();
     assertFalse(waiting.isDone());
-    asked.remove().complete(null);
-    assertTrue(catchUp.done());
+    asked.take().complete(null);
     waiting.join();
-    assertTrue(later.isEmpty(), "and no longer");
+    assertTrue(catchUp.done());
+    while (!workers.status().isEmpty()) {
+      Thread.sleep(1);
+    }
+    assertTrue(asked.isEmpty(), "and no longer");
   }
 
   @Test

@@ -18,6 +18,7 @@ import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketEncryption;
 import coffer.store.bucket.BucketKind;
 import coffer.store.encryption.SseAlgorithm;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
@@ -66,7 +67,7 @@ final class ZoneNode implements AutoCloseable {
   }
 
   void joinZone(List<Member> zone) {
-    cluster.joinZone(server, calls, new Fixed(member, zone), FAST);
+    cluster.joinZone(server, calls, new Fixed(member, zone), new Workers(), FAST);
   }
 
   ActorSystem<Void> system() {

@@ -44,8 +44,8 @@ final class DiskFullHandlerTest {
 
   @Test
   void leaderWithFullDiskTransfersLeadershipOccasionally() throws InterruptedException {
-    try (var cluster = new FakeCluster(SYSTEM, folder, 3);
-        var handler = handler(cluster)) {
+    try (var cluster = new FakeCluster(SYSTEM, folder, 3)) {
+      var handler = handler(cluster);
       cluster.lead(0);
       handler.check();
       assertTrue(cluster.nodes.get(0).leadership().leader());
@@ -65,8 +65,8 @@ final class DiskFullHandlerTest {
 
   @Test
   void nodeRestartsWhenSpaceIsAvailable() throws InterruptedException {
-    try (var cluster = new FakeCluster(SYSTEM, folder, 3);
-        var handler = handler(cluster)) {
+    try (var cluster = new FakeCluster(SYSTEM, folder, 3)) {
+      var handler = handler(cluster);
       pass(Duration.ofSeconds(20));
       handler.check();
       assertEquals(0, restarts.get(), "nothing has stopped");
@@ -83,8 +83,8 @@ final class DiskFullHandlerTest {
 
   @Test
   void recentlyStartedNodeDelaysRestart() throws InterruptedException {
-    try (var cluster = new FakeCluster(SYSTEM, folder, 3);
-        var handler = handler(cluster)) {
+    try (var cluster = new FakeCluster(SYSTEM, folder, 3)) {
+      var handler = handler(cluster);
       cluster.nodes.getFirst().stopped = true;
       handler.check();
       assertEquals(0, restarts.get());

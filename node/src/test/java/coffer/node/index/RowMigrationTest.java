@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.database.IndexRows;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -22,6 +23,7 @@ final class RowMigrationTest {
     try (var rows = new IndexRows(folder);
         var migration =
             new RowMigration(
+                new Workers(),
                 "test",
                 List.of(rows),
                 group -> {

@@ -3,6 +3,7 @@ package coffer.node.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.worker.Workers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
@@ -18,7 +19,7 @@ final class FolderWatchTest {
     var data = Files.createDirectory(root.resolve("data"));
     Files.createFile(data.resolve("identity"));
     var displaced = new Semaphore(0);
-    try (var watch = new FolderWatch(data, false, displaced::release)) {
+    try (var watch = new FolderWatch(data, false, displaced::release, new Workers())) {
       watch.lookNow();
       Files.move(data, root.resolve("away"));
       watch.lookNow();
@@ -35,7 +36,7 @@ final class FolderWatchTest {
   void anEmptyMountPointEndsANodeOfACluster() throws Exception {
     var data = Files.createDirectory(root.resolve("data"));
     var displaced = new Semaphore(0);
-    try (var _ = new FolderWatch(data, true, displaced::release)) {
+    try (var _ = new FolderWatch(data, true, displaced::release, new Workers())) {
       Files.move(data, root.resolve("away"));
       Files.createDirectory(data);
       assertTrue(displaced.tryAcquire(1, TimeUnit.MINUTES));

@@ -69,8 +69,8 @@ public final class InlineRows {
       var folder = Files.createTempDirectory("coffer-rows");
       try (var cache = new LRUCache(Machine.here().rowCacheBytes() / scale);
           var product = new RowOptions(cache, Machine.here());
-          var rocks = RocksDB.open(adapted(product.options(), layout, scale), folder.toString());
-          var collector = new BlobCollector(rocks, folder, RowOptions.BLOB_FILE_BYTES / scale)) {
+          var rocks = RocksDB.open(adapted(product.options(), layout, scale), folder.toString())) {
+        var collector = new BlobCollector(rocks, folder, RowOptions.BLOB_FILE_BYTES / scale);
         out.println(new InlineRows(rocks, collector, layout, objects).measure());
       } finally {
         DataFolder.delete(folder);

@@ -10,6 +10,7 @@ import coffer.node.index.IndexClocks;
 import coffer.node.index.IndexNode;
 import coffer.node.index.database.RowCache;
 import coffer.node.storage.disk.Disk;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -37,7 +38,8 @@ final class OpenStore implements AutoCloseable {
             Optional.of(new FolderBinding(rootKey, data)),
             Optional.empty(),
             new IndexClocks(Clock.systemUTC(), Optional::empty),
-            IndexNode.Room.ENOUGH);
+            IndexNode.Room.ENOUGH,
+            new Workers());
   }
 
   IndexNode index() {

@@ -15,6 +15,7 @@ import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.repair.Scrub;
 import coffer.node.storage.replica.ChunkCalls;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.LinkedHashSet;
@@ -141,7 +142,7 @@ final class RepairProbe {
             other,
             ClusterView.hashed(other),
             list,
-            new LocalCopies(local, Optional.empty()),
+            new LocalCopies(local, Optional.empty(), new Workers()),
             Throttle.NONE),
         HealingSettings.usual(),
         clock);
@@ -150,7 +151,7 @@ final class RepairProbe {
   /** Scrubs all blobs at full speed, and returns their number. */
   long scrub() throws InterruptedException {
     var disk = store.disk();
-    try (var copies = new LocalCopies(disk, Optional.empty())) {
+    try (var copies = new LocalCopies(disk, Optional.empty(), new Workers())) {
       var pacing = new Pacing(PaceLimits.USUAL);
       long blobs =
           new Scrub(disk, disk::catalogue, copies, pacing, Optional.empty(), Clock.systemUTC())

@@ -1,23 +1,24 @@
 package coffer.http.event.webhook;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * The thread of one webhook, so that a slow one delays no other. It runs a {@link Delivery}
+ * The worker of one webhook, so that a slow one delays no other. It runs a {@link Delivery}
  * whenever this node leads, and ends with its webhook.
  */
 final class Courier {
-  private static final Logger LOG = LoggerFactory.getLogger(Courier.class);
-
   /** How soon it notices an election, a change of its webhook, and entries from a snapshot. */
   private static final Duration LOOK = Duration.ofMillis(250);
 
@@ -32,34 +33,37 @@ final class Courier {
   private final Outboxes outboxes;
   private final WebhookClient client;
   private final DeliveryCounts counts;
-  private final Thread thread;
+  private final Worker worker;
   private final Semaphore work = new Semaphore(0);
   private final AtomicBoolean added = new AtomicBoolean();
-  private volatile boolean leading;
-  private volatile boolean stopping;
+
+  /** Present while this node leads. */
+  private volatile Optional<Delivery> leading = Optional.empty();
 
   Courier(
       String id,
       Targets<Webhook> webhooks,
       Outboxes outboxes,
       WebhookClient client,
-      DeliveryCounts counts) {
+      DeliveryCounts counts,
+      Workers workers) {
     this.id = id;
     this.webhooks = webhooks;
     this.outboxes = outboxes;
     this.client = client;
     this.counts = counts;
-    thread = Thread.ofPlatform().name("coffer-" + id).daemon().unstarted(this::run);
-  }
-
-  Courier started() {
-    thread.start();
-    return this;
+    worker =
+        workers
+            .add("delivery to " + id, this::run)
+            .retrying(new Backoff(LOOK, LOOK))
+            .logging(Level.DEBUG)
+            .atStop(this::resign);
+    worker.wake();
   }
 
   /** Never blocks. */
   void entriesAdded() {
-    if (leading && !added.getAndSet(true)) {
+    if (leading.isPresent() && !added.getAndSet(true)) {
       work.release();
     }
   }
@@ -69,49 +73,48 @@ final class Courier {
   }
 
   boolean hasEnded() {
-    return !thread.isAlive();
+    return worker.isStopped();
   }
 
   void stop() {
-    stopping = true;
+    worker.stop();
     work.release();
   }
 
-  void awaitEnd() throws InterruptedException {
-    thread.join(FINISH.plus(LOOK));
+  void awaitEnd() {
+    worker.awaitEnd(FINISH.plus(LOOK));
   }
 
-  private void run() {
-    try {
-      while (!stopping && webhooks.find(id).isPresent()) {
-        if (outboxes.leads()) {
-          lead();
-        } else {
-          await(LOOK);
-        }
+  private Duration run() throws InterruptedException {
+    var webhook = webhooks.find(id);
+    if (webhook.isEmpty()) {
+      leading = Optional.empty();
+      client.close();
+      return Worker.DONE;
+    } else if (!outboxes.leads()) {
+      resign();
+      return LOOK;
+    }
+    var delivery =
+        leading.orElseGet(() -> new Delivery(outboxes, id, client::post, counts, work::release));
+    leading = Optional.of(delivery);
+    deliverForAWhile(delivery, webhook.get().target());
+    return Duration.ZERO;
+  }
+
+  private void resign() {
+    var delivery = leading;
+    if (delivery.isEmpty()) {
+      return;
+    }
+    leading = Optional.empty();
+    long end = System.nanoTime() + FINISH.toNanos();
+    try (client) {
+      while (!delivery.get().finish(System.nanoTime()) && end - System.nanoTime() > 0) {
+        await(TICK);
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  private void lead() throws InterruptedException {
-    var delivery = new Delivery(outboxes, id, client::post, counts, work::release);
-    leading = true;
-    try (client) {
-      while (!stopping && outboxes.leads()) {
-        var webhook = webhooks.find(id);
-        if (webhook.isEmpty()) {
-          return;
-        }
-        deliverForAWhile(delivery, webhook.get().target());
-      }
-      long end = System.nanoTime() + FINISH.toNanos();
-      while (!delivery.finish(System.nanoTime()) && end - System.nanoTime() > 0) {
-        await(TICK);
-      }
-    } finally {
-      leading = false;
     }
   }
 
@@ -119,7 +122,7 @@ final class Courier {
     delivery.entriesAdded();
     long end = System.nanoTime() + LOOK.toNanos();
     try {
-      while (!stopping && end - System.nanoTime() > 0) {
+      while (!worker.isStopped() && end - System.nanoTime() > 0) {
         delivery.advance(webhook, System.nanoTime());
         // While the delivery is behind, the flag stays set, and writes need not wake this thread.
         if (!delivery.isBehind() && added.getAndSet(false)) {
@@ -130,8 +133,7 @@ final class Courier {
       }
     } catch (RuntimeException failure) {
       counts.failed("its events cannot be read: " + Reason.of(failure));
-      LOG.debug("cannot read the events of {}", id, failure);
-      Thread.sleep(LOOK);
+      throw failure;
     }
   }
 

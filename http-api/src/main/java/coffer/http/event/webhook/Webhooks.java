@@ -11,6 +11,7 @@ import coffer.store.event.TargetFailures;
 import coffer.store.event.TargetSecrets;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;
+import coffer.worker.Workers;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ public final class Webhooks implements AutoCloseable {
   private final InstantSource clock;
   private final Map<String, Courier> couriers = new ConcurrentHashMap<>();
   private final Outboxes.Registration registration;
+  private final Workers workers;
   private volatile boolean closed;
 
   public Webhooks(
@@ -36,7 +38,9 @@ public final class Webhooks implements AutoCloseable {
       Outboxes outboxes,
       TargetSecrets secrets,
       TargetFailures failures,
-      InstantSource clock) {
+      InstantSource clock,
+      Workers workers) {
+    this.workers = workers;
     this.targets = targets;
     this.outboxes = outboxes;
     this.secrets = secrets;
@@ -51,7 +55,7 @@ public final class Webhooks implements AutoCloseable {
     }
   }
 
-  /** Sees to it that each webhook has its thread; for the events from before a start, too. */
+  /** Sees to it that each webhook has its worker; for the events from before a start, too. */
   public void review() {
     couriers.values().removeIf(Courier::hasEnded);
     targets.list(Webhook.KIND).forEach(webhook -> courier(webhook.target().id()));
@@ -63,7 +67,7 @@ public final class Webhooks implements AutoCloseable {
 
   private Courier start(String id) {
     var counts = new DeliveryCounts(reason -> failures.failed(id, reason));
-    return new Courier(id, targets, outboxes, new WebhookClient(secrets, clock), counts).started();
+    return new Courier(id, targets, outboxes, new WebhookClient(secrets, clock), counts, workers);
   }
 
   /** Posts a test event from this node, past the outbox; see {@link PostException}. */
@@ -118,12 +122,6 @@ public final class Webhooks implements AutoCloseable {
     closed = true;
     registration.close();
     couriers.values().forEach(Courier::stop);
-    try {
-      for (var courier : couriers.values()) {
-        courier.awaitEnd();
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    couriers.values().forEach(Courier::awaitEnd);
   }
 }

@@ -22,6 +22,8 @@ import coffer.store.acl.BucketAcl;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
 import coffer.store.object.Expiry;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -31,10 +33,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -57,7 +59,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
   /** Look-ups of buckets for refused requests in one batch, since anybody can send such. */
   private static final int LOOKUPS_MAX = 32;
 
-  private static final long STOP_SECONDS = 8;
+  private static final Duration STOP_MAX = Duration.ofSeconds(8);
   private static final long LAST_LOOKUPS_SECONDS = 2;
   private final Buckets buckets;
   private final DeliveredObjects objects;
@@ -66,9 +68,10 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
   private final LogBuffers buffers = new LogBuffers(OBJECT_BYTES, WAITING_BYTES_MAX);
   private final AtomicLong lost = new AtomicLong();
   private final LogQueue<Entry> queue;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-log-delivery").daemon().factory());
+  private final Queue<Batch> full = new ConcurrentLinkedQueue<>();
+  private final Duration interval;
+  private final Worker worker;
+  private long dueNanos;
 
   /** Ends the look-ups at a stop, since each takes ten seconds while the index has no quorum. */
   private final CompletableFuture<Optional<Bucket>> stopping = new CompletableFuture<>();
@@ -96,15 +99,18 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
       DeliveredObjects objects,
       String region,
       Duration interval,
-      InstantSource clock) {
+      InstantSource clock,
+      Workers workers) {
     this.buckets = buckets;
     this.objects = objects;
     this.region = region;
     this.clock = clock;
+    this.interval = interval;
+    dueNanos = System.nanoTime() + interval.toNanos();
+    worker = workers.add("log delivery", this::deliverDue).atStop(this::deliverLast);
     queue = new LogQueue<>("log delivery", QUEUE_RECORDS_MAX, this::write);
     objects.onExpiry(this::expired);
-    thread.scheduleWithFixedDelay(
-        this::deliverAll, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+    worker.wakeIn(interval);
   }
 
   static String unique() {
@@ -191,7 +197,26 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
     }
     buffers
         .takeFull(source, clock.instant())
-        .ifPresent(full -> thread.execute(() -> deliver(full)));
+        .ifPresent(
+            batch -> {
+              full.add(batch);
+              worker.wake();
+            });
+  }
+
+  private Duration deliverDue() {
+    deliverFull();
+    if (System.nanoTime() - dueNanos >= 0) {
+      deliverAll();
+      dueNanos = System.nanoTime() + interval.toNanos();
+    }
+    return Duration.ofNanos(dueNanos - System.nanoTime());
+  }
+
+  private void deliverFull() {
+    for (var batch = full.poll(); batch != null; batch = full.poll()) {
+      deliver(batch);
+    }
   }
 
   /** A route that fails is not tried again in the same round, however much waits for it. */
@@ -218,6 +243,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
       return true;
     } catch (RuntimeException failed) {
       buffers.failed(batch);
+      Worker.recordFailure(failed);
       if (failing.add(Route.of(batch))) {
         LOG.warn(
             "the access logs of bucket {} cannot be delivered to bucket {} and wait in memory: {}",
@@ -255,6 +281,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
   }
 
   private void deliverLast() {
+    deliverFull();
     deliverAll();
     long left = undelivered();
     if (left > 0) {
@@ -278,15 +305,10 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
   public void close() {
     stopping.completeOnTimeout(Optional.empty(), LAST_LOOKUPS_SECONDS, TimeUnit.SECONDS);
     queue.close();
-    thread.execute(this::deliverLast);
-    thread.shutdown();
-    try {
-      if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("some access logs were not delivered before the shutdown");
-        thread.shutdownNow();
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
+    worker.stop();
+    if (!worker.awaitEnd(STOP_MAX)) {
+      LOG.warn("some access logs were not delivered before the shutdown");
+      worker.close();
     }
   }
 }

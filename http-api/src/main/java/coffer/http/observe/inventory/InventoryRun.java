@@ -11,6 +11,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.Buckets;
 import coffer.store.object.Objects;
+import coffer.worker.Worker;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,6 +174,7 @@ public final class InventoryRun {
       failing.remove(order.name());
       return begun;
     } catch (RuntimeException failed) {
+      Worker.recordFailure(failed);
       if (failing.add(order.name())) {
         LOG.warn(
             "inventory {} of bucket {} cannot be delivered, trying again: {}",
@@ -212,6 +214,7 @@ public final class InventoryRun {
   private Optional<Begun> advance(Begun begun) {
     var order = begun.order();
     var report = begun.report();
+    Worker.recordPosition("bucket " + order.source().name());
     var draft = get(report.addFile(begun.draft()));
     if (!draft.hasAllRows()) {
       drafts.save(order.name(), draft);

@@ -28,6 +28,7 @@ import coffer.store.bucket.Buckets;
 import coffer.store.encryption.SseAlgorithm;
 import coffer.store.object.Objects;
 import coffer.store.object.Requester;
+import coffer.worker.Workers;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +64,8 @@ final class LogDeliveryTest {
           new DeliveredObjects(objects, new EncryptionDecider(new FakeKeys())),
           "us-east-1",
           Duration.ofHours(1),
-          InstantSource.fixed(NOW));
+          InstantSource.fixed(NOW),
+          new Workers());
 
   @AfterAll
   static void stop() {
@@ -276,7 +278,8 @@ final class LogDeliveryTest {
             new DeliveredObjects(objects, new EncryptionDecider(new FakeKeys())),
             "us-east-1",
             Duration.ofHours(1),
-            InstantSource.fixed(NOW));
+            InstantSource.fixed(NOW),
+            new Workers());
     stuck.end(exchange("/general/one", 503, Optional.empty()));
     stuck.close();
     assertEquals(1, asked.get());
@@ -321,7 +324,8 @@ final class LogDeliveryTest {
             new DeliveredObjects(objects, new EncryptionDecider(new FakeKeys())),
             "us-east-1",
             Duration.ofMillis(5),
-            InstantSource.fixed(NOW));
+            InstantSource.fixed(NOW),
+            new Workers());
     hasty.end(exchange("/general/one", 200, Optional.of(source(""))));
     while (hasty.undelivered() == 0 && !Thread.currentThread().isInterrupted()) {
       Thread.onSpinWait();

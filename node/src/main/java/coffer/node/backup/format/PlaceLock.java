@@ -2,6 +2,8 @@ package coffer.node.backup.format;
 
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.ProcessMark;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,10 +11,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import org.slf4j.event.Level;
 
 /**
  * A mark that a command works in a place of backups: a file in {@code running/} with its kind and
@@ -29,9 +30,7 @@ public final class PlaceLock implements AutoCloseable {
   private final Clock clock;
   private final String name;
   private final boolean exclusive;
-  private final ScheduledExecutorService renewing =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("coffer-lock").factory());
+  private volatile Optional<Worker> renewing = Optional.empty();
   private final Thread atExit = new Thread(this::giveUp, "coffer-unlock");
   private volatile Instant renewed = Instant.MIN;
 
@@ -75,8 +74,9 @@ public final class PlaceLock implements AutoCloseable {
     try {
       lock.renew();
       lock.requireFree();
-      long pause = RENEWAL.toMillis();
-      lock.renewing.scheduleWithFixedDelay(lock::renewOrRetry, pause, pause, TimeUnit.MILLISECONDS);
+      // After a failure the next renewal is soon enough; requireHeld tells when none was.
+      var worker = new Workers().every(RENEWAL, "renewing the lock", lock::renew);
+      lock.renewing = Optional.of(worker.logging(Level.DEBUG));
       if (!lock.exclusive) {
         Runtime.getRuntime().addShutdownHook(lock.atExit);
       }
@@ -140,19 +140,11 @@ public final class PlaceLock implements AutoCloseable {
   /** At SIGTERM or SIGINT, for commands on other machines. A prune goes on deleting until then. */
   private void giveUp() {
     lapsed = true;
-    renewing.shutdownNow();
+    renewing.ifPresent(Worker::close);
     try {
       place.delete(name);
     } catch (IOException left) {
       // It ends by itself.
-    }
-  }
-
-  private void renewOrRetry() {
-    try {
-      renew();
-    } catch (IOException | RuntimeException failed) {
-      // The next renewal is soon enough; requireHeld tells when none was.
     }
   }
 
@@ -175,14 +167,8 @@ public final class PlaceLock implements AutoCloseable {
     } catch (IllegalStateException exiting) {
       // The hook runs.
     }
-    renewing.shutdown();
-    try {
-      if (!renewing.awaitTermination(1, TimeUnit.MINUTES)) {
-        renewing.shutdownNow();
-      }
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-    }
+    renewing.ifPresent(Worker::stop);
+    renewing.filter(worker -> !worker.awaitEnd(RENEWAL)).ifPresent(Worker::close);
     if (!renewed.equals(Instant.MAX)) {
       place.delete(name);
     }

@@ -13,6 +13,8 @@ import coffer.node.storage.BlobStore;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.store.StoreException;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -131,7 +133,6 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     service.socket.ifPresent(
         bound ->
             Thread.ofPlatform().daemon().name("coffer-backup").start(() -> service.accept(bound)));
-    Thread.ofVirtual().start(service::maintain);
     return service;
   }
 
@@ -157,20 +158,9 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     }
   }
 
-  private void maintain() {
-    while (!threads.isShutdown()) {
-      try {
-        Thread.sleep(MAINTENANCE);
-        // After a restart in this process the folder is that of the next service.
-        if (!threads.isShutdown()) {
-          calls.dropAbandoned();
-        }
-      } catch (InterruptedException stopping) {
-        return;
-      } catch (IOException | RuntimeException failed) {
-        LOG.warn("cannot delete the temporary files of a backup: {}", Reason.of(failed));
-      }
-    }
+  /** Stop the worker before this service: after a restart the folder is that of the next. */
+  public Worker startCleanup(Workers workers) {
+    return workers.every(MAINTENANCE, "deleting abandoned files of backups", calls::dropAbandoned);
   }
 
   private void serve(SocketChannel connection) {

@@ -4,16 +4,15 @@ import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
-import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.identity.Identities;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,8 +31,7 @@ public final class RootUser implements AutoCloseable {
   private final RotatedIdentities identities;
   private final Consumer<Credentials> file;
   private final Supplier<CompletionStage<Void>> allFollow;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+  private final Worker saving;
   private Credentials saved;
 
   /**
@@ -48,15 +46,15 @@ public final class RootUser implements AutoCloseable {
       Credentials saved,
       Consumer<Credentials> file,
       Function<Credentials, Identities> configured,
-      Supplier<CompletionStage<Void>> allFollow) {
+      Supplier<CompletionStage<Void>> allFollow,
+      Workers workers) {
     this.row = row;
     this.identities = new RotatedIdentities(row, saved, configured);
     this.saved = saved;
     this.file = file;
     this.allFollow = allFollow;
-    var saving = new RepeatedTask("the saving of rotated root credentials", this::save);
-    saving.run();
-    thread.scheduleWithFixedDelay(saving, 1, 1, TimeUnit.SECONDS);
+    saving = workers.every(Duration.ofSeconds(1), "saving rotated root credentials", this::save);
+    saving.runNow(Worker.IDLE);
   }
 
   /** The configured identities, which follow each rotation at once. */
@@ -111,6 +109,7 @@ public final class RootUser implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.close();
+    saving.stop();
+    saving.awaitEnd(Worker.IDLE);
   }
 }

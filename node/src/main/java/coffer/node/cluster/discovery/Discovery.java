@@ -7,8 +7,10 @@ import coffer.node.config.StartException;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,9 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -34,15 +33,13 @@ import org.slf4j.event.Level;
  */
 public final class Discovery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
-  private static final long PAUSE_S = 1;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final int FENCED = 403;
 
   private final Greetings greetings;
   private final AddressBook book;
   private final Optional<ClusterSettings.Join> contact;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-discovery").daemon().factory());
+  private volatile Optional<Worker> worker = Optional.empty();
   private volatile boolean accepted;
 
   // Accessed by the start, and then by the thread.
@@ -90,12 +87,8 @@ public final class Discovery implements AutoCloseable {
   /**
    * @param restart restarts the node, which refuses while it runs elsewhere
    */
-  public void start(Runnable restart) {
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask("looking for the other nodes", () -> check(restart)),
-        PAUSE_S,
-        PAUSE_S,
-        TimeUnit.SECONDS);
+  public void start(Runnable restart, Workers workers) {
+    worker = Optional.of(workers.every(PAUSE, "looking for the other nodes", () -> check(restart)));
   }
 
   /** Whether other nodes have answered, and know of no other process that runs as this node. */
@@ -111,7 +104,9 @@ public final class Discovery implements AutoCloseable {
     inTouch.clear();
     var answers = round();
     var twins = twins(answers);
-    if (!twins.isEmpty() && 2 * twins.size() >= answers.size() && !thread.isShutdown()) {
+    if (!twins.isEmpty()
+        && 2 * twins.size() >= answers.size()
+        && worker.filter(Worker::isStopped).isEmpty()) {
       LOG.error("this node also runs at {}, and gives way", Greetings.address(twins.getFirst()));
       restart.run();
     }
@@ -216,6 +211,6 @@ public final class Discovery implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    worker.ifPresent(Worker::close);
   }
 }

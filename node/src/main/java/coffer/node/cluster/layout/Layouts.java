@@ -1,6 +1,6 @@
 package coffer.node.cluster.layout;
 
-import coffer.kms.stage.Reason;
+import coffer.kms.stage.Backoff;
 import coffer.metrics.Metrics;
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.check.Question;
@@ -12,34 +12,29 @@ import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
-import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.storage.drive.DriveStatus;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * A node's part in the layouts of its store: it keeps them while it leads, and answers for them.
  */
 public final class Layouts implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Layouts.class);
-  private static final long TICK_MS = 500;
+
+  /** Pause after a round that has changed something. */
+  private static final Duration TICK = Duration.ofMillis(500);
 
   /** Pause between the leader's rounds while nothing happens. */
-  private static final long ROUND_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final Duration ROUND = Duration.ofSeconds(2);
 
   private final IndexNode index;
   private final Supplier<List<DriveStatus>> drives;
@@ -48,13 +43,7 @@ public final class Layouts implements AutoCloseable {
   private final CapacityCalls calls;
   private final LayoutKeeper keeper;
   private final LayoutAnswers answers;
-  private final Runnable round = new RepeatedTask("keeping the layout", this::round);
-  private final AtomicBoolean due = new AtomicBoolean(true);
-  private final AtomicBoolean ticking = new AtomicBoolean();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-layout").daemon().factory());
-  private volatile long lastRoundNanos = System.nanoTime();
+  private final Worker worker;
 
   /**
    * The parts of the node that layouts are made from.
@@ -72,7 +61,7 @@ public final class Layouts implements AutoCloseable {
       int minRedundancy,
       InstantSource clock) {}
 
-  public Layouts(Parts parts) {
+  public Layouts(Parts parts, Workers workers) {
     index = parts.index();
     clock = parts.clock();
     drives = parts.drives();
@@ -86,6 +75,12 @@ public final class Layouts implements AutoCloseable {
     var region = new IndexRegion(index, calls);
     keeper = new LayoutKeeper(region, planning, parts.outAfter(), clock, System::nanoTime);
     answers = new LayoutAnswers(region, planning, parts.minRedundancy(), clock);
+    // Leaders change and disks fill up; the status says so, and the next round tries again.
+    worker =
+        workers
+            .add("keeping the layout", this::round)
+            .retrying(new Backoff(ROUND, ROUND))
+            .logging(Level.DEBUG);
   }
 
   /** Starts on a node of a cluster. */
@@ -93,58 +88,24 @@ public final class Layouts implements AutoCloseable {
     server.register(CapacityCalls.PATH, calls);
     index.events().onMembers(_ -> review());
     review();
-    tick();
   }
 
   /** Starts on a standalone node. Blocks until the layout suits its drives, if it can be stored. */
   public void startAlone() {
-    round.run();
-    // The code depends on the free space, which counts only once it has lasted.
-    if (drives.get().size() > 1) {
-      tick();
-    }
+    worker.runNow(Worker.IDLE);
   }
 
   /** Has the layout checked soon, since drives or members have changed. Never blocks. */
   public void review() {
-    if (!due.getAndSet(true) || !ticking.get()) {
-      try {
-        thread.execute(round);
-      } catch (RejectedExecutionException closing) {
-        due.set(false);
-      }
-    }
+    worker.wake();
   }
 
-  /**
-   * A standalone node with one drive needs no thread, unless a change could not be stored at once.
-   */
-  private void tick() {
-    if (!ticking.getAndSet(true)) {
-      thread.scheduleWithFixedDelay(round, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+  private Duration round() {
+    if (keeper.keep()) {
+      return TICK;
     }
-  }
-
-  private void round() {
-    if (!due.getAndSet(false) && System.nanoTime() - lastRoundNanos < ROUND_NANOS) {
-      return;
-    }
-    boolean settled = false;
-    try {
-      if (keeper.keep()) {
-        due.set(true);
-      } else {
-        settled = true;
-      }
-    } catch (CompletionException unconfirmed) {
-      // Leaders change and disks fill up; the status says so, and the next round tries again.
-      LOG.debug("cannot store the layout yet: {}", Reason.of(unconfirmed));
-    } finally {
-      lastRoundNanos = System.nanoTime();
-      if (!settled) {
-        tick();
-      }
-    }
+    // The code depends on the free space, which counts only once it has lasted.
+    return index.members().isPresent() || drives.get().size() > 1 ? ROUND : Worker.IDLE;
   }
 
   /** Never blocks. */
@@ -219,6 +180,6 @@ public final class Layouts implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    worker.close();
   }
 }

@@ -2,27 +2,22 @@ package coffer.node.cluster.recover;
 
 import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerCalls;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The task that keeps a running node's {@link Fence} current, by asking one other node at a time.
  * It removes fenced nodes from the members, and stops this node if it was only cut off when it was
  * fenced.
  */
-public final class FenceWatch implements AutoCloseable {
-  private static final long PAUSE_S = 1;
+public final class FenceWatch {
 
   private final Fence fence;
   private final IndexNode index;
   private final PeerCalls calls;
   private final Runnable restart;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-fence").daemon().factory());
   private int turn;
 
   /**
@@ -33,11 +28,10 @@ public final class FenceWatch implements AutoCloseable {
     this.index = index;
     this.calls = calls;
     this.restart = restart;
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask("checking for fenced nodes", this::check),
-        PAUSE_S,
-        PAUSE_S,
-        TimeUnit.SECONDS);
+  }
+
+  public Worker start(Workers workers) {
+    return workers.every(Duration.ofSeconds(1), "checking for fenced nodes", this::check);
   }
 
   private void check() {
@@ -59,10 +53,5 @@ public final class FenceWatch implements AutoCloseable {
           .filter(member -> Fence.covers(fence.ids(), member))
           .forEach(member -> index.remove(member.nodeId()).toCompletableFuture().join());
     }
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

@@ -10,18 +10,16 @@ import coffer.node.config.StartException;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,20 +33,20 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
   public static final String PATH = PeerKeys.PATH;
 
   private static final Logger LOG = LoggerFactory.getLogger(RotationWatch.class);
-  private static final long PAUSE_S = 1;
-  private static final long ADMISSION_PAUSE_S = 10;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration ADMISSION_PAUSE = Duration.ofSeconds(10);
 
   private final DataFolder folder;
   private final RootKey rootKey;
   private final PeerCalls calls;
   private final InstantSource clock;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-root-key").daemon().factory());
+  private final Workers workers;
   private final PeerRounds rounds = new PeerRounds();
   private boolean closed;
 
-  public RotationWatch(DataFolder folder, RootKey rootKey, PeerCalls calls, InstantSource clock) {
+  public RotationWatch(
+      DataFolder folder, RootKey rootKey, PeerCalls calls, InstantSource clock, Workers workers) {
+    this.workers = workers.group();
     this.folder = folder;
     this.rootKey = rootKey;
     this.calls = calls;
@@ -75,9 +73,11 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
    * @param restart restarts the node, which one that has missed a rotation refuses
    */
   public void start(IndexNode index, Runnable restart) {
-    every(PAUSE_S, () -> advance(index));
-    every(
-        ADMISSION_PAUSE_S, () -> somePeers(index).refusal(rootKey).ifPresent(why -> restart.run()));
+    workers.every(PAUSE, "rotating the root key", () -> advance(index));
+    workers.every(
+        ADMISSION_PAUSE,
+        "checking for missed root keys",
+        () -> somePeers(index).refusal(rootKey).ifPresent(why -> restart.run()));
   }
 
   private PeerKeys somePeers(IndexNode index) {
@@ -87,11 +87,6 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
     var answers = PeerKeys.ask(asked, self, calls).get();
     rounds.record(asked, answers);
     return answers;
-  }
-
-  private void every(long seconds, Runnable task) {
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask("rotating the root key", task), seconds, seconds, TimeUnit.SECONDS);
   }
 
   private PeerKeys peers(IndexNode index) {
@@ -161,6 +156,6 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    thread.shutdownNow();
+    workers.interrupt();
   }
 }

@@ -7,11 +7,10 @@ import coffer.node.index.log.ReplicatedLog;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,20 +18,17 @@ import org.slf4j.LoggerFactory;
 /**
  * The controller of the replicas of those groups that this node leads: adds new nodes, removes
  * those that have left, and replaces voters that have been silent for long. Makes one change at a
- * time, on a thread of its own.
+ * time.
  */
-public final class TopologyKeeper implements AutoCloseable {
+public final class TopologyKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(TopologyKeeper.class);
-  private static final long INTERVAL_MS = 500;
+  private static final Duration INTERVAL = Duration.ofMillis(500);
 
   private final Members members;
   private final ReplicaChoice choice;
   private final Predicate<Member> fenced;
   private final ReplicatedLog region;
   private final ReplicatedLog zone;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-topology").daemon().factory());
 
   /**
    * @param fenced members that a recovery has shut out, and not removed yet
@@ -48,11 +44,10 @@ public final class TopologyKeeper implements AutoCloseable {
     this.choice = new ReplicaChoice(calls);
     this.region = region;
     this.zone = zone;
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask("checking the replicas", this::check),
-        INTERVAL_MS,
-        INTERVAL_MS,
-        TimeUnit.MILLISECONDS);
+  }
+
+  public Worker start(Workers workers) {
+    return workers.every(INTERVAL, "checking the replicas", this::check);
   }
 
   private void check() {
@@ -82,6 +77,7 @@ public final class TopologyKeeper implements AutoCloseable {
         change(name, log, now, change.get());
       }
     } catch (RuntimeException failed) {
+      Worker.recordFailure(failed);
       LOG.info("cannot change the replicas of {} yet: {}", name, Reason.of(failed));
     }
   }
@@ -102,10 +98,5 @@ public final class TopologyKeeper implements AutoCloseable {
         .byRaftPeer(peer.id())
         .map(member -> member.zone() + "/" + member.nodeId().substring(0, 8))
         .orElse(peer.id());
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

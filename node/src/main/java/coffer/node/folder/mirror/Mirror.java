@@ -4,20 +4,20 @@ import coffer.kms.stage.Reason;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.index.checkpoint.TableCopy;
 import coffer.node.index.log.standalone.LogMirror;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One mirror of a running node, with the thread that builds it and then keeps its keys and tables
+ * One mirror of a running node, with the worker that builds it and then keeps its keys and tables
  * fresh. A new mirror takes log entries first, and then gets a checkpoint that reaches them.
  */
 final class Mirror {
@@ -36,10 +36,8 @@ final class Mirror {
   private final Patience patience;
   private final Runnable onChange;
   private final List<Group> groups;
-  private final Thread thread;
-  private final Semaphore wake = new Semaphore(0);
+  private final Worker worker;
   private volatile boolean built;
-  private volatile boolean stopped;
   private volatile boolean discarded;
   private volatile @Nullable String failure;
   private @Nullable KeyFiles written;
@@ -68,7 +66,13 @@ final class Mirror {
   /**
    * @param onChange called when it is built or has failed; must not block
    */
-  Mirror(Rosters rosters, Rosters.Seat seat, HomeWatch home, Patience patience, Runnable onChange) {
+  Mirror(
+      Rosters rosters,
+      Rosters.Seat seat,
+      HomeWatch home,
+      Patience patience,
+      Workers workers,
+      Runnable onChange) {
     this.rosters = rosters;
     this.seat = seat;
     this.home = home;
@@ -84,11 +88,11 @@ final class Mirror {
                         new LogMirror(group.log(), folder.log(), patience.drive(), this::lost)))
             .toList();
     boolean resumes = rosters.isCurrent(seat);
-    thread = Thread.ofPlatform().name("coffer-mirror").daemon().unstarted(() -> run(resumes));
+    worker = workers.add("mirror in " + folder.path(), () -> run(resumes));
   }
 
   void start() {
-    thread.start();
+    worker.wake();
   }
 
   Rosters.Seat seat() {
@@ -108,8 +112,8 @@ final class Mirror {
   CompletableFuture<MirrorCheck> verify() {
     var check = new CompletableFuture<MirrorCheck>();
     checks.add(check);
-    wake.release();
-    if (stopped || failure != null) {
+    worker.wake();
+    if (worker.isStopped() || failure != null) {
       endChecks();
     }
     return check;
@@ -129,28 +133,29 @@ final class Mirror {
     checks.removeIf(CompletableFuture::isDone);
   }
 
-  private void run(boolean resumes) {
+  private Duration run(boolean resumes) {
     try {
-      if (resumes) {
+      if (built) {
+        maintain();
+        return patience.tick();
+      } else if (resumes) {
         resume();
       } else {
         build();
       }
       built = true;
       onChange.run();
-      while (!stopped) {
-        maintain();
-        var _ = wake.tryAcquire(patience.tick().toNanos(), TimeUnit.NANOSECONDS);
-      }
-    } catch (IOException | RuntimeException | InterruptedException failed) {
+      return Duration.ZERO;
+    } catch (IOException | RuntimeException failed) {
       if (failed instanceof TableCopy.SourceException) {
         home.doubt();
       }
-      if (!stopped) {
+      if (!worker.isStopped()) {
         failure = Reason.of(failed);
         onChange.run();
         endChecks();
       }
+      return Worker.DONE;
     }
   }
 
@@ -208,7 +213,8 @@ final class Mirror {
       }
     } catch (TableCopy.SourceException failed) {
       // The mirror is as good as before, and may now be the only good copy.
-      if (!stopped) {
+      if (!worker.isStopped()) {
+        Worker.recordFailure(failed);
         LOG.warn("cannot refresh the mirror {}: {}", folder.path(), Reason.of(failed));
         home.doubt();
       }
@@ -250,7 +256,7 @@ final class Mirror {
 
   private void proceed() throws IOException {
     folder.requireDrive();
-    if (stopped) {
+    if (worker.isStopped()) {
       throw new IOException("the mirror was stopped");
     }
   }
@@ -276,14 +282,14 @@ final class Mirror {
 
   /** Ends its work, and leaves it current. Never blocks. */
   void stop() {
-    stopped = true;
+    worker.stop();
     endChecks();
-    wake.release();
     groups.forEach(group -> group.log.stop());
   }
 
   /** Whether it was stopped, and touches no file any more. */
   boolean isStopped() {
-    return !thread.isAlive() && groups.stream().allMatch(group -> group.log.isStopped());
+    return worker.awaitEnd(Duration.ZERO)
+        && groups.stream().allMatch(group -> group.log.isStopped());
   }
 }

@@ -5,6 +5,7 @@ import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.folder.mirror.MirrorPlan.Stage;
 import coffer.node.folder.mirror.Rosters.Seat;
 import coffer.node.storage.drive.DriveGuard;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +38,7 @@ final class MirrorSet {
   private final DriveGuard guard;
   private final HomeWatch home;
   private final Patience patience;
+  private final Workers workers;
   private final Runnable onChange;
   private final Setbacks setbacks;
   private final Map<Path, Mirror> mirrors = new ConcurrentHashMap<>();
@@ -48,7 +50,13 @@ final class MirrorSet {
   private final Set<Path> clean = new HashSet<>();
 
   MirrorSet(
-      Rosters rosters, DriveGuard guard, HomeWatch home, Patience patience, Runnable onChange) {
+      Rosters rosters,
+      DriveGuard guard,
+      HomeWatch home,
+      Patience patience,
+      Workers workers,
+      Runnable onChange) {
+    this.workers = workers;
     this.guard = guard;
     this.rosters = rosters;
     this.home = home;
@@ -77,7 +85,7 @@ final class MirrorSet {
   }
 
   private void start(Seat seat) {
-    var mirror = new Mirror(rosters, seat, home, patience, onChange);
+    var mirror = new Mirror(rosters, seat, home, patience, workers, onChange);
     mirrors.put(seat.path(), mirror);
     clean.remove(seat.path());
     mirror.start();

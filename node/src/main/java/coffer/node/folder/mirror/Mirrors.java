@@ -1,11 +1,13 @@
 package coffer.node.folder.mirror;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.index.checkpoint.MirroredGroup;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -60,28 +61,33 @@ public final class Mirrors implements AutoCloseable {
   private final Rosters rosters;
   private final Patience patience;
   private final Source source;
-  private final Semaphore wake = new Semaphore(0);
+  private final Workers workers;
+  private final Worker worker;
   private final CountDownLatch settled = new CountDownLatch(1);
-  private final Thread thread =
-      Thread.ofPlatform().name("coffer-mirrors").daemon().unstarted(this::run);
   private volatile Optional<MirrorSet> set = Optional.empty();
-  private volatile boolean closed;
+  private volatile boolean started;
+  private volatile boolean woken;
   private volatile boolean left;
   private boolean failing;
 
-  private Mirrors(Home home, Source source) {
+  private Mirrors(Home home, Source source, Workers workers) {
     this.home = home;
     this.source = source;
     rosters = home.drives().rosters();
     patience = home.drives().patience();
+    this.workers = workers;
+    worker =
+        workers
+            .add("mirrors of the index", this::run)
+            .retrying(new Backoff(patience.tick(), patience.tick()));
   }
 
   /**
    * Continues the current mirrors, and builds those that are missing. Call after {@link Home#begin}
    * and before clients are served. Blocks.
    */
-  public static Mirrors start(Home home, Source source) {
-    var mirrors = new Mirrors(home, source);
+  public static Mirrors start(Home home, Source source, Workers workers) {
+    var mirrors = new Mirrors(home, source, workers);
     // A restore that fails empties the data folder, and must leave no mirror to start from.
     if (Files.exists(home.settings().data().resolve("restoring"))) {
       return mirrors;
@@ -91,7 +97,8 @@ public final class Mirrors implements AutoCloseable {
         mirrors.open().resume();
       }
       home.guard.onFreeze(mirrors::stopWrites);
-      mirrors.thread.start();
+      mirrors.started = true;
+      mirrors.wake();
       if (mirrors.isNeeded()) {
         var _ = mirrors.settled.await(FIRST_MIRRORS.toMillis(), TimeUnit.MILLISECONDS);
       }
@@ -118,33 +125,28 @@ public final class Mirrors implements AutoCloseable {
                 .mapToLong(group -> Math.max(0, group.rows().applied().index()))
                 .sum());
     var watch = new HomeWatch(rosters.home(), source.groups, source.unbound, patience);
-    var opened = new MirrorSet(rosters, home.guard, watch, patience, this::wake);
+    var opened = new MirrorSet(rosters, home.guard, watch, patience, workers, this::wake);
     set = Optional.of(opened);
     return opened;
   }
 
   /** Call when the drives have changed. Never blocks. */
   public void wake() {
-    wake.release();
+    woken = true;
+    worker.wake();
   }
 
-  private void run() {
-    var look = new RepeatedTask("looking after the mirrors of the index", this::look);
-    try {
-      while (!closed && !left) {
-        if (isNeeded()) {
-          look.run();
-          var _ = wake.tryAcquire(patience.tick().toNanos(), TimeUnit.NANOSECONDS);
-        } else {
-          wake.acquire();
-        }
-        wake.drainPermits();
-      }
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-    } finally {
-      settled.countDown();
+  private Duration run() {
+    woken = false;
+    if (!started || !isNeeded()) {
+      return Worker.IDLE;
     }
+    look();
+    if (left) {
+      settled.countDown();
+      return Worker.DONE;
+    }
+    return patience.tick();
   }
 
   private void look() {
@@ -168,10 +170,11 @@ public final class Mirrors implements AutoCloseable {
       if (reached && leaving && !mirrors.current().isEmpty()) {
         LOG.warn("restarting the node, since the drive that it runs from is being drained");
         leave(mirrors, Departure.DRAINED);
-      } else if (reached || !(mirrors.isBuilding() || wake.availablePermits() > 0)) {
+      } else if (reached || !(mirrors.isBuilding() || woken)) {
         settled.countDown();
       }
     } catch (IOException failed) {
+      Worker.recordFailure(failed);
       report("cannot mirror the index: " + Reason.of(failed));
     }
   }
@@ -224,7 +227,7 @@ public final class Mirrors implements AutoCloseable {
   }
 
   private void leave(MirrorSet mirrors, Departure why) {
-    if (closed) {
+    if (worker.isStopped()) {
       return;
     }
     left = true;
@@ -261,12 +264,9 @@ public final class Mirrors implements AutoCloseable {
   /** Ends the mirrors, and with them the writes to the index. Blocks. */
   @Override
   public void close() {
-    closed = true;
-    wake();
+    worker.stop();
+    worker.awaitEnd(patience.start());
     try {
-      if (thread.isAlive()) {
-        thread.join(patience.start());
-      }
       if (set.isPresent() && !left && home.guard.isFrozen()) {
         freeze(set.get());
       } else if (set.isPresent() && !left) {
@@ -276,8 +276,6 @@ public final class Mirrors implements AutoCloseable {
       }
     } catch (IOException failed) {
       LOG.warn("cannot record the stop on the drives: {}", Reason.of(failed));
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -1,11 +1,10 @@
 package coffer.node.folder.part;
 
 import coffer.kms.stage.Reason;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,20 +16,19 @@ import org.slf4j.LoggerFactory;
  */
 public final class PartRounds implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PartRounds.class);
-  private static final long PAUSE_S = 2;
+  private static final Duration PAUSE = Duration.ofSeconds(2);
 
   private final StoreParts parts;
   private final LongSupplier progress;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-parts").daemon().factory());
+  private final Worker worker;
   private long recorded = -1;
   private boolean failing;
   private boolean closed;
 
-  private PartRounds(StoreParts parts, LongSupplier progress) {
+  private PartRounds(StoreParts parts, LongSupplier progress, Workers workers) {
     this.parts = parts;
     this.progress = progress;
+    worker = workers.every(PAUSE, "updating the records of the parts", this::advanceIfDue);
   }
 
   /**
@@ -38,14 +36,9 @@ public final class PartRounds implements AutoCloseable {
    *
    * @param progress a number from 0 that changes with each applied entry
    */
-  public static PartRounds start(StoreParts parts, LongSupplier progress) {
-    var rounds = new PartRounds(parts, progress);
-    rounds.advanceIfDue();
-    rounds.thread.scheduleWithFixedDelay(
-        new RepeatedTask("updating the records of the parts", rounds::advanceIfDue),
-        PAUSE_S,
-        PAUSE_S,
-        TimeUnit.SECONDS);
+  public static PartRounds start(StoreParts parts, LongSupplier progress, Workers workers) {
+    var rounds = new PartRounds(parts, progress, workers);
+    rounds.worker.runNow(Worker.IDLE);
     return rounds;
   }
 
@@ -59,6 +52,7 @@ public final class PartRounds implements AutoCloseable {
       recorded = now;
       failing = false;
     } catch (IOException failed) {
+      Worker.recordFailure(failed);
       if (!failing) {
         LOG.warn("cannot update the records of the data folder's parts: {}", Reason.of(failed));
       }
@@ -68,7 +62,7 @@ public final class PartRounds implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    thread.shutdown();
+    worker.stop();
     advanceIfDue();
     closed = true;
   }

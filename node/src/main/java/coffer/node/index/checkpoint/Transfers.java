@@ -16,6 +16,8 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -73,7 +75,7 @@ public final class Transfers implements PeerHandler, AutoCloseable {
   private final Holders holders;
   private final SnapshotHandler streams;
   private final Map<String, Group> groups = new LinkedHashMap<>();
-  private final Thread upkeep = Thread.ofVirtual().name("index-transfers").unstarted(this::upkeep);
+  private volatile Optional<Worker> upkeep = Optional.empty();
   private volatile @Nullable ReplicatedLogs logs;
 
   /**
@@ -130,9 +132,14 @@ public final class Transfers implements PeerHandler, AutoCloseable {
   }
 
   /** Call once, when the logs of {@link #logGroup} are open. */
-  public void start(ReplicatedLogs opened) {
+  public void start(ReplicatedLogs opened, Workers workers) {
     logs = opened;
-    upkeep.start();
+    upkeep =
+        Optional.of(
+            workers.every(
+                UPKEEP_PAUSE,
+                "upkeep of index transfers",
+                () -> groups.forEach(Transfers::upkeep)));
   }
 
   /** From any other node where the leader is unknown, or does not answer. */
@@ -209,21 +216,11 @@ public final class Transfers implements PeerHandler, AutoCloseable {
     }
   }
 
-  private void upkeep() {
-    try {
-      while (true) {
-        Thread.sleep(UPKEEP_PAUSE);
-        groups.forEach(Transfers::upkeep);
-      }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   private static void upkeep(String name, Group group) {
     try {
       group.sender.sweep();
     } catch (IOException | RuntimeException failed) {
+      Worker.recordFailure(failed);
       LOG.warn("{}: cannot delete what was kept for other nodes: {}", name, Reason.of(failed));
     }
     try {
@@ -236,13 +233,7 @@ public final class Transfers implements PeerHandler, AutoCloseable {
   /** Stops the upkeep; transfers end with the threads that run them. Blocks. */
   @Override
   public void close() {
-    upkeep.interrupt();
-    try {
-      if (upkeep.isAlive()) {
-        upkeep.join();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    upkeep.ifPresent(Worker::close);
+    upkeep.ifPresent(worker -> worker.awaitEnd(Worker.IDLE));
   }
 }

@@ -348,6 +348,11 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     }
   }
 
+  /** Turns the collection of garbage in RocksDB's blob files on or off; call it regularly. */
+  public void reviewGarbage() {
+    database.reviewGarbage();
+  }
+
   /** The live SST files. */
   List<Path> tableFiles() {
     try (var use = database.use()) {

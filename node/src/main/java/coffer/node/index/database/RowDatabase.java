@@ -24,7 +24,7 @@ final class RowDatabase implements AutoCloseable {
   final RocksDB rocks;
   private final Path directory;
   private final RowOptions options;
-  private final BlobCollector collector;
+  final BlobCollector collector;
 
   static {
     RocksDB.loadLibrary();
@@ -55,7 +55,6 @@ final class RowDatabase implements AutoCloseable {
       database.close();
       throw damaged;
     }
-    database.collector.start();
     return database;
   }
 
@@ -132,7 +131,6 @@ final class RowDatabase implements AutoCloseable {
 
   @Override
   public void close() {
-    collector.close();
     rocks.close();
     options.close();
   }

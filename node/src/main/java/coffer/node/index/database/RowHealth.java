@@ -51,7 +51,6 @@ public final class RowHealth {
     damages.incrementAndGet();
     if (!damaged && !stopping && repair.test(failure)) {
       damaged = true;
-      notifyAll();
     }
     return damaged;
   }
@@ -109,15 +108,6 @@ public final class RowHealth {
     }
     if (damaged) {
       throw new IllegalStateException("the node is stopping with damaged rows");
-    }
-  }
-
-  /** Waits for damage, for a limited time. */
-  synchronized void awaitDamage(long millis) throws InterruptedException {
-    long deadline = System.nanoTime() + millis * 1_000_000;
-    for (long left = millis; !damaged && left > 0; ) {
-      wait(left);
-      left = (deadline - System.nanoTime()) / 1_000_000;
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.ReplicatedLog;
@@ -9,6 +10,8 @@ import coffer.node.peer.PeerException;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.scrub.Scrubber;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -21,8 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The scrubber of one group's rows: reads them all periodically and, when a checksum is wrong in
- * any read, hands leadership over and replaces all rows by those of another replica. Runs on
- * threads of its own.
+ * any read, hands leadership over and replaces all rows by those of another replica.
  */
 public final class RowScrubber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RowScrubber.class);
@@ -31,9 +33,7 @@ public final class RowScrubber implements AutoCloseable {
   private static final Duration FIRST = Duration.ofSeconds(2);
 
   /** Pause between attempts, and least pause between two replacements. */
-  private static final long AGAIN_MS_MIN = 500;
-
-  private static final long AGAIN_MS_MAX = 60_000;
+  private static final Backoff AGAIN = new Backoff(Duration.ofMillis(500), Duration.ofMinutes(1));
 
   /** The source of other replicas' rows. */
   public interface Sources {
@@ -60,7 +60,10 @@ public final class RowScrubber implements AutoCloseable {
   private final String self;
   private final Sources sources;
   private final Duration scrubPause;
-  private final Thread thread;
+
+  private final Worker mending;
+  private int attempts;
+  private long notBefore = System.nanoTime();
   private volatile Optional<Scrubber> scrub = Optional.empty();
 
   /**
@@ -73,20 +76,21 @@ public final class RowScrubber implements AutoCloseable {
       ReplicatedLog log,
       String self,
       Sources sources,
-      Duration scrubPause) {
+      Duration scrubPause,
+      Workers workers) {
     this.group = group;
     this.rows = rows;
     this.log = log;
     this.self = self;
     this.sources = sources;
     this.scrubPause = scrubPause;
-    thread = Thread.ofPlatform().daemon().name("coffer-index-care-" + group).unstarted(this::run);
+
+    mending = workers.add("replacing damaged rows of " + group, this::mend);
   }
 
   /** Starts scrubbing and waiting for damage; call once. */
   public void start() {
     rows.health().onDamage(this::repairs);
-    thread.start();
     var setup = new Scrubber.Setup("rows", Optional.empty(), FIRST, scrubPause);
     var pacing = new Pacing(PaceLimits.USUAL);
     scrub =
@@ -111,6 +115,9 @@ public final class RowScrubber implements AutoCloseable {
         group,
         others ? "replacing them from another replica" : "no other replica to restore them from",
         root(damage));
+    if (others) {
+      mending.wake();
+    }
     return others;
   }
 
@@ -120,28 +127,23 @@ public final class RowScrubber implements AutoCloseable {
         .filter(peer -> !peer.id().equals(self));
   }
 
-  private void run() {
-    long again = AGAIN_MS_MIN;
-    try {
-      while (!Thread.currentThread().isInterrupted()) {
-        if (!rows.health().damaged()) {
-          rows.health().awaitDamage(scrubPause.toMillis());
-          if (!rows.health().damaged()) {
-            again = AGAIN_MS_MIN;
-          }
-          continue;
-        }
-        try {
-          repair();
-        } catch (IOException | RuntimeException failed) {
-          LOG.warn("cannot replace the damaged index rows of {} yet: {}", group, Reason.of(failed));
-        }
-        Thread.sleep(again);
-        again = Math.min(AGAIN_MS_MAX, 2 * again);
-      }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
+  private Duration mend() throws InterruptedException {
+    long rested = System.nanoTime() - notBefore;
+    if (!rows.health().damaged()) {
+      return Worker.IDLE;
+    } else if (rested < 0) {
+      return Duration.ofNanos(-rested);
     }
+    try {
+      repair();
+    } catch (IOException | RuntimeException failed) {
+      Worker.recordFailure(failed);
+      LOG.warn("cannot replace the damaged index rows of {} yet: {}", group, Reason.of(failed));
+    }
+    attempts = rested > scrubPause.toNanos() ? 0 : attempts;
+    var pause = AGAIN.pause(attempts++);
+    notBefore = System.nanoTime() + pause.toNanos();
+    return pause;
   }
 
   private void repair() throws IOException, InterruptedException {
@@ -180,16 +182,12 @@ public final class RowScrubber implements AutoCloseable {
     return Reason.of(cause);
   }
 
-  /** Stops the threads, and ends all waiting for repairs. Blocks. */
+  /** Stops the workers, and ends all waiting for repairs. Blocks. */
   @Override
   public void close() {
     rows.health().stop();
     scrub.ifPresent(Scrubber::close);
-    thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    mending.close();
+    mending.awaitEnd(Worker.IDLE);
   }
 }

@@ -90,6 +90,16 @@ final class SharedDatabase implements AutoCloseable {
     }
   }
 
+  /** Checks the garbage of the database, unless another thread has exclusive use. */
+  void reviewGarbage() {
+    var free = useNow();
+    if (free.isPresent()) {
+      try (var use = free.get()) {
+        use.database().collector.check();
+      }
+    }
+  }
+
   private Use opened(Lock held) {
     if (closed) {
       held.unlock();

@@ -8,7 +8,8 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -18,9 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -56,7 +55,8 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
   private static final int ROUND_TICKS = 7;
 
   private final Map<String, GroupHistory> groups = new LinkedHashMap<>();
-  private final ScheduledExecutorService threads;
+  private final Workers workers;
+  private final List<Worker> watching = new CopyOnWriteArrayList<>();
   private volatile Runnable restart = () -> {};
 
   /**
@@ -69,7 +69,9 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
       Map<String, IndexRows> rows,
       Path raft,
       PeerCalls calls,
-      Function<String, Optional<Member>> byRaftPeer) {
+      Function<String, Optional<Member>> byRaftPeer,
+      Workers workers) {
+    this.workers = workers;
     rows.forEach(
         (group, of) ->
             groups.put(
@@ -81,9 +83,6 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
                     new Witnessed(new RaftFolder(raft).witnessed(group)),
                     new Remote(group, calls, byRaftPeer),
                     System::nanoTime)));
-    threads =
-        Executors.newScheduledThreadPool(
-            rows.size(), Thread.ofPlatform().name("coffer-history").daemon().factory());
   }
 
   /** Only the node at a member's address is asked, so a clone never speaks for the original. */
@@ -136,21 +135,21 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
    */
   public List<String> start() {
     groups.values().stream()
-        .map(history -> CompletableFuture.runAsync(history::round, threads))
+        .map(history -> CompletableFuture.runAsync(history::round, Thread::startVirtualThread))
         .toList()
         .forEach(CompletableFuture::join);
     var outvoted =
         groups.keySet().stream().filter(group -> gate(group).doubts().outvoted()).toList();
     if (outvoted.isEmpty()) {
-      groups.values().forEach(this::watch);
+      groups.forEach(this::watch);
     }
     return outvoted;
   }
 
-  private void watch(GroupHistory history) {
+  private void watch(String group, GroupHistory history) {
     var ticks = new AtomicLong();
     var stopping = new AtomicBoolean();
-    Runnable tick =
+    Workers.Task tick =
         () -> {
           if (ticks.getAndIncrement() % ROUND_TICKS == 0
               || history.state() != Testimony.State.SOUND) {
@@ -162,11 +161,7 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
             Thread.startVirtualThread(restart);
           }
         };
-    threads.scheduleWithFixedDelay(
-        new RepeatedTask("comparing the replicas", tick),
-        TICK.toMillis(),
-        TICK.toMillis(),
-        TimeUnit.MILLISECONDS);
+    watching.add(workers.every(TICK, "comparing the replicas of " + group, tick));
   }
 
   /** Whether a group has two histories, so that blobs without a row here may still be needed. */
@@ -190,7 +185,7 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
   /** Call before the logs are closed. Blocks. */
   @Override
   public void close() {
-    threads.shutdown();
+    watching.forEach(Worker::stop);
     groups.values().forEach(GroupHistory::close);
   }
 }

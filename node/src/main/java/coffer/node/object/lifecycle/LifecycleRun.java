@@ -5,6 +5,8 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -89,7 +91,7 @@ final class LifecycleRun {
     this.nanoTime = nanoTime;
     this.saved = saved;
     this.progress = progress;
-    var skipped = settings.interval().minus(Housekeeping.firstPause(settings.interval()));
+    var skipped = settings.interval().minus(Workers.firstPause(settings.interval()));
     this.surveyedAt = nanoTime.getAsLong() - skipped.toNanos();
   }
 
@@ -142,6 +144,7 @@ final class LifecycleRun {
     try {
       buckets.forEach(List.of(BucketKind.values()), this::begin);
     } catch (RuntimeException failed) {
+      Worker.recordFailure(failed);
       LOG.warn("lifecycle cannot list the buckets: {}", Reason.of(failed));
     }
     surveyedAt = nanoTime.getAsLong();
@@ -167,6 +170,7 @@ final class LifecycleRun {
     try {
       step(name, work, now.get());
     } catch (RuntimeException failed) {
+      Worker.recordFailure(failed);
       work.pass = Optional.empty();
       work.waiting = Deletions.isOutage(failed);
       if (!work.waiting) {
@@ -195,6 +199,7 @@ final class LifecycleRun {
       return;
     }
     work.position = pass.position();
+    Worker.recordPosition("bucket " + name);
     if (pass.ended()) {
       rest(work.position);
       forget(name);

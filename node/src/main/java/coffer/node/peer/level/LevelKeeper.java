@@ -2,14 +2,13 @@ package coffer.node.peer.level;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
-import coffer.node.runtime.dispatch.RepeatedTask;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,10 +17,9 @@ import org.slf4j.LoggerFactory;
  * that hold the level back, and one of the others in turn, which may have been put back from a
  * copy. On every node it ends a release that the cluster has left behind.
  */
-public final class LevelKeeper implements AutoCloseable {
+public final class LevelKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(LevelKeeper.class);
   private static final int OWN = FeatureLevel.OWN.number();
-  private static final long PAUSE_S = 1;
 
   /** The region's group and its nodes. */
   public interface Region {
@@ -39,9 +37,6 @@ public final class LevelKeeper implements AutoCloseable {
   private final Members members;
   private final Region region;
   private final Runnable restart;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-level").daemon().factory());
   private int turn;
   private int logged;
 
@@ -56,12 +51,8 @@ public final class LevelKeeper implements AutoCloseable {
     logged = level.levels().cluster();
   }
 
-  public void start() {
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask("keeping the feature level", this::check),
-        PAUSE_S,
-        PAUSE_S,
-        TimeUnit.SECONDS);
+  public Worker start(Workers workers) {
+    return workers.every(Duration.ofSeconds(1), "keeping the feature level", this::check);
   }
 
   void check() {
@@ -105,10 +96,5 @@ public final class LevelKeeper implements AutoCloseable {
     return member.nodeId().equals(members.self().nodeId())
         ? CompletableFuture.completedStage(OWN)
         : region.ask(member);
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

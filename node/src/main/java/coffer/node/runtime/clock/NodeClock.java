@@ -1,6 +1,8 @@
 package coffer.node.runtime.clock;
 
 import coffer.kms.stage.Reason;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -8,9 +10,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +33,7 @@ public final class NodeClock implements AutoCloseable {
   static final int CATCH_UP_RATE = 3;
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeClock.class);
-  private static final long TICK_MS = 1000;
+  private static final Duration TICK = Duration.ofSeconds(1);
   private static final long STORE_MS = 600_000;
   private static final long LOG_MS = 60_000;
 
@@ -43,9 +42,7 @@ public final class NodeClock implements AutoCloseable {
   private final Uptime uptime;
   private final PersistedTime stored;
   private final PeerClocks others = new PeerClocks();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-clock").daemon().factory());
+  private final Worker worker;
 
   private long witnessed;
   private long at;
@@ -55,7 +52,7 @@ public final class NodeClock implements AutoCloseable {
   private long loggedAt = Long.MIN_VALUE / 2;
   private volatile long earliest;
 
-  NodeClock(Path folder, Clock clock, Uptime uptime) throws IOException {
+  NodeClock(Path folder, Clock clock, Uptime uptime, Workers workers) throws IOException {
     this.folder = folder;
     this.clock = clock;
     this.uptime = uptime;
@@ -65,6 +62,7 @@ public final class NodeClock implements AutoCloseable {
     at = uptime.millis();
     confirmations = stored.confirmations();
     earliest = witnessed - APART_MAX.toMillis();
+    worker = workers.add("trusted clock", this::tick);
   }
 
   /**
@@ -73,10 +71,10 @@ public final class NodeClock implements AutoCloseable {
    * @param folder the node's data folder, before its stores are opened
    * @param clock the wall clock
    */
-  public static NodeClock start(Path folder, Clock clock) {
+  public static NodeClock start(Path folder, Clock clock, Workers workers) {
     try {
-      var started = new NodeClock(folder, clock, new MachineUptime());
-      started.thread.scheduleWithFixedDelay(started::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
+      var started = new NodeClock(folder, clock, new MachineUptime(), workers);
+      started.worker.wake();
       return started;
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot read the time stored in " + folder, failed);
@@ -132,7 +130,7 @@ public final class NodeClock implements AutoCloseable {
    * Runs every second: takes confirmations, logs changes of trust, and stores the time
    * periodically.
    */
-  void tick() {
+  Duration tick() {
     try {
       if (Confirmation.take(folder)) {
         confirm();
@@ -143,8 +141,10 @@ public final class NodeClock implements AutoCloseable {
         store();
       }
     } catch (IOException | RuntimeException failed) {
+      Worker.recordFailure(failed);
       LOG.warn("cannot store the trusted clock, retrying: {}", Reason.of(failed));
     }
+    return TICK;
   }
 
   /** Applies an operator's confirmation of the clock. */
@@ -212,14 +212,12 @@ public final class NodeClock implements AutoCloseable {
   @Override
   public void close() {
     // Do not interrupt the thread, since that would close the file during a write.
-    thread.shutdown();
+    worker.stop();
+    worker.awaitEnd(Duration.ofSeconds(2));
     try {
-      thread.awaitTermination(2, TimeUnit.SECONDS);
       reading();
       store();
       stored.close();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
     } catch (IOException failed) {
       LOG.warn("cannot store the trusted clock: {}", Reason.of(failed));
     }

@@ -1,12 +1,9 @@
 package coffer.node.runtime.rocksdb;
 
 import coffer.kms.stage.Reason;
+import coffer.worker.Worker;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -18,25 +15,21 @@ import org.slf4j.LoggerFactory;
  * whether they have garbage or not, and never gets to garbage in newer ones on an idle node. So it
  * is off until a quarter of all is garbage, and then forced until a fifth is (decision 38).
  */
-public final class BlobCollector implements AutoCloseable {
+public final class BlobCollector {
+  /** The time between two calls of {@link #check}. */
+  public static final Duration PAUSE = Duration.ofSeconds(1);
+
   private static final Logger LOG = LoggerFactory.getLogger(BlobCollector.class);
-  private static final long PAUSE_S = 1;
   private static final double BEGIN_RATIO = 0.25;
   private static final double END_RATIO = 0.2;
 
   /** The oldest files are rewritten together, at most this many hundredths of all. */
   private static final int PERCENT_MAX = 25;
 
-  private static final ScheduledExecutorService THREAD =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-index-garbage").daemon().factory());
-
   private final RocksDB rocks;
   private final Path folder;
   private final long garbageBytesMin;
-  private @Nullable Future<?> checks;
   private int percent;
-  private boolean closed;
 
   /**
    * @param garbageBytesMin less garbage than this is not worth any work
@@ -47,16 +40,8 @@ public final class BlobCollector implements AutoCloseable {
     this.garbageBytesMin = garbageBytesMin;
   }
 
-  /** Checks periodically until it is closed. */
-  public synchronized void start() {
-    checks = THREAD.scheduleWithFixedDelay(this::check, PAUSE_S, PAUSE_S, TimeUnit.SECONDS);
-  }
-
   /** Turns the collection on or off, as the garbage is now; returns whether it is on. */
   public synchronized boolean check() {
-    if (closed) {
-      return false;
-    }
     try {
       long bytes = rocks.getLongProperty("rocksdb.live-blob-file-size");
       long garbage = rocks.getLongProperty("rocksdb.live-blob-file-garbage-size");
@@ -73,6 +58,7 @@ public final class BlobCollector implements AutoCloseable {
         percent = wished;
       }
     } catch (RocksDBException failed) {
+      Worker.recordFailure(failed);
       LOG.warn("cannot collect the garbage of {}: {}", folder, Reason.of(failed));
     }
     return percent > 0;
@@ -81,14 +67,5 @@ public final class BlobCollector implements AutoCloseable {
   /** Old files go only when all their values are copied, which may take half of the free space. */
   static int percent(long blobBytes, long freeBytes) {
     return Math.clamp((long) (100.0 * freeBytes / 2 / blobBytes), 1, PERCENT_MAX);
-  }
-
-  /** Call before the database is closed. */
-  @Override
-  public synchronized void close() {
-    closed = true;
-    if (checks != null) {
-      checks.cancel(false);
-    }
   }
 }

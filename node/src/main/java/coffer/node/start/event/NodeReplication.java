@@ -5,7 +5,6 @@ import coffer.kms.rootkey.RootKey;
 import coffer.metrics.Metrics;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
-import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.replication.Replicator;
 import coffer.store.bucket.Buckets;
 import coffer.store.event.Backlog;
@@ -21,6 +20,7 @@ import coffer.store.replication.ProgressRows;
 import coffer.store.replication.Replications;
 import coffer.store.replication.RuleLag;
 import coffer.store.replication.StrandedBuckets;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -82,6 +82,7 @@ public final class NodeReplication {
       RootKey rootKey,
       Materializer streams,
       Metrics metrics,
+      Workers workers,
       BiConsumer<String, AutoCloseable> stopWith) {
     var parts =
         new Replicator.Parts(
@@ -100,8 +101,8 @@ public final class NodeReplication {
             this::isOwnNode,
             replications.failures()::failed,
             streams);
-    stopWith.accept("replication", new Replicator(parts));
-    var tasks = new Housekeeping();
+    stopWith.accept("replication", new Replicator(parts, workers));
+    var tasks = workers.group();
     tasks.every(METRICS_INTERVAL, "lag of replication", this::measure);
     stopWith.accept("lag of replication", tasks);
     register(metrics);

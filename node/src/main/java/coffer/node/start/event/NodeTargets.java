@@ -7,7 +7,6 @@ import coffer.http.event.webhook.Webhooks;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
-import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.replication.SiteTrial;
 import coffer.store.event.OperatorTarget;
 import coffer.store.event.Outboxes;
@@ -17,6 +16,7 @@ import coffer.store.event.TargetFailures;
 import coffer.store.event.TargetSecrets;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 
@@ -36,14 +36,15 @@ public final class NodeTargets {
       TargetFailures failures,
       RootKey rootKey,
       KeyServiceGateway.Dependencies services,
+      Workers workers,
       BiConsumer<String, AutoCloseable> stopWith) {
     var ring = index.keyRing();
     var secrets = new TargetSecrets(rootKey);
     var stored = new Targets<>(ring, Webhook.class);
-    var webhooks = new Webhooks(stored, outboxes, secrets, failures, services.clock());
+    var webhooks = new Webhooks(stored, outboxes, secrets, failures, services.clock(), workers);
     stopWith.accept("webhooks", webhooks);
     webhooks.register(services.metrics());
-    var tasks = new Housekeeping();
+    var tasks = workers.group();
     tasks.every(REVIEW_INTERVAL, "review of webhooks", webhooks::review);
     stopWith.accept("review of webhooks", tasks);
     var iam = services.iam();

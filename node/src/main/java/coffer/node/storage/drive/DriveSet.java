@@ -1,10 +1,12 @@
 package coffer.node.storage.drive;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
-import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.drive.DriveStatus.State;
+import coffer.worker.Worker;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +18,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -48,6 +49,7 @@ final class DriveSet {
   private volatile boolean several;
   private volatile boolean closed;
   private volatile long time;
+  private final Worker clock;
 
   DriveSet(DriveSetup setup, Patience patience, Hardware hardware) {
     this.setup = setup;
@@ -55,6 +57,11 @@ final class DriveSet {
     this.hardware = hardware;
     claims = new Claims(setup.clock().millis());
     choice = new DriveChoice<>(List.of(), setup.standalone());
+    clock =
+        setup
+            .workers()
+            .add("checking the drives for hangs", this::tick)
+            .retrying(new Backoff(patience.tick(), patience.tick()));
   }
 
   /** The data folder first. */
@@ -110,7 +117,7 @@ final class DriveSet {
       // The writes so far took no claims.
       claims.forgetUntil(setup.clock().millis());
       several = true;
-      Thread.ofPlatform().name("coffer-drives").daemon().start(this::tick);
+      clock.wakeIn(patience.tick());
     }
   }
 
@@ -122,18 +129,10 @@ final class DriveSet {
     return time;
   }
 
-  private void tick() {
-    long step = patience.tick().toNanos();
-    var check = new RepeatedTask("checking the drives", this::check);
-    for (long ticked = step; !closed; ticked += step) {
-      LockSupport.parkNanos(this, step);
-      time = ticked;
-      check.run();
-    }
-  }
-
-  private void check() {
+  private Duration tick() {
+    time = time() + patience.tick().toNanos();
     drives.forEach(drive -> drive.watch.check());
+    return patience.tick();
   }
 
   DriveIdentity identity(String id) {
@@ -237,6 +236,7 @@ final class DriveSet {
     synchronized (this) {
       closed = true;
     }
+    clock.stop();
     var closing = new LinkedHashMap<Drive, CompletableFuture<Void>>();
     for (var drive : drives) {
       var open = drive.open();

@@ -2,6 +2,7 @@ package coffer.node.storage.drive;
 
 import coffer.kms.stage.Reason;
 import coffer.node.runtime.pace.Throttle;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -31,7 +32,8 @@ public record DriveSetup(
     ActorSystem<?> system,
     Throttle throttle,
     Runnable dataOpened,
-    DriveGuard guard) {
+    DriveGuard guard,
+    Workers workers) {
 
   public DriveSetup {
     data = data.toAbsolutePath().normalize();

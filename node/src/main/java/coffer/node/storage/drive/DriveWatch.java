@@ -1,11 +1,13 @@
 package coffer.node.storage.drive;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.node.runtime.Count;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.DriveStatus.State;
 import coffer.node.storage.drive.KnownDrive.Role;
+import coffer.worker.Worker;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -15,13 +17,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that looks after one drive: it opens the store, checks identity, space and writes,
+ * The worker that looks after one drive: it opens the store, checks identity, space and writes,
  * takes the drive out of service, and puts it back. Whatever hangs with the drive hangs here. While
  * a node has one drive, it only measures.
  */
@@ -37,7 +38,7 @@ final class DriveWatch {
 
   private final Drive drive;
   private final DriveSet set;
-  private final Thread thread;
+  private volatile Optional<Worker> worker = Optional.empty();
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
   private final AtomicInteger faults = new AtomicInteger();
 
@@ -56,11 +57,6 @@ final class DriveWatch {
   DriveWatch(Drive drive, DriveSet set) {
     this.drive = drive;
     this.set = set;
-    thread =
-        Thread.ofPlatform()
-            .name("coffer-drive-" + drive.known().id())
-            .daemon()
-            .unstarted(this::run);
   }
 
   /**
@@ -68,11 +64,14 @@ final class DriveWatch {
    */
   void start(boolean adopts) {
     this.adopts = adopts;
-    thread.start();
+    var look = set.patience.look();
+    var made = set.setup.workers().add("watch of drive " + drive.known().id(), this::run);
+    worker = Optional.of(made.retrying(new Backoff(look, look)));
+    made.wake();
   }
 
   void wake() {
-    LockSupport.unpark(thread);
+    worker.ifPresent(Worker::wake);
   }
 
   /** Whether the trial write before the opening of the store has ever returned. */
@@ -117,24 +116,26 @@ final class DriveWatch {
     drive.close();
     wake();
     // The thread may be opening the store just now.
-    return thread.getState() == Thread.State.NEW ? closed : finished.thenCompose(_ -> closed);
+    return worker.isEmpty() ? closed : finished.thenCompose(_ -> closed);
   }
 
-  private void run() {
-    while (!stopped) {
-      lookingSince = set.time();
-      try {
-        look();
-      } catch (IOException | RuntimeException failed) {
-        failed(failed);
-      }
-      lookingSince = IDLE;
-      adopts = false;
-      tried.complete(null);
-      LockSupport.parkNanos(this, set.patience.look().toNanos());
+  private Duration run() {
+    if (stopped) {
+      drive.close();
+      finished.complete(null);
+      return Worker.DONE;
     }
-    drive.close();
-    finished.complete(null);
+    lookingSince = set.time();
+    try {
+      look();
+    } catch (IOException | RuntimeException failed) {
+      Worker.recordFailure(failed);
+      failed(failed);
+    }
+    lookingSince = IDLE;
+    adopts = false;
+    tried.complete(null);
+    return set.patience.look();
   }
 
   private void failed(Exception failure) {

@@ -7,6 +7,8 @@ import coffer.node.runtime.Count;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.drive.DriveStatus.State;
 import coffer.node.storage.drive.KnownDrive.Role;
+import coffer.worker.Worker;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that moves pieces between a node's drives, in passes over their catalogues: off drives
+ * The worker that moves pieces between a node's drives, in passes over their catalogues: off drives
  * that are drained or nearly full, onto new ones, and apart from siblings and duplicates. A pass
  * holds one page and keeps no position, since the next finds only what is left to do.
  */
@@ -42,25 +44,26 @@ final class Rebalancer implements AutoCloseable {
   private final DriveList list;
   private final PieceWrites writes;
   private final UnionCatalogue catalogue;
-  private final Thread thread =
-      Thread.ofPlatform().name("coffer-drive-moves").daemon().unstarted(this::run);
+  private final Worker worker;
   private final Set<Drive> shedding = ConcurrentHashMap.newKeySet();
   private final Set<Drive> onlyDamaged = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicBoolean changed = new AtomicBoolean();
+  private int idlePasses;
+  private long dueAt = System.nanoTime();
 
   Rebalancer(DriveSet set, DriveList list, PieceWrites writes, UnionCatalogue catalogue) {
     this.set = set;
     this.list = list;
     this.writes = writes;
     this.catalogue = catalogue;
+    worker = set.setup.workers().add("moves between drives", this::look);
   }
 
   /** Has a pass begin soon, if there is a reason for one. */
   void wake() {
     changed.set(true);
-    if (set.isSeveral() && started.compareAndSet(false, true)) {
-      thread.start();
+    if (set.isSeveral()) {
+      worker.wakeIn(set.patience.look());
     }
   }
 
@@ -69,30 +72,19 @@ final class Rebalancer implements AutoCloseable {
     return drive.state() == State.DRAINING && onlyDamaged.contains(drive);
   }
 
-  private void run() {
-    int idlePasses = 0;
-    long dueAt = System.nanoTime();
-    try {
-      while (true) {
-        Thread.sleep(set.patience.look());
-        if (changed.getAndSet(false)) {
-          idlePasses = 0;
-        } else if (System.nanoTime() - dueAt < 0) {
-          continue;
-        }
-        if (isNeeded()) {
-          long since = System.nanoTime();
-          idlePasses = passOrWarn() ? 0 : Math.min(PAUSES, idlePasses + 1);
-          long now = System.nanoTime();
-          dueAt = idlePasses == 0 ? now : now + pauseNanos(idlePasses, now - since);
-        }
-      }
-    } catch (InterruptedException closing) {
-      LOG.trace("no more moves");
+  private Duration look() throws InterruptedException {
+    boolean hasChanged = changed.getAndSet(false);
+    idlePasses = hasChanged ? 0 : idlePasses;
+    if ((hasChanged || System.nanoTime() - dueAt >= 0) && isNeeded()) {
+      long since = System.nanoTime();
+      idlePasses = passOrWarn() ? 0 : Math.min(PAUSES, idlePasses + 1);
+      long now = System.nanoTime();
+      dueAt = idlePasses == 0 ? now : now + pauseNanos(now - since);
     }
+    return set.patience.look();
   }
 
-  private long pauseNanos(int idlePasses, long passNanos) {
+  private long pauseNanos(long passNanos) {
     boolean drains = set.all().stream().anyMatch(drive -> drive.state() == State.DRAINING);
     int most = drains ? DRAIN_PAUSES : PAUSES;
     return Math.max(
@@ -126,7 +118,8 @@ final class Rebalancer implements AutoCloseable {
     } catch (RuntimeException failed) {
       set.untidy.set(true);
       boolean passing = OpenDrive.is(Kind.CLOSED, failed) || OpenDrive.is(Kind.BUSY, failed);
-      if (!passing && !thread.isInterrupted()) {
+      if (!passing && !worker.isStopped()) {
+        Worker.recordFailure(failed);
         LOG.warn("cannot move pieces between drives now: {}", Reason.of(failed));
       }
       return false;
@@ -144,6 +137,7 @@ final class Rebalancer implements AutoCloseable {
       try {
         for (int partition = 0; partition < Partitions.COUNT; partition++) {
           if (digests.get(partition).count() > 0) {
+            Worker.recordPosition("partition " + partition + " of " + Partitions.COUNT);
             visit(partition, moves, movers, places);
           }
         }
@@ -252,19 +246,11 @@ final class Rebalancer implements AutoCloseable {
 
   @Override
   public void close() {
-    if (started.getAndSet(true)) {
-      thread.interrupt();
-    }
+    worker.close();
   }
 
   /** Waits a moment after {@link #close}, so that no change of the list meets the next start. */
   void awaitEnd() {
-    try {
-      if (thread.isAlive()) {
-        thread.join(set.patience.start());
-      }
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-    }
+    worker.awaitEnd(set.patience.start());
   }
 }

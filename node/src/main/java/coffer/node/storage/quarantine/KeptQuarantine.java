@@ -3,18 +3,16 @@ package coffer.node.storage.quarantine;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.placement.ClusterView;
-import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.mark.RequestFile;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,9 +30,8 @@ public final class KeptQuarantine implements AutoCloseable {
 
   private final Path folder;
   private final Quarantine quarantine;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-quarantine").daemon().factory());
+  private final Worker keeping;
+  private final Worker resuming;
 
   /** After a restart in this process the folder is that of the next quarantine. */
   private volatile boolean closed;
@@ -52,13 +49,14 @@ public final class KeptQuarantine implements AutoCloseable {
       BlobList index,
       Optional<ClusterView> view,
       Duration period,
-      InstantSource steady) {
+      InstantSource steady,
+      Workers workers) {
     this.folder = folder;
     quarantine = new Quarantine(local, index, view, period, steady, read(folder), this::keep);
     // A request from before the start was meant for other blobs.
     takeRequest();
-    repeat("resuming the sweep", this::resumeIfAsked, REQUEST_INTERVAL);
-    repeat("keeping the quarantine", quarantine::keepTime, KEEP_INTERVAL);
+    resuming = workers.every(REQUEST_INTERVAL, "resuming the sweep", this::resumeIfAsked);
+    keeping = workers.every(KEEP_INTERVAL, "keeping the quarantine", quarantine::keepTime);
   }
 
   /** The request that the running node of a folder lets its paused sweep go on. */
@@ -78,11 +76,6 @@ public final class KeptQuarantine implements AutoCloseable {
       discard(folder);
       return QuarantineList.EMPTY;
     }
-  }
-
-  private void repeat(String name, Runnable work, Duration pause) {
-    var task = new RepeatedTask(name, work);
-    thread.scheduleWithFixedDelay(task, pause.toMillis(), pause.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void resumeIfAsked() {
@@ -125,7 +118,8 @@ public final class KeptQuarantine implements AutoCloseable {
   @Override
   public void close() {
     // An interrupt would close the file during a write.
-    thread.shutdown();
+    keeping.stop();
+    resuming.stop();
     quarantine.keepTime();
     closed = true;
   }

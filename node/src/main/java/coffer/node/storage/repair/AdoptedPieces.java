@@ -1,9 +1,11 @@
 package coffer.node.storage.repair;
 
 import coffer.kms.durable.DurableFile;
-import coffer.kms.stage.Reason;
+import coffer.kms.stage.Backoff;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * was lost with the predecessor's data folder, and the scrub would take a month to find it again.
  * So all are read once at the pace of repair, which rebuilds the damaged ones.
  */
-public final class AdoptedPieces implements AutoCloseable {
+public final class AdoptedPieces {
   /** In the data folder until all are read; holds the id of the last piece that was. */
   static final String FILE = "unverified";
 
@@ -30,8 +32,6 @@ public final class AdoptedPieces implements AutoCloseable {
   private final LocalBlobs local;
   private final ScrubbedBlobs pieces;
   private final Throttle throttle;
-  private final Thread thread =
-      Thread.ofPlatform().name("coffer-adopted").daemon().unstarted(this::run);
 
   public AdoptedPieces(Path data, LocalBlobs local, LocalCopies copies, Throttle throttle) {
     file = data.resolve(FILE);
@@ -46,55 +46,37 @@ public final class AdoptedPieces implements AutoCloseable {
   }
 
   /** Goes on in the background, if anything is left to verify. */
-  public void start() {
-    if (Files.exists(file)) {
-      thread.start();
-    }
+  public void start(Workers workers) {
+    workers
+        .add("verifying adopted drives", this::verify)
+        .retrying(new Backoff(SAVE_PAUSE, SAVE_PAUSE))
+        .wake();
   }
 
-  private void run() {
-    try {
-      while (!verified()) {
-        Thread.sleep(PAUSE);
-      }
-    } catch (InterruptedException closing) {
-      LOG.debug("the next start verifies the rest");
+  private Duration verify() throws IOException, InterruptedException {
+    if (Files.notExists(file)) {
+      return Worker.DONE;
     }
-  }
-
-  /** False if it must go on later. */
-  private boolean verified() throws InterruptedException {
-    try {
-      var after = Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1));
-      long saved = System.nanoTime();
-      // The pieces of a drive that is away would be passed over.
-      while (local.drivesAbsent() == 0 && local.catalogue().complete()) {
-        var page = pieces.next(after);
-        if (page.isEmpty()) {
-          Files.delete(file);
-          LOG.info("verified the pieces on the adopted drives");
-          return true;
-        }
-        for (var item : page) {
-          item.verify(throttle);
-        }
-        after = Optional.of(page.getLast().name());
-        if (System.nanoTime() - saved > SAVE_PAUSE.toNanos()) {
-          DurableFile.replace(file, after.get().getBytes(StandardCharsets.ISO_8859_1));
-          saved = System.nanoTime();
-        }
+    var after = Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1));
+    long saved = System.nanoTime();
+    // The pieces of a drive that is away would be passed over.
+    while (local.drivesAbsent() == 0 && local.catalogue().complete()) {
+      var page = pieces.next(after);
+      if (page.isEmpty()) {
+        Files.delete(file);
+        LOG.info("verified the pieces on the adopted drives");
+        return Worker.DONE;
       }
-    } catch (IOException | RuntimeException failed) {
-      if (!thread.isInterrupted()) {
-        LOG.warn("cannot verify the pieces on the adopted drives now: {}", Reason.of(failed));
+      for (var item : page) {
+        item.verify(throttle);
       }
-      Thread.sleep(SAVE_PAUSE);
+      after = Optional.of(page.getLast().name());
+      Worker.recordPosition("piece " + after.get());
+      if (System.nanoTime() - saved > SAVE_PAUSE.toNanos()) {
+        DurableFile.replace(file, after.get().getBytes(StandardCharsets.ISO_8859_1));
+        saved = System.nanoTime();
+      }
     }
-    return Files.notExists(file);
-  }
-
-  @Override
-  public void close() {
-    thread.interrupt();
+    return PAUSE;
   }
 }

@@ -4,6 +4,7 @@ import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
+import coffer.worker.Worker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -93,10 +94,10 @@ final class DamagedCopies {
     return Collections.unmodifiableSet(chunks.keySet());
   }
 
-  /** Writes the file if anything has changed; a failure is made up for at the next call. Blocks. */
-  synchronized void save() {
+  /** Writes the file if anything has changed; false if the next call must try again. Blocks. */
+  synchronized boolean save() {
     if (file.isEmpty() || !unsaved.getAndSet(false)) {
-      return;
+      return true;
     }
     var text = new StringBuilder();
     chunks.forEach((blobId, chunk) -> text.append(blobId).append(' ').append(chunk).append('\n'));
@@ -106,9 +107,11 @@ final class DamagedCopies {
       } else {
         DurableFile.replace(file.get(), text.toString().getBytes(StandardCharsets.US_ASCII));
       }
+      return true;
     } catch (IOException failed) {
       unsaved.set(true);
-      LOG.debug("cannot save the list of damaged blobs: {}", Reason.of(failed));
+      Worker.recordFailure(failed);
+      return false;
     }
   }
 }

@@ -10,7 +10,6 @@ import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.Intervals;
-import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
@@ -18,6 +17,8 @@ import coffer.node.storage.rebuild.Rebuilder;
 import coffer.node.storage.repair.Tasks.Report;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.Pieces;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,9 +28,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -52,10 +50,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final HealingSettings settings;
   private final Clock clock;
 
-  /** One each for new blobs, comparisons and deletions; most can take hours. */
-  private final ScheduledExecutorService threads =
-      Executors.newScheduledThreadPool(
-          3, Thread.ofPlatform().name("coffer-healing-", 0).daemon().factory());
+  private volatile Workers tasks = new Workers();
 
   private final Executor workers;
   private final ComparisonSchedule schedule;
@@ -177,19 +172,15 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   /** Starts the repair, with a comparison. */
-  public void start() {
+  public void start(Workers background) {
+    var pause = Intervals.seconds(1);
+    tasks = background.group();
     parts.local().catalogue().onCorrection(blobId -> schedule.again());
-    parts.local().onServiceChange(this::compareForDrives);
-    repeat("checking new blobs", this::followUp);
-    repeat("healing", this::compare);
-    repeat("deleting surplus pieces", deletions::run);
+    tasks.every(pause, "checking new blobs", this::followUp);
+    var repair = tasks.every(pause, "repair", this::compare);
+    tasks.every(pause, "deleting surplus pieces", deletions::run);
+    parts.local().onServiceChange(() -> compareForDrives(repair));
     parts.copies().start();
-  }
-
-  private void repeat(String name, Runnable work) {
-    long pause = Intervals.seconds(1).toNanos();
-    threads.scheduleWithFixedDelay(
-        new RepeatedTask(name, work), pause, pause, TimeUnit.NANOSECONDS);
   }
 
   /** Reports that a row that refers to the blob was applied here. Never blocks. */
@@ -210,13 +201,9 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   /** Until a drive is rebuilt, every second counts. */
-  private void compareForDrives() {
+  private void compareForDrives(Worker repair) {
     drivesChanged();
-    try {
-      threads.execute(new RepeatedTask("healing", this::compare));
-    } catch (RejectedExecutionException closed) {
-      // The drives outlive the repair.
-    }
+    repair.wake();
   }
 
   void drivesChanged() {
@@ -368,7 +355,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   /** Stops the repair; unfinished copies are started over next time. */
   @Override
   public void close() {
-    threads.shutdownNow();
+    tasks.interrupt();
     parts.copies().close();
     if (workers instanceof ExecutorService service) {
       service.shutdownNow();

@@ -5,20 +5,20 @@ import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
-import coffer.node.runtime.dispatch.RepeatedTask;
 import coffer.node.runtime.pace.RateLimit;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
@@ -38,17 +38,18 @@ public final class LocalCopies implements AutoCloseable {
   private static final int DOUBTS_MAX = 10_000;
   private static final int PAGE = 256;
   private static final long BYTES_PER_SECOND = 256L << 20;
-  private static final long SAVE_MS = 500;
-  private static final long FORGET_MS = 30_000;
+  private static final Duration SAVE_PAUSE = Duration.ofMillis(500);
+  private static final Duration FORGET_PAUSE = Duration.ofSeconds(30);
 
   private final LocalBlobs local;
   private final DamagedCopies damaged;
   private final RateLimit limit =
       new RateLimit(BYTES_PER_SECOND, System::nanoTime, RateLimit.Sleeper.THREAD);
   private final Set<String> doubts = ConcurrentHashMap.newKeySet();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("coffer-damage").daemon().factory());
+  private final Queue<Runnable> reads = new ConcurrentLinkedQueue<>();
+  private final Workers workers;
+  private final Worker reader;
+  private final Worker saver;
   private final AtomicLong found = new AtomicLong();
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final AtomicBoolean started = new AtomicBoolean();
@@ -73,9 +74,14 @@ public final class LocalCopies implements AutoCloseable {
   /**
    * @param folder the data folder; empty to remember nothing over a restart
    */
-  public LocalCopies(LocalBlobs local, Optional<Path> folder) {
+  public LocalCopies(LocalBlobs local, Optional<Path> folder, Workers workers) {
     this.local = local;
     damaged = new DamagedCopies(folder.map(data -> data.resolve(FILE)));
+    this.workers = workers.group();
+    reader = this.workers.add("reading doubted blobs", this::readNext);
+    saver =
+        this.workers.add(
+            "saving the list of damaged blobs", () -> damaged.save() ? Worker.IDLE : SAVE_PAUSE);
   }
 
   /** Adds a listener. */
@@ -95,13 +101,7 @@ public final class LocalCopies implements AutoCloseable {
     }
     local.onDamage(this::recheck);
     damaged.blobIds().forEach(this::recheck);
-    repeat("saving the list of damaged blobs", damaged::save, SAVE_MS);
-    repeat("forgetting deleted damaged blobs", this::forgetDeleted, FORGET_MS);
-  }
-
-  private void repeat(String name, Runnable work, long millis) {
-    thread.scheduleWithFixedDelay(
-        new RepeatedTask(name, work), millis, millis, TimeUnit.MILLISECONDS);
+    workers.every(FORGET_PAUSE, "forgetting deleted damaged blobs", this::forgetDeleted);
   }
 
   /** The blobs with a damaged copy here; a view that follows later changes. */
@@ -135,14 +135,15 @@ public final class LocalCopies implements AutoCloseable {
   }
 
   private void inspect(String blobId, Runnable ifAbsent) {
-    if (doubts.size() >= DOUBTS_MAX || !doubts.add(blobId)) {
-      return;
+    if (!reader.isStopped() && doubts.size() < DOUBTS_MAX && doubts.add(blobId)) {
+      reads.add(() -> read(blobId, ifAbsent));
+      reader.wake();
     }
-    try {
-      thread.execute(() -> read(blobId, ifAbsent));
-    } catch (RejectedExecutionException closing) {
-      doubts.remove(blobId);
-    }
+  }
+
+  private Duration readNext() {
+    Optional.ofNullable(reads.poll()).ifPresent(Runnable::run);
+    return reads.isEmpty() ? Worker.IDLE : Duration.ZERO;
   }
 
   private void read(String blobId, Runnable ifAbsent) {
@@ -175,6 +176,7 @@ public final class LocalCopies implements AutoCloseable {
           found.incrementAndGet();
           LOG.warn("the local replica of blob {} is damaged", blobId);
         }
+        saver.wakeIn(SAVE_PAUSE);
         listeners.forEach(listener -> listener.damaged(blobId));
       }
       case CopyVerdict.Sound sound -> forget(blobId);
@@ -200,6 +202,7 @@ public final class LocalCopies implements AutoCloseable {
 
   private void forget(String blobId, boolean gone) {
     if (damaged.remove(blobId)) {
+      saver.wakeIn(SAVE_PAUSE);
       listeners.forEach(listener -> listener.mended(blobId, gone));
     }
   }
@@ -221,6 +224,6 @@ public final class LocalCopies implements AutoCloseable {
   @Override
   public void close() {
     damaged.save();
-    thread.shutdownNow();
+    workers.interrupt();
   }
 }

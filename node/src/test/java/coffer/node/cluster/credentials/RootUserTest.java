@@ -12,6 +12,7 @@ import coffer.store.StoreException;
 import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
+import coffer.worker.Workers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -37,7 +38,8 @@ final class RootUserTest {
         root ->
             new ConfiguredIdentities(
                 List.of(new Account("000000000000", List.of(root), List.of()))),
-        () -> others);
+        () -> others,
+        new Workers());
   }
 
   private static boolean accepts(RootUser node, String accessKeyId) {

@@ -13,6 +13,7 @@ import coffer.node.index.log.standalone.StandaloneLogs;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.Folders;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +84,8 @@ final class MirroredStore implements AutoCloseable {
                 false,
                 this::drives,
                 () -> wanted,
-                _ -> restarted.set(true)));
+                _ -> restarted.set(true)),
+            new Workers());
   }
 
   private List<MirrorDrive> drives() {

@@ -10,6 +10,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -241,7 +242,7 @@ final class StorePartsTest {
   @Test
   void roundsFollowTheLogAndRestWithIt() throws IOException {
     var applied = new long[1];
-    try (var rounds = PartRounds.start(started(data), () -> applied[0])) {
+    try (var rounds = PartRounds.start(started(data), () -> applied[0], new Workers())) {
       var first = PartRecord.in(data).orElseThrow().round();
       rounds.advanceIfDue();
       assertEquals(first, PartRecord.in(data).orElseThrow().round());

@@ -12,6 +12,7 @@ import coffer.node.index.log.VoterTerms;
 import coffer.node.index.log.raft.RatisServer;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerNode;
+import coffer.worker.Workers;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -74,9 +75,11 @@ final class ReplicaMain {
             new InetSocketAddress("127.0.0.1", raftPort),
             peer.tls().keyManager(),
             peer.tls().trustManagerWithout(node -> false));
-    var logs = RatisServer.start(raft, Map.of(GROUP, group), transport, ReplicaMain::shorten);
+    var logs =
+        RatisServer.start(
+            raft, Map.of(GROUP, group), transport, new Workers(), ReplicaMain::shorten);
     log = logs.replicatedLog(GROUP);
-    transfers.start(logs);
+    transfers.start(logs, new Workers());
     peer.server().register(SnapshotHandler.PATH, transfers);
   }
 

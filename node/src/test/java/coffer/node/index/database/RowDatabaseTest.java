@@ -190,18 +190,17 @@ final class RowDatabaseTest {
     for (int file = 0; file < 8; file++) {
       store(100 * file, 100 * file + 100, LONG);
     }
-    try (var collector = new BlobCollector(database.rocks, folder, 1)) {
-      assertFalse(collector.check());
-      for (int number = 400; number < 800; number++) {
-        if (number % 10 != 0) {
-          database.rocks.delete(key(number));
-        }
+    var collector = new BlobCollector(database.rocks, folder, 1);
+    assertFalse(collector.check());
+    for (int number = 400; number < 800; number++) {
+      if (number % 10 != 0) {
+        database.rocks.delete(key(number));
       }
-      database.rocks.compactRange();
-      assertTrue(collector.check());
-      while (collector.check()) {
-        Thread.sleep(5);
-      }
+    }
+    database.rocks.compactRange();
+    assertTrue(collector.check());
+    while (collector.check()) {
+      Thread.sleep(5);
     }
 
     assertTrue(property("live-blob-file-size") < 600 * LONG);

@@ -9,6 +9,7 @@ import coffer.node.index.log.standalone.StandaloneLogs;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.TlsIdentity;
+import coffer.worker.Workers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -71,7 +72,9 @@ public final class TestCluster implements AutoCloseable {
     var cluster = new TestCluster(folder);
     var group = new LogGroup(new Notebook(), false, cluster::snapshot, cluster::term);
     var transport = transport(cluster.authority, "new", freePort());
-    var logs = RatisServer.start(folder.resolve("new"), Map.of(GROUP, group), transport, _ -> {});
+    var logs =
+        RatisServer.start(
+            folder.resolve("new"), Map.of(GROUP, group), transport, new Workers(), _ -> {});
     return new Newcomer(logs, group, transport);
   }
 
@@ -119,6 +122,7 @@ public final class TestCluster implements AutoCloseable {
                   new LogGroup(
                       notebook, founder, TestCluster.this::snapshot, TestCluster.this::term)),
               over,
+              new Workers(),
               settings);
       return this;
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class NodeClockTest {
 
   @BeforeEach
   void start() throws IOException {
-    clock = new NodeClock(folder, wall(), machine());
+    clock = new NodeClock(folder, wall(), machine(), new Workers());
     clock.tick();
   }
 

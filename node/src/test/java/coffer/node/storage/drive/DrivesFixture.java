@@ -14,6 +14,7 @@ import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.drive.DriveStatus.State;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -98,7 +99,8 @@ abstract class DrivesFixture {
         system,
         bytes -> throttle.take(bytes),
         () -> {},
-        guard);
+        guard,
+        new Workers());
   }
 
   /** Starts, or starts again, with the data folder {@code data} and these drives. */

@@ -11,6 +11,7 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.storage.MemoryLocalBlobs;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine.State;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -51,7 +52,9 @@ final class QuarantineTest {
 
   @BeforeEach
   void start() {
-    kept = new KeptQuarantine(folder, diskWithRoom(), index, Optional.empty(), DAY, () -> now);
+    kept =
+        new KeptQuarantine(
+            folder, diskWithRoom(), index, Optional.empty(), DAY, () -> now, new Workers());
   }
 
   @AfterEach

@@ -12,6 +12,7 @@ import coffer.node.peer.Member;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.replica.MemoryCluster.Node;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -242,7 +243,7 @@ final class HealingTest {
     var blob = write(100);
     var node = holder(blob, 0);
     node.disk.damaged.add(blob);
-    var copies = new LocalCopies(node.disk, Optional.empty());
+    var copies = new LocalCopies(node.disk, Optional.empty(), new Workers());
     var scrub =
         new Scrub(
             node.disk,

@@ -16,6 +16,7 @@ import coffer.node.storage.ShardSums;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.rebuild.SampleBlob;
 import coffer.node.storage.replica.MemoryCluster.Node;
+import coffer.worker.Workers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -313,7 +314,7 @@ final class LayoutRepairTest {
     var damaged =
         blobs.stream().map(blob -> blob.shard("4+2", 1).text()).collect(Collectors.toSet());
     disk.damaged.addAll(damaged);
-    var copies = new LocalCopies(disk, Optional.empty());
+    var copies = new LocalCopies(disk, Optional.empty(), new Workers());
     var scrub =
         new Scrub(
             disk,

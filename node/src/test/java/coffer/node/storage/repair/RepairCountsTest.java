@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.storage.replica.MemoryCluster;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,14 +85,14 @@ final class RepairCountsTest {
 
   @Test
   void damageCountsOnceAndOutlivesTheProcess(@TempDir Path data) throws IOException {
-    try (var copies = new LocalCopies(node.disk, Optional.of(data))) {
+    try (var copies = new LocalCopies(node.disk, Optional.of(data), new Workers())) {
       copies.record(BLOB, new CopyVerdict.Damaged(3));
       copies.record(BLOB, new CopyVerdict.Damaged(3));
       assertEquals(1, copies.found());
     }
     var file = data.resolve(LocalCopies.FILE);
     Files.writeString(file, "torn lü\n", StandardOpenOption.APPEND);
-    try (var copies = new LocalCopies(node.disk, Optional.of(data))) {
+    try (var copies = new LocalCopies(node.disk, Optional.of(data), new Workers())) {
       assertEquals(Set.of(BLOB), copies.damaged());
       assertEquals(OptionalInt.of(3), copies.damagedChunk(BLOB));
       copies.record(BLOB, new CopyVerdict.Sound());

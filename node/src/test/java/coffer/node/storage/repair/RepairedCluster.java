@@ -24,6 +24,7 @@ import coffer.node.storage.quarantine.Sweep;
 import coffer.node.storage.rebuild.SampleBlob;
 import coffer.node.storage.replica.MemoryCluster;
 import coffer.node.storage.replica.MemoryCluster.Node;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -104,7 +105,7 @@ final class RepairedCluster {
                     (FakePeerCalls) this::call,
                     ClusterView.of(node, () -> map(node)),
                     list,
-                    new LocalCopies(node.disk, Optional.empty()),
+                    new LocalCopies(node.disk, Optional.empty(), new Workers()),
                     bytes -> throttle.take(bytes)),
                 HealingSettings.usual(),
                 time.withZone(ZoneOffset.UTC),

@@ -1,7 +1,11 @@
 package coffer.node.index.log.raft;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,12 +38,10 @@ final class RaftRoleMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftRoleMonitor.class);
 
   /** Shorter than the shortest election timeout, after which a replica stands for election. */
-  private static final long PAUSE_MS = 200;
+  private static final Duration PAUSE = Duration.ofMillis(200);
 
   /** A replica that closes repeatedly is reopened at growing intervals. */
-  private static final long REOPEN_MS_MIN = 500;
-
-  private static final long REOPEN_MS_MAX = 10_000;
+  private static final Backoff REOPEN = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(10));
 
   private final RaftServer server;
   private final Collection<RatisLog> logs;
@@ -50,36 +52,32 @@ final class RaftRoleMonitor implements AutoCloseable {
   /** The divisions whose elections are paused; a reopened replica is a new division. */
   private final Map<RaftGroupId, RaftServer.Division> paused = new HashMap<>();
 
-  private final Thread thread;
+  private final Worker worker;
 
-  private record Reopening(long pauseMs, long notBefore) {}
+  private record Reopening(Duration pause, long notBefore) {}
 
-  RaftRoleMonitor(RaftServer server, Collection<RatisLog> logs, PeerAddresses addresses) {
+  RaftRoleMonitor(
+      RaftServer server, Collection<RatisLog> logs, PeerAddresses addresses, Workers workers) {
     this.server = server;
     this.logs = logs;
     this.addresses = addresses;
-    thread = Thread.ofVirtual().name("raft-roles").unstarted(this::run);
+    worker = workers.add("keeping the roles of replicas", this::keepAll);
   }
 
   void start() {
-    thread.start();
+    worker.wake();
   }
 
-  private void run() {
-    try {
-      while (true) {
-        for (var log : logs) {
-          try {
-            keep(log);
-          } catch (IOException | RuntimeException e) {
-            LOG.warn("cannot check the replica of {}: {}", log.group(), Reason.of(e));
-          }
-        }
-        Thread.sleep(PAUSE_MS);
+  private Duration keepAll() {
+    for (var log : logs) {
+      try {
+        keep(log);
+      } catch (IOException | RuntimeException e) {
+        Worker.recordFailure(e);
+        LOG.warn("cannot check the replica of {}: {}", log.group(), Reason.of(e));
       }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
     }
+    return PAUSE;
   }
 
   private void keep(RatisLog log) throws IOException {
@@ -140,8 +138,8 @@ final class RaftRoleMonitor implements AutoCloseable {
     if (last != null && now - last.notBefore < 0) {
       return;
     }
-    var pause = last == null ? REOPEN_MS_MIN : Math.min(REOPEN_MS_MAX, 2 * last.pauseMs);
-    reopenings.put(log.group(), new Reopening(pause, now + pause * 1_000_000));
+    var pause = last == null ? REOPEN.first() : REOPEN.after(last.pause);
+    reopenings.put(log.group(), new Reopening(pause, now + pause.toNanos()));
     LOG.info("the replica of {} closed itself; reopening it", log.group());
     if (isPresent(log.group())) {
       remove(log);
@@ -167,11 +165,7 @@ final class RaftRoleMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
-    try {
-      thread.join();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    worker.close();
+    worker.awaitEnd(Worker.IDLE);
   }
 }

@@ -8,6 +8,7 @@ import coffer.node.index.log.PeerTransport;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.ReplicatedLogs;
 import coffer.node.index.log.file.LogWatermark;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -87,8 +88,8 @@ public final class RatisServer implements ReplicatedLogs {
    * @throws DamagedLogException when one has lost acknowledged entries
    */
   public static RatisServer start(
-      Path directory, Map<String, LogGroup> groups, PeerTransport transport) {
-    return start(directory, groups, transport, properties -> {});
+      Path directory, Map<String, LogGroup> groups, PeerTransport transport, Workers workers) {
+    return start(directory, groups, transport, workers, properties -> {});
   }
 
   /** Allows tests to change the settings, for smaller logs. */
@@ -96,9 +97,10 @@ public final class RatisServer implements ReplicatedLogs {
       Path directory,
       Map<String, LogGroup> groups,
       PeerTransport transport,
+      Workers workers,
       Consumer<RaftProperties> settings) {
     try {
-      return open(RaftFolder.made(directory), groups, transport, settings);
+      return open(RaftFolder.made(directory), groups, transport, workers, settings);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot start the replicated log in " + directory, e);
     } catch (CompletionException e) {
@@ -114,6 +116,7 @@ public final class RatisServer implements ReplicatedLogs {
       RaftFolder folder,
       Map<String, LogGroup> groups,
       PeerTransport transport,
+      Workers workers,
       Consumer<RaftProperties> settings)
       throws IOException, InterruptedException {
     var followers = new FollowerProgress();
@@ -158,7 +161,9 @@ public final class RatisServer implements ReplicatedLogs {
       replicas.values().forEach(replica -> replica.attach(server, folder));
       var opened =
           new RatisServer(
-              server, List.copyOf(replicas.values()), new RaftRoleMonitor(server, logs, addresses));
+              server,
+              List.copyOf(replicas.values()),
+              new RaftRoleMonitor(server, logs, addresses, workers));
       try {
         server.start();
         opened.form(folder, peer(folder.peer(), transport));
