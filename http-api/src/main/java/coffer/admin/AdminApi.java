@@ -325,7 +325,13 @@ public final class AdminApi implements AutoCloseable {
 
     /** The record precedes the answer, so that whoever has an answer is in the log. */
     private AdminPart run(AdminNode node, I input, AdminAnswer answer) {
-      var call = new AdminCall(AdminApi.this, request.caller(), arrival.permissions(), answer);
+      var call =
+          new AdminCall(
+              AdminApi.this,
+              request.caller(),
+              arrival.permissions(),
+              answer,
+              arrival.channel() == Channel.SOCKET);
       boolean stream = answer.isStream();
       var whole = new ArrayList<byte[]>();
       Consumer<byte[]> out = stream ? call::send : whole::add;

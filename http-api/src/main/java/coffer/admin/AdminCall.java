@@ -9,9 +9,15 @@ public final class AdminCall {
   private final AdminCaller caller;
   private final AdminApi.Permissions permissions;
   private final AdminAnswer answer;
+  private final boolean local;
 
   AdminCall(
-      AdminApi api, AdminCaller caller, AdminApi.Permissions permissions, AdminAnswer answer) {
+      AdminApi api,
+      AdminCaller caller,
+      AdminApi.Permissions permissions,
+      AdminAnswer answer,
+      boolean local) {
+    this.local = local;
     this.api = api;
     this.caller = caller;
     this.permissions = permissions;
@@ -20,6 +26,11 @@ public final class AdminCall {
 
   public AdminCaller caller() {
     return caller;
+  }
+
+  /** Whether the call came by this node's own socket: not by the S3 port, and not forwarded. */
+  public boolean isLocal() {
+    return local;
   }
 
   public AdminNode self() {

@@ -1,5 +1,6 @@
 package coffer.admin;
 
+import coffer.iam.IamException;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.store.StoreException;
@@ -74,6 +75,8 @@ public final class AdminException extends RuntimeException {
   public static AdminException of(Throwable failure) {
     return switch (StageFailure.cause(failure)) {
       case AdminException known -> known;
+      case IamException refused ->
+          new AdminException(refused.code().status(), refused.code().name(), Reason.of(refused));
       case StoreException refused ->
           new AdminException(
               refused.failure().isRefusal() ? 400 : 503,

@@ -64,21 +64,24 @@ public final class AdminJson {
     }
   }
 
-  /** The parameters of the query that carry an input; none unless the route is a GET. */
-  public static <I> Map<String, String> query(AdminRoute<I, ?> route, I input) {
-    var query = new TreeMap<String, String>();
-    if (route.method().equals("GET")) {
-      for (var member : JSON.valueToTree(input).properties()) {
-        if (!member.getValue().isNull()) {
-          query.put(member.getKey(), member.getValue().asText());
-        }
+  /** The members of a flat input as texts, without those that are null. */
+  public static Map<String, String> members(Object input) {
+    var members = new TreeMap<String, String>();
+    for (var member : JSON.valueToTree(input).properties()) {
+      if (!member.getValue().isNull()) {
+        members.put(member.getKey(), member.getValue().asText());
       }
     }
-    return query;
+    return members;
+  }
+
+  /** The parameters of the query that carry an input; none unless the route is a GET. */
+  public static Map<String, String> query(AdminRoute<?, ?> route, Object input) {
+    return route.method().equals("GET") ? members(input) : Map.of();
   }
 
   /** The body that carries an input; empty if the route is a GET. */
-  public static <I> byte[] body(AdminRoute<I, ?> route, I input) {
+  public static byte[] body(AdminRoute<?, ?> route, Object input) {
     return route.method().equals("GET") ? new byte[0] : bytes(input);
   }
 

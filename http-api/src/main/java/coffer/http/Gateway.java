@@ -1,6 +1,7 @@
 package coffer.http;
 
 import coffer.audit.Audit;
+import coffer.http.admin.S3Delegation;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
@@ -262,6 +263,15 @@ public final class Gateway {
         environment.objects(),
         environment.uploads(),
         environment.clock());
+  }
+
+  /** Adds the operations that S3 carries out to the admin API. */
+  public void serveAdminApi() {
+    new S3Delegation(
+            dependencies.services().admin(),
+            dependencies.buckets(),
+            (call, service) -> router.route(call.request(), service).handle(call))
+        .addOperations();
   }
 
   /** The operations and policies, as batch jobs use them. */

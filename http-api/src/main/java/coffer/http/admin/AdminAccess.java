@@ -10,6 +10,7 @@ import coffer.policy.ServiceTable;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A signed call of the admin API, as policies see it. Only the caller's own policies count, since
@@ -22,6 +23,16 @@ public record AdminAccess(
     implements RequestContext, AdminApi.Permissions {
   private static final ServiceTable<AdminAccess> TABLE =
       ServiceTable.<AdminAccess>of(AdminRoute.SERVICE).build();
+
+  /**
+   * The actions of an API, by which new policies are checked. They have no resource but {@code *}.
+   */
+  public static ServiceTable<?> table(AdminApi api) {
+    var names = api.routes().stream().map(AdminRoute::name).collect(Collectors.joining(" "));
+    return ServiceTable.<AdminAccess>of(AdminRoute.SERVICE)
+        .actions("*"::equals, names + " GetMetrics")
+        .build();
+  }
 
   @Override
   public Optional<String> denial(String action) {

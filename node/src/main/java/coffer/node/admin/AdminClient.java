@@ -3,10 +3,14 @@ package coffer.node.admin;
 import coffer.admin.AdminJson;
 import coffer.admin.AdminReader;
 import coffer.admin.AdminRoute;
+import coffer.node.client.Answer;
 import coffer.node.client.SignedClient;
+import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -52,12 +56,41 @@ public final class AdminClient implements AutoCloseable {
     return AdminJson.output(whole(route, input), route.output());
   }
 
+  /** Calls an operation with the members of its input as texts. */
+  <O> O callWith(AdminRoute<?, O> route, Map<String, String> members) {
+    return AdminJson.output(whole(route, members), route.output());
+  }
+
+  /**
+   * Calls an action of IAM on accounts, targets or the dependents of a key; see {@link
+   * DelegatedCalls} and {@link SignedClient#query}.
+   */
+  public XmlElement iam(String action, Map<String, String> parameters) {
+    return delegated().iam(action, parameters);
+  }
+
+  /**
+   * Sends a request of S3 on a quota, sessions or replication, or for the list of directory
+   * buckets; see {@link DelegatedCalls} and {@link SignedClient#send}.
+   */
+  public Answer s3(String method, String path, Map<String, String> query, byte[] body) {
+    return delegated().s3(method, path, query, body);
+  }
+
+  private DelegatedCalls delegated() {
+    return new DelegatedCalls(
+        this,
+        node == null && transport instanceof PortTransport(var signed)
+            ? Optional.of(signed)
+            : Optional.empty());
+  }
+
   /** The answer as the node wrote it, with members that this release does not know. */
   public <I> String json(AdminRoute<I, ?> route, I input) {
     return new String(whole(route, input), StandardCharsets.UTF_8);
   }
 
-  private <I> byte[] whole(AdminRoute<I, ?> route, I input) {
+  private byte[] whole(AdminRoute<?, ?> route, Object input) {
     try (var answer = open(route, input)) {
       return answer.whole();
     }
@@ -76,7 +109,7 @@ public final class AdminClient implements AutoCloseable {
     }
   }
 
-  private <I> AdminReader open(AdminRoute<I, ?> route, I input) {
+  private AdminReader open(AdminRoute<?, ?> route, Object input) {
     var query = new HashMap<>(AdminJson.query(route, input));
     if (node != null) {
       query.put(AdminRoute.NODE, node);

@@ -2,6 +2,7 @@ package coffer.node.start;
 
 import coffer.http.Gateway;
 import coffer.http.KeyServiceGateway;
+import coffer.http.admin.IamDelegation;
 import coffer.http.s3.access.LifecycleAccess;
 import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.operation.event.Listeners;
@@ -138,6 +139,7 @@ final class ClientServices {
     var traffic = HttpServer.traffic(base.system());
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     var admin = keys.dependencies().admin();
+    IamDelegation.addTo(admin, keys.dependencies().iam());
     StatusRoutes.addTo(admin, health::status);
     WorkerRoutes.addTo(admin, base.workers());
     var trace = NodeTrace.addTo(admin, base, folder.nodeId());
@@ -245,6 +247,7 @@ final class ClientServices {
                 fileSystems(),
                 load,
                 jobs));
+    gateway.serveAdminApi();
     NodeJobs.start(base, jobs, gateway, pacing, metrics, stopWith);
     replication.start(
         buckets,

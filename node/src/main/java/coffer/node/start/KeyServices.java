@@ -5,6 +5,7 @@ import coffer.audit.AuditSource;
 import coffer.audit.AuditTrail;
 import coffer.http.Gateway;
 import coffer.http.KeyServiceGateway;
+import coffer.http.admin.AdminAccess;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.admission.Admission;
 import coffer.http.observe.accesslog.AccessLog;
@@ -153,12 +154,14 @@ final class KeyServices {
               calls.onCall(call);
               listener.onCall(call);
             });
+    var admin =
+        NodeAdmin.create(settings, folder, base, new AuditRecords(audit, clock, settings.region()));
     var iam =
         new IamService(
             index.keyRing(),
             identities,
             rootKey,
-            UserPolicies::check,
+            policy -> UserPolicies.check(policy, AdminAccess.table(admin)),
             random,
             clock,
             settings.region());
@@ -194,8 +197,7 @@ final class KeyServices {
             () -> health.status().thenApply(StatusPage::json),
             settings.clients().signOn(),
             settings.clients().strictness(),
-            NodeAdmin.create(
-                settings, folder, base, new AuditRecords(audit, clock, settings.region())));
+            admin);
   }
 
   /** The tickets follow the root key that all nodes have. */

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the admin API's client and socket, with operations of their own. */
+@SuppressWarnings("NullAway.Init") // by JUnit
 final class AdminSocketTest {
   record Word(String text, int times) {}
 

@@ -27,6 +27,13 @@ public final class UserPolicies {
     RULES.check(policy);
   }
 
+  /** Like {@link #check}, which accepts any action of the admin API, with the table of those. */
+  public static void check(PolicyDocument policy, ServiceTable<?> admin) {
+    PolicyRules.ofIdentity(
+            Stream.concat(WITHOUT_SQS.stream(), Stream.of(QueuePolicy.TABLE, admin)).toList())
+        .check(policy);
+  }
+
   /** Like {@link #check} in the releases without queues, which accepted any action of SQS. */
   public static void checkWithoutSqs(PolicyDocument policy) {
     RULES_WITHOUT_SQS.check(policy);
