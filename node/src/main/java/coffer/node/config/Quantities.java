@@ -2,33 +2,53 @@ package coffer.node.config;
 
 import java.time.Duration;
 import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Sizes and ages on the command line. */
 public final class Quantities {
   private static final long DAY_S = 86_400;
+  private static final String NONE = "none";
+
+  /** No sign, no exponent, and a fraction only with a unit. */
+  private static final Pattern SIZE = Pattern.compile("[0-9]+|[0-9][0-9,.]{0,30} *[A-Za-z]+");
 
   private Quantities() {}
 
-  /** {@code 50MiB}, {@code 50M}; for bytes, a number alone. */
+  /** A size above 0: {@code 50MiB}, {@code 1.5 TiB}, {@code 7.68TB}; for bytes, a number alone. */
   public static long bytes(String option, String text) {
-    return number(
-        option,
-        text,
-        "a size, for example 50MiB",
-        unit ->
-            switch (unit) {
-              case "", "b" -> 1L;
-              case "k", "kib" -> 1L << 10;
-              case "m", "mib" -> 1L << 20;
-              case "g", "gib" -> 1L << 30;
-              case "t", "tib" -> 1L << 40;
-              case "tb" -> 1_000_000_000_000L;
-              case "kb" -> 1_000L;
-              case "mb" -> 1_000_000L;
-              case "gb" -> 1_000_000_000L;
-              default -> null;
-            });
+    return size(option, text, text, 1);
+  }
+
+  /** A size per second, with or without {@code /s}. */
+  public static long rate(String option, String text) {
+    return size(option, text, text.replaceFirst("/s$", ""), 1);
+  }
+
+  /** A limit of bytes, which may be 0; empty for {@code none}. */
+  public static OptionalLong byteLimit(String option, String text) {
+    return text.equals(NONE) ? OptionalLong.empty() : OptionalLong.of(size(option, text, text, 0));
+  }
+
+  /** A limit of a count, which may be 0; empty for {@code none}. */
+  public static OptionalLong countLimit(String option, String text) {
+    if (text.equals(NONE)) {
+      return OptionalLong.empty();
+    }
+    if (!text.matches("[0-9]{1,18}|[1-9][0-9]{0,2}(,[0-9]{3}){1,5}")) {
+      throw new StartException(option + " needs a whole number or none, not " + text);
+    }
+    return OptionalLong.of(Long.parseLong(text.replace(",", "")));
+  }
+
+  private static long size(String option, String written, String size, long min) {
+    var plain = size.strip();
+    long bytes = SIZE.matcher(plain).matches() ? Units.bytes(plain).orElse(-1) : -1;
+    if (bytes < min) {
+      throw new StartException(option + " needs a size, for example 50MiB, not " + written);
+    }
+    return bytes;
   }
 
   /** {@code 30d}, {@code 12h}, {@code 8w}. */

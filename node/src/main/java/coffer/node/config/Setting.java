@@ -5,7 +5,6 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
-import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -135,12 +134,7 @@ record Setting(String name, ConfigValue value) {
   /** Parses a size such as {@code 512 MiB} or {@code 10GB}; the default unit is bytes. */
   long bytes() {
     var expected = "a size, for example 512 MiB";
-    var size = ConfigValueFactory.fromAnyRef(Units.ofBytes(text(expected)));
-    try {
-      return size.atKey(KEY).getBytes(KEY);
-    } catch (ConfigException noSize) {
-      throw invalid(expected);
-    }
+    return Units.bytes(text(expected)).orElseThrow(() -> invalid(expected));
   }
 
   /**

@@ -1,25 +1,18 @@
 package coffer.node.cluster.rotation;
 
-import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeyMove;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
-import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.SecretFile;
 import coffer.node.config.StartException;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
 /** The change of the passphrase that a stopped node has its root key under. */
 public final class PassphraseChange {
-  private static final int FILE_BYTES_MAX = 4096;
-
   private PassphraseChange() {}
 
   /**
@@ -52,19 +45,7 @@ public final class PassphraseChange {
   /** Reads the only line of a file, which must differ from the present passphrase. */
   static Passphrase read(Path file, Passphrase present) {
     var option = "--new-passphrase-file " + file;
-    String text;
-    try {
-      var bytes = ByteBuffer.wrap(PrivateFile.read(file, FILE_BYTES_MAX));
-      text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-    } catch (CharacterCodingException other) {
-      throw new StartException(option + " is not text in UTF-8");
-    } catch (IOException failed) {
-      throw new StartException(option + " cannot be read: " + Reason.of(failed));
-    }
-    var line = text.replaceFirst("^\uFEFF", "").replaceFirst("[\r\n]+\\z", "");
-    if (line.isBlank()) {
-      throw new StartException(option + " is empty");
-    }
+    var line = SecretFile.read("--new-passphrase-file", file);
     // Whoever copies it into a variable would lose these, and with them the root key.
     if (!line.equals(line.strip()) || line.chars().anyMatch(Character::isISOControl)) {
       throw new StartException(
