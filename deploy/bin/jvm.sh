@@ -154,10 +154,10 @@ start_jvm() {
   umask 077
   # Not by -cp: lists of processes stay legible.
   CLASSPATH=$(class_path)
-  if [[ "${1:-}" =~ ^(account|backup|import|key-dependents|login|quota|replication|restore|session|target)$ ]]; then
-    add_s3_client
-  else
+  if [[ "${1:-}" =~ ^(serve|init|cluster|version)$ ]]; then
     add_http_client
+  else
+    add_s3_client
   fi
   export CLASSPATH
   # shellcheck disable=SC2086 # options are words

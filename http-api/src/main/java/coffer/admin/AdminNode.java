@@ -46,6 +46,8 @@ public record AdminNode(String id, String zone, String address, String url) {
   private boolean isNamed(String word) {
     var digits = word.startsWith(zone + "/") ? word.substring(zone.length() + 1) : word;
     return id.equals(digits)
+        // The status calls a standalone node so.
+        || (digits.equals("self") && address.isEmpty() && url.isEmpty())
         || (digits.length() >= SHOWN_CHARS && id.startsWith(digits))
         || (!word.isEmpty() && (word.equals(address) || word.equals(url)));
   }

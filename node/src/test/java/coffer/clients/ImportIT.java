@@ -14,6 +14,7 @@ import coffer.node.importer.Import;
 import coffer.node.importer.ImportOptions;
 import coffer.node.importer.hidden.RecordedArchive;
 import coffer.node.importer.object.Job;
+import coffer.node.importer.report.PrintedReport;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ImportSource;
 import java.io.ByteArrayOutputStream;
@@ -128,7 +129,9 @@ final class ImportIT {
     var printed = new ByteArrayOutputStream();
     var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
     try {
-      new Import(options, OF_SOURCE, out, out).run(ImportIT::root);
+      new Import(
+              options, OF_SOURCE, new PrintedReport(out, options.mode() == Job.Mode.DRY_RUN), out)
+          .run(ImportIT::root);
     } catch (StartException failed) {
       out.println("coffer: " + failed.getMessage());
     }

@@ -10,8 +10,10 @@ import coffer.node.config.StartException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,16 +90,24 @@ final class CommandExamplesTest {
         .filter(words -> !OTHER_TEXTS.contains(words.getFirst()));
   }
 
-  /** The parser accepts any action, and some options that it ignores. The help has neither. */
+  /** The parser accepts some options that have no effect. The help does not have them. */
   private static Optional<String> unknownName(List<String> words) {
     var line = "coffer " + String.join(" ", words);
     if (words.getFirst().matches("--help|--version")) {
       return Optional.empty();
     }
-    var help = HELP.commands().get(words.getFirst());
-    if (help == null) {
+    var name = words.getFirst();
+    if (!HELP.commands().containsKey(name)) {
       return Optional.of(line + ": unknown command");
     }
+    var verb = String.join(" ", words.stream().limit(2).toList());
+    boolean hasVerb = words.size() > 1 && HELP.commands().containsKey(verb);
+    // Prose may name an option without the verb that takes it.
+    var help =
+        HELP.commands().entrySet().stream()
+            .filter(one -> (one.getKey() + " ").startsWith((hasVerb ? verb : name) + " "))
+            .map(Map.Entry::getValue)
+            .collect(Collectors.joining());
     var synopsis = String.join(" ", help.lines().filter(SYNOPSIS.asPredicate()).toList());
     var actions = words.stream().skip(1).limit(1).filter(word -> word.matches("[a-z]+"));
     var options = words.stream().filter(word -> word.startsWith("--"));

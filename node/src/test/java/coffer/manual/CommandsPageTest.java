@@ -40,6 +40,7 @@ final class CommandsPageTest {
   }
 
   private static String section(String command, String help) {
-    return "\n## %s\n\n```text\n%s```\n".formatted(command, help);
+    var level = "#".repeat(Math.max(2, command.split(" ", -1).length));
+    return "\n%s %s\n\n```text\n%s```\n".formatted(level, command, help);
   }
 }

@@ -9,6 +9,8 @@ import coffer.node.backup.Prune;
 import coffer.node.backup.Verification;
 import coffer.node.backup.format.Manifest;
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.cli.option.FolderOptions;
+import coffer.node.cli.option.LocalOnly;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.Quantities;
@@ -26,11 +28,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The command {@code coffer backup}. */
+@LocalOnly("it handles key material")
 @Command(
     name = "backup",
     customSynopsis = {
@@ -41,25 +45,13 @@ import picocli.CommandLine.Parameters;
       "Backs up a running node, or the whole cluster that it belongs to. Backups are incremental.",
       "A backup does not contain the root key: keep a copy of it elsewhere."
     },
-    sortOptions = false,
-    usageHelpWidth = 100)
+    subcommands = {
+      BackupCommand.ListBackups.class,
+      BackupCommand.Verify.class,
+      BackupCommand.PruneBackups.class
+    })
 final class BackupCommand implements Runnable {
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "list|verify|prune",
-      hideParamSyntax = true,
-      description =
-          "list shows the backups, verify reads them and checks their checksums, prune deletes old"
-              + " ones")
-  private @Nullable String action;
-
-  @Option(
-      names = {"--to", "--from"},
-      paramLabel = "PLACE",
-      description =
-          "a folder or s3://BUCKET/PREFIX; credentials, region and endpoint are configured as for"
-              + " the AWS CLI")
-  private @Nullable String place;
+  @Mixin private Place place = new Place();
 
   @Option(
       names = "--limit",
@@ -67,44 +59,42 @@ final class BackupCommand implements Runnable {
       description = "maximum bytes per second to read from the node (default: 100MiB)")
   private String limit = "100MiB";
 
-  @Option(
-      names = "--backup",
-      paramLabel = "ID",
-      description = "verify: only this backup (default: all)")
-  private @Nullable String id;
-
-  @Option(
-      names = "--root-key",
-      paramLabel = "FILE",
-      description =
-          "verify: copy of the root key, to list damaged objects by name if no node is running")
-  private @Nullable String rootKey;
-
-  @Option(names = "--keep", paramLabel = "N", description = "prune: keep the newest N backups")
-  private @Nullable String keep;
-
-  @Option(
-      names = "--older-than",
-      paramLabel = "AGE",
-      description = "prune: delete backups older than AGE, for example 30d")
-  private @Nullable String olderThan;
-
   @Mixin private FolderOptions folder = new FolderOptions();
+
+  @Option(
+      names = {"--backup", "--root-key", "--keep", "--older-than"},
+      hidden = true,
+      description = FolderOptions.NO_EFFECT)
+  private List<String> unused = new ArrayList<>();
+
+  /** The option that names where the backups are. */
+  static final class Place {
+    @Option(
+        names = {"--to", "--from"},
+        paramLabel = "PLACE",
+        description =
+            "a folder or s3://BUCKET/PREFIX; credentials, region and endpoint are configured as for"
+                + " the AWS CLI")
+    private @Nullable String place;
+
+    void open(Work work) {
+      try (var named = Places.of("--to", place)) {
+        work.in(named);
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
+    }
+  }
+
+  /** What a verb does with the backups. */
+  @FunctionalInterface
+  interface Work {
+    void in(BackupPlace place) throws IOException;
+  }
 
   @Override
   public void run() {
-    try (var named = Places.of("--to", place)) {
-      switch (action == null ? "" : action) {
-        case "" -> make(named);
-        case "list" -> list(named);
-        case "verify" -> verify(named);
-        case "prune" -> prune(named);
-        default ->
-            throw new StartException("coffer backup needs list, verify or prune, not " + action);
-      }
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
-    }
+    place.open(this::make);
   }
 
   private void make(BackupPlace named) throws IOException {
@@ -113,7 +103,7 @@ final class BackupCommand implements Runnable {
         Backup.run(
             settings.data(),
             named,
-            Quantities.bytes("--limit", limit),
+            Quantities.rate("--limit", limit),
             Clock.systemUTC(),
             BackupCommand::tell);
     System.out.println(
@@ -170,84 +160,167 @@ final class BackupCommand implements Runnable {
     return Files.exists(sealed) ? sealed + " and its passphrase" : "the node's root-key-file";
   }
 
-  private static void list(BackupPlace named) throws IOException {
-    var ids = Manifest.ids(named);
-    for (var each : ids) {
-      try {
-        var manifest = Manifest.of(named, each);
-        System.out.println(
-            "%s  %s  root key %s  %s, %s written%s"
-                .formatted(
-                    each,
-                    manifest.created(),
-                    manifest.fingerprint(),
-                    Count.of(manifest.blobs(), "new blob"),
-                    size(manifest.bytes()),
-                    manifest.missing().isEmpty()
-                        ? ""
-                        : ", without " + Count.of(manifest.unreadable(), "unreadable blob")));
-      } catch (IOException damaged) {
-        System.out.println(each + "  " + Reason.of(damaged));
+  @Command(name = "list", description = "Shows the backups.", modelTransformer = NoFolder.class)
+  static final class ListBackups implements Runnable {
+    @Mixin private Place place = new Place();
+
+    @Option(
+        names = {"--limit", "--backup", "--root-key", "--keep", "--older-than"},
+        hidden = true,
+        description = FolderOptions.NO_EFFECT)
+    private List<String> unused = new ArrayList<>();
+
+    @Override
+    public void run() {
+      place.open(ListBackups::list);
+    }
+
+    private static void list(BackupPlace named) throws IOException {
+      var ids = Manifest.ids(named);
+      for (var each : ids) {
+        try {
+          var manifest = Manifest.of(named, each);
+          System.out.println(
+              "%s  %s  root key %s  %s, %s written%s"
+                  .formatted(
+                      each,
+                      manifest.created(),
+                      manifest.fingerprint(),
+                      Count.of(manifest.blobs(), "new blob"),
+                      size(manifest.bytes()),
+                      manifest.missing().isEmpty()
+                          ? ""
+                          : ", without " + Count.of(manifest.unreadable(), "unreadable blob")));
+        } catch (IOException damaged) {
+          System.out.println(each + "  " + Reason.of(damaged));
+        }
+      }
+      if (ids.isEmpty()) {
+        System.out.println("no backups in " + named);
       }
     }
-    if (ids.isEmpty()) {
-      System.out.println("no backups in " + named);
+  }
+
+  @Command(name = "verify", description = "Reads the backups, and checks their checksums.")
+  static final class Verify implements Runnable {
+    @Mixin private Place place = new Place();
+
+    @Option(names = "--backup", paramLabel = "ID", description = "only this backup (default: all)")
+    private @Nullable String id;
+
+    @Option(
+        names = "--root-key",
+        paramLabel = "FILE",
+        description = "copy of the root key, to list damaged objects by name if no node is running")
+    private @Nullable String rootKey;
+
+    @Mixin private FolderOptions folder = new FolderOptions();
+
+    @Option(
+        names = {"--limit", "--keep", "--older-than"},
+        hidden = true,
+        description = FolderOptions.NO_EFFECT)
+    private List<String> unused = new ArrayList<>();
+
+    @Override
+    public void run() {
+      place.open(this::verify);
+    }
+
+    private void verify(BackupPlace named) throws IOException {
+      var ids = id == null ? Manifest.ids(named) : List.of(id);
+      if (ids.isEmpty()) {
+        throw new StartException("there are no backups in " + named);
+      }
+      var keys =
+          new VerifyKeys(
+              folder::settings,
+              Optional.ofNullable(rootKey).map(UserPath::of),
+              BackupCommand::tell);
+      var found = Verification.run(named, ids, Clock.systemUTC(), keys::of, BackupCommand::tell);
+      if (!found.problems().isEmpty()) {
+        throw new StartException(
+            "the backups in "
+                + named
+                + " are damaged: the next backup copies the affected data again if the cluster"
+                + " still has it");
+      }
+      System.out.println(
+          "coffer: %s verified: %s, %s read"
+              .formatted(
+                  Count.of(found.backups(), "backup"),
+                  Count.of(found.blobs(), "blob"),
+                  size(found.bytes())));
+      tellKeys(named, ids);
+    }
+
+    private static void tellKeys(BackupPlace named, List<String> ids) throws IOException {
+      var byKey = new LinkedHashMap<String, List<String>>();
+      for (var each : ids) {
+        byKey
+            .computeIfAbsent(Manifest.of(named, each).fingerprint(), key -> new ArrayList<>())
+            .add(each);
+      }
+      byKey.forEach(
+          (key, its) ->
+              tell(
+                  "root key %s is needed by %s (newest: %s)"
+                      .formatted(key, Count.of(its.size(), "backup"), its.getLast())));
     }
   }
 
-  private void verify(BackupPlace named) throws IOException {
-    var ids = id == null ? Manifest.ids(named) : List.of(id);
-    if (ids.isEmpty()) {
-      throw new StartException("there are no backups in " + named);
+  @Command(name = "prune", description = "Deletes old backups.", modelTransformer = NoFolder.class)
+  static final class PruneBackups implements Runnable {
+    @Mixin private Place place = new Place();
+
+    @Option(names = "--keep", paramLabel = "N", description = "keeps the newest N backups")
+    private @Nullable String keep;
+
+    @Option(
+        names = "--older-than",
+        paramLabel = "AGE",
+        description = "deletes backups older than AGE, for example 30d")
+    private @Nullable String olderThan;
+
+    @Option(
+        names = {"--limit", "--backup", "--root-key"},
+        hidden = true,
+        description = FolderOptions.NO_EFFECT)
+    private List<String> unused = new ArrayList<>();
+
+    @Override
+    public void run() {
+      place.open(this::prune);
     }
-    var keys =
-        new VerifyKeys(
-            folder::settings, Optional.ofNullable(rootKey).map(UserPath::of), BackupCommand::tell);
-    var found = Verification.run(named, ids, Clock.systemUTC(), keys::of, BackupCommand::tell);
-    if (!found.problems().isEmpty()) {
-      throw new StartException(
-          "the backups in "
-              + named
-              + " are damaged: the next backup copies the affected data again if the cluster still"
-              + " has it");
+
+    private void prune(BackupPlace named) throws IOException {
+      if (keep == null && olderThan == null) {
+        throw new StartException("coffer backup prune needs --keep or --older-than");
+      }
+      var count = OptionNumber.within("--keep", keep, 1, 1_000_000);
+      var gone =
+          Prune.run(
+              named,
+              count.isPresent() ? Optional.of(count.getAsInt()) : Optional.empty(),
+              Optional.ofNullable(olderThan).map(age -> Quantities.age("--older-than", age)),
+              Clock.systemUTC());
+      gone.backups().forEach(each -> System.out.println("coffer: deleted backup " + each));
+      System.out.println(
+          "coffer: %s left, %s freed"
+              .formatted(Count.of(gone.left(), "backup"), size(gone.bytes())));
     }
-    System.out.println(
-        "coffer: %s verified: %s, %s read"
-            .formatted(
-                Count.of(found.backups(), "backup"),
-                Count.of(found.blobs(), "blob"),
-                size(found.bytes())));
-    tellKeys(named, ids);
   }
 
-  private static void tellKeys(BackupPlace named, List<String> ids) throws IOException {
-    var byKey = new LinkedHashMap<String, List<String>>();
-    for (var each : ids) {
-      byKey
-          .computeIfAbsent(Manifest.of(named, each).fingerprint(), key -> new ArrayList<>())
-          .add(each);
+  /** Accepts the options of a data folder for a verb that needs none, as earlier releases did. */
+  static final class NoFolder implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec verb) {
+      for (var option : CommandSpec.forAnnotatedObject(new FolderOptions()).options()) {
+        verb.addOption(
+            option.toBuilder().hidden(true).description(FolderOptions.NO_EFFECT).build());
+      }
+      return verb;
     }
-    byKey.forEach(
-        (key, its) ->
-            tell(
-                "root key %s is needed by %s (newest: %s)"
-                    .formatted(key, Count.of(its.size(), "backup"), its.getLast())));
-  }
-
-  private void prune(BackupPlace named) throws IOException {
-    if (keep == null && olderThan == null) {
-      throw new StartException("coffer backup prune needs --keep or --older-than");
-    }
-    var count = OptionNumber.within("--keep", keep, 1, 1_000_000);
-    var gone =
-        Prune.run(
-            named,
-            count.isPresent() ? Optional.of(count.getAsInt()) : Optional.empty(),
-            Optional.ofNullable(olderThan).map(age -> Quantities.age("--older-than", age)),
-            Clock.systemUTC());
-    gone.backups().forEach(each -> System.out.println("coffer: deleted backup " + each));
-    System.out.println(
-        "coffer: %s left, %s freed".formatted(Count.of(gone.left(), "backup"), size(gone.bytes())));
   }
 
   private static void tell(String text) {

@@ -1,6 +1,8 @@
 package coffer.node.cli;
 
 import coffer.leniency.Strictness;
+import coffer.node.cli.option.FolderOptions;
+import coffer.node.cli.option.LocalOnly;
 import coffer.node.cluster.local.LocalCluster;
 import coffer.node.cluster.local.LocalLayout;
 import coffer.node.cluster.status.StatusPage;
@@ -13,114 +15,139 @@ import coffer.node.config.UserPath;
 import coffer.node.start.ClusterFolder;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The command {@code coffer cluster}. */
+@LocalOnly("it starts and stops processes")
 @Command(
     name = "cluster",
-    customSynopsis = "coffer cluster (up|status|down) [OPTIONS]",
     description = "Runs a whole cluster on this machine, one process per node.",
-    sortOptions = false,
-    usageHelpWidth = 100)
-final class ClusterCommand implements Runnable {
+    subcommands = {ClusterCommand.Up.class, ClusterCommand.Status.class, ClusterCommand.Down.class})
+final class ClusterCommand {
   /** Limit of zones, and of nodes per zone. */
   private static final int COUNT_MAX = 9;
 
   private static final int DRIVES_MAX = 24;
 
-  private static final String ACTIONS = "coffer cluster needs up, status or down";
+  /** The option of all verbs. */
+  static final class Folder {
+    @Option(
+        names = "--data",
+        paramLabel = "DIR",
+        description = "folder for the data of all nodes (default: data/cluster)")
+    private @Nullable String data;
 
-  @Parameters(
-      arity = "0..1",
-      paramLabel = "up|status|down",
-      hideParamSyntax = true,
-      description = "up starts all nodes, status shows the cluster, down stops all nodes")
-  private @Nullable String action;
-
-  @Option(names = "--zones", paramLabel = "N", description = "number of zones, 1 to 9 (default: 3)")
-  private @Nullable String zones;
-
-  @Option(
-      names = "--nodes",
-      paramLabel = "N",
-      description = "number of nodes per zone, 1 to 9 (default: 3)")
-  private @Nullable String nodes;
-
-  @Option(
-      names = "--drives",
-      paramLabel = "N",
-      description = "number of folders that each node uses as drives, 1 to 24 (default: 1)")
-  private @Nullable String drives;
-
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description = "folder for the data of all nodes (default: data/cluster)")
-  private @Nullable String data;
-
-  @Option(
-      names = "--port",
-      paramLabel = "PORT",
-      description = "S3 port of the first node; the other nodes use the next ports (default: 9000)")
-  private @Nullable String port;
-
-  @Option(names = "--strict", description = "with up: the nodes refuse what AWS refuses")
-  private boolean strict;
-
-  @Override
-  public void run() {
-    var folder =
-        (data == null ? NodeSettings.DATA.resolve("cluster") : UserPath.of(data)).toAbsolutePath();
-    if (strict && !"up".equals(action)) {
-      throw new StartException("--strict is an option of coffer cluster up");
-    }
-    switch (action == null ? "" : action) {
-      case "up" -> up(LocalCluster.in(folder, layout()), folder);
-      case "status" -> {
-        var url = LocalCluster.in(folder).urls().getFirst();
-        System.out.print(StatusPage.text(StatusPage.ask(URI.create(url))));
-      }
-      case "down" -> {
-        for (var log : LocalCluster.in(folder).down()) {
-          System.err.println("coffer: a node did not stop in time and was killed: see " + log);
-        }
-        System.out.println("coffer: stopped; the data remains in " + folder);
-      }
-      default -> throw new StartException(ACTIONS);
+    Path path() {
+      return (data == null ? NodeSettings.DATA.resolve("cluster") : UserPath.of(data))
+          .toAbsolutePath();
     }
   }
 
-  private LocalLayout layout() {
-    if (!System.getenv().getOrDefault(DriveFolders.VARIABLE, "").isBlank()) {
-      throw new StartException(
-          DriveFolders.VARIABLE
-              + " would give all nodes the same drives: unset it, and use --drives");
-    }
-    return new LocalLayout(
-        OptionNumber.within("--zones", zones, 1, COUNT_MAX).orElse(3),
-        OptionNumber.within("--nodes", nodes, 1, COUNT_MAX).orElse(3),
-        OptionNumber.within("--drives", drives, 1, DRIVES_MAX).orElse(1),
-        OptionNumber.port("--port", port).orElse(9000));
+  /** A verb for a cluster that exists. Scripts pass it the options of {@code up}. */
+  abstract static class OfExisting implements Runnable {
+    @Mixin Folder folder = new Folder();
+
+    @Option(
+        names = {"--zones", "--nodes", "--drives", "--port"},
+        hidden = true,
+        description = FolderOptions.NO_EFFECT)
+    private List<String> unused = new ArrayList<>();
   }
 
-  private void up(LocalCluster cluster, Path data) {
-    System.out.println("coffer: starting a cluster in " + data);
-    long start = System.nanoTime();
-    cluster.up(new ClusterFolder(System.getenv(), OffsetClock.system()), Strictness.of(strict));
-    long seconds = (System.nanoTime() - start) / 1_000_000_000;
-    for (var url : cluster.urls()) {
-      System.out.println("coffer ready " + url);
+  @Command(name = "status", description = "Shows the status of the cluster.")
+  static final class Status extends OfExisting {
+    @Option(names = "--json", description = "prints JSON")
+    private boolean json;
+
+    @Override
+    public void run() {
+      var status = StatusPage.ask(URI.create(LocalCluster.in(folder.path()).urls().getFirst()));
+      System.out.print(json ? StatusPage.json(status) + "\n" : StatusPage.text(status));
     }
-    if (strict) {
-      System.out.println(LocalCluster.STRICT_LINE);
+  }
+
+  @Command(name = "down", description = "Stops all nodes, and keeps their data.")
+  static final class Down extends OfExisting {
+    @Override
+    public void run() {
+      for (var log : LocalCluster.in(folder.path()).down()) {
+        System.err.println("coffer: a node did not stop in time and was killed: see " + log);
+      }
+      System.out.println("coffer: stopped; the data remains in " + folder.path());
     }
-    System.out.println(ServeCommand.consoleLine(cluster.urls().getFirst()));
-    System.out.println(
-        "coffer: all nodes ready after " + seconds + " s; clients may use any of them");
-    System.out.println("  export AWS_ENDPOINT_URL=" + cluster.urls().getFirst());
-    System.out.println("  set -a; . " + cluster.rootCredentials() + "; set +a");
+  }
+
+  @Command(name = "up", description = "Starts all nodes, and waits until they are ready.")
+  static final class Up implements Runnable {
+    @Option(
+        names = "--zones",
+        paramLabel = "N",
+        description = "number of zones, 1 to 9 (default: 3)")
+    private @Nullable String zones;
+
+    @Option(
+        names = "--nodes",
+        paramLabel = "N",
+        description = "number of nodes per zone, 1 to 9 (default: 3)")
+    private @Nullable String nodes;
+
+    @Option(
+        names = "--drives",
+        paramLabel = "N",
+        description = "number of folders that each node uses as drives, 1 to 24 (default: 1)")
+    private @Nullable String drives;
+
+    @Mixin private Folder folder = new Folder();
+
+    @Option(
+        names = "--port",
+        paramLabel = "PORT",
+        description =
+            "S3 port of the first node; the other nodes use the next ports (default: 9000)")
+    private @Nullable String port;
+
+    @Option(names = "--strict", description = "the nodes refuse what AWS refuses")
+    private boolean strict;
+
+    @Override
+    public void run() {
+      up(LocalCluster.in(folder.path(), layout()), folder.path());
+    }
+
+    private LocalLayout layout() {
+      if (!System.getenv().getOrDefault(DriveFolders.VARIABLE, "").isBlank()) {
+        throw new StartException(
+            DriveFolders.VARIABLE
+                + " would give all nodes the same drives: unset it, and use --drives");
+      }
+      return new LocalLayout(
+          OptionNumber.within("--zones", zones, 1, COUNT_MAX).orElse(3),
+          OptionNumber.within("--nodes", nodes, 1, COUNT_MAX).orElse(3),
+          OptionNumber.within("--drives", drives, 1, DRIVES_MAX).orElse(1),
+          OptionNumber.port("--port", port).orElse(9000));
+    }
+
+    private void up(LocalCluster cluster, Path data) {
+      System.out.println("coffer: starting a cluster in " + data);
+      long start = System.nanoTime();
+      cluster.up(new ClusterFolder(System.getenv(), OffsetClock.system()), Strictness.of(strict));
+      long seconds = (System.nanoTime() - start) / 1_000_000_000;
+      for (var url : cluster.urls()) {
+        System.out.println("coffer ready " + url);
+      }
+      if (strict) {
+        System.out.println(LocalCluster.STRICT_LINE);
+      }
+      System.out.println(ServeCommand.consoleLine(cluster.urls().getFirst()));
+      System.out.println(
+          "coffer: all nodes ready after " + seconds + " s; clients may use any of them");
+      System.out.println("  export AWS_ENDPOINT_URL=" + cluster.urls().getFirst());
+      System.out.println("  set -a; . " + cluster.rootCredentials() + "; set +a");
+    }
   }
 }

@@ -1,32 +1,23 @@
 package coffer.node.cli;
 
-import coffer.kms.stage.Reason;
 import coffer.node.cli.login.LoginCommand;
 import coffer.node.cli.targets.ReplicationCommand;
 import coffer.node.cli.targets.TargetCommand;
 import coffer.node.config.DataOption;
 import coffer.node.config.NearestName;
 import coffer.node.config.StartException;
-import coffer.node.config.UserPath;
-import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.MissingParameterException;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.TraceLevel;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The command {@code coffer} and its subcommands. */
 @Command(
     name = "coffer",
     description = "An S3-compatible object store that encrypts all objects at rest.",
     customSynopsis = "coffer COMMAND [OPTIONS]",
-    usageHelpWidth = 100,
-    commandListHeading = "%nCommands:%n",
     footerHeading = "%nEnvironment:%n",
     footer = {
       "  COFFER_ROOT_ACCESS_KEY_ID, COFFER_ROOT_SECRET_ACCESS_KEY",
@@ -48,7 +39,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  COFFER_BUILD         never: bin/coffer runs the existing build even if sources have"
           + " changed",
       "",
-      "coffer COMMAND --help lists the options of a command; coffer --version prints the version.",
+      "coffer COMMAND --help lists its verbs or options; coffer --version prints the version.",
       "All settings: docs/reference/configuration.md"
     })
 public final class CofferCommand {
@@ -85,6 +76,7 @@ public final class CofferCommand {
           "import",
           "cluster",
           "lab",
+          "completion",
           "version");
 
   private CofferCommand() {}
@@ -98,28 +90,28 @@ public final class CofferCommand {
     if (words.isEmpty()) {
       throw new StartException("no command given: try coffer --help");
     }
+    if (isHelp(words.getFirst()) || words.getFirst().equals("help")) {
+      return () -> System.out.print(usage(words.subList(1, words.size())));
+    }
+    var call = find(words);
+    if (words.stream().anyMatch(CofferCommand::isHelp)) {
+      return () -> System.out.print(Usage.of(call.command(), false));
+    }
+    DataOption.requireOnce(call.arguments());
+    var warnings = CommandTree.parse(call);
+    Runnable command = call.command().getCommand();
+    return () -> {
+      warnings.forEach(warning -> System.err.println("coffer: warning: " + warning));
+      command.run();
+    };
+  }
+
+  /** Finds the command and verb of a command line that is not empty. */
+  static CommandTree.Call find(List<String> words) {
     var name = words.getFirst().equals("--version") ? "version" : words.getFirst();
-    var options = words.subList(1, words.size());
-    if (isHelp(name) || name.equals("help")) {
-      return () -> System.out.print(usage(options.isEmpty() ? "" : options.getFirst()));
-    }
     var command = command(name).orElseThrow(() -> unknown(name));
-    if (options.stream().anyMatch(CofferCommand::isHelp)) {
-      return () -> System.out.print(usage(name));
-    }
-    DataOption.requireOnce(options);
-    CommandLine.tracer().setLevel(TraceLevel.OFF);
-    var line =
-        new CommandLine(command)
-            .setOverwrittenOptionsAllowed(true)
-            .setExpandAtFiles(false)
-            .registerConverter(Path.class, UserPath::of);
-    try {
-      line.parseArgs(options.toArray(String[]::new));
-    } catch (ParameterException wrong) {
-      throw new StartException(message(wrong));
-    }
-    return command;
+    return new CommandTree(new CofferCommand(), List.of(command))
+        .find(Stream.concat(Stream.of(name), words.stream().skip(1)).toList());
   }
 
   private static boolean isHelp(String word) {
@@ -129,7 +121,7 @@ public final class CofferCommand {
   /**
    * Creates only the command that runs, so that a start does not load the options of the others.
    */
-  private static Optional<Runnable> command(String name) {
+  private static Optional<Object> command(String name) {
     return switch (name) {
       case "serve" -> Optional.of(new ServeCommand());
       case "init" -> Optional.of(new InitCommand());
@@ -162,6 +154,7 @@ public final class CofferCommand {
       case "restore" -> Optional.of(new RestoreCommand());
       case "cluster" -> Optional.of(new ClusterCommand());
       case "lab" -> Optional.of(new LabCommand());
+      case "completion" -> Optional.of(new CompletionCommand());
       case "version" -> Optional.of(new VersionCommand());
       default -> Optional.empty();
     };
@@ -175,55 +168,26 @@ public final class CofferCommand {
     return new StartException("unknown command " + name + hint);
   }
 
-  /** Returns the help of a command, or of {@code coffer} itself if the command is unknown. */
-  static String usage(String name) {
-    var coffer = new CommandLine(new CofferCommand());
-    for (var each : NAMES) {
-      coffer.addSubcommand(each, command(each).orElseThrow());
+  static CommandTree all() {
+    return new CommandTree(
+        new CofferCommand(), NAMES.stream().map(name -> command(name).orElseThrow()).toList());
+  }
+
+  /** Returns the help of a command or verb, or of {@code coffer} itself if there is none such. */
+  static String usage(List<String> words) {
+    return Usage.of(all().find(words).command(), false);
+  }
+
+  /**
+   * Returns the help of {@code coffer}, and then of all commands and verbs, by the words after
+   * {@code coffer}. Only that of {@code status} explains the shared options.
+   */
+  public static SequencedMap<String, String> manual() {
+    var manual = new LinkedHashMap<String, String>();
+    for (var command : CommandTree.walk(all().root()).toList()) {
+      var name = command.getCommandSpec().qualifiedName().replaceFirst("^coffer ?", "");
+      manual.put(name, Usage.of(command, !name.equals("status")));
     }
-    var subcommand = coffer.getSubcommands().get(name);
-    var shown = subcommand == null ? coffer : subcommand;
-    shown
-        .getCommandSpec()
-        .addOption(
-            OptionSpec.builder("-h", "--help")
-                .usageHelp(true)
-                .description("prints this help")
-                .build());
-    return shown.getUsageMessage();
-  }
-
-  /** Returns the help of {@code coffer} and of all commands. */
-  public static String manual() {
-    var text = new StringBuilder(usage(""));
-    NAMES.forEach(name -> text.append('\n').append(usage(name)));
-    return text.toString();
-  }
-
-  private static String message(ParameterException wrong) {
-    return switch (wrong) {
-      case UnmatchedArgumentException unknown -> {
-        var word = unknown.getUnmatched().getFirst();
-        int equals = word.indexOf('=');
-        var name = word.startsWith("--") && equals > 0 ? word.substring(0, equals) : word;
-        var known =
-            unknown.getCommandLine().getCommandSpec().options().stream()
-                .filter(option -> !option.hidden())
-                .map(OptionSpec::longestName)
-                .toList();
-        yield "unknown option "
-            + name
-            + NearestName.of(name, known)
-                .map(near -> ": did you mean " + near + "?")
-                .orElse(": try --help");
-      }
-      case MissingParameterException missing ->
-          name(missing.getMissing().getFirst()) + " needs a value";
-      default -> Reason.of(wrong);
-    };
-  }
-
-  private static String name(ArgSpec argument) {
-    return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+    return manual;
   }
 }

@@ -1,5 +1,7 @@
 package coffer.node.cli;
 
+import coffer.node.cli.option.FolderOptions;
+import coffer.node.cli.option.LocalOnly;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.folder.mirror.Histories;
@@ -9,14 +11,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code coffer history}. */
+@LocalOnly("it reads the drives themselves")
 @Command(
     name = "history",
     description = {
       "Shows the histories on a standalone node's drives, or keeps one of them.",
       "Drives that have run without each other have two. The command then exits with 1."
-    },
-    sortOptions = false,
-    usageHelpWidth = 100)
+    })
 final class HistoryCommand implements Runnable {
   @Mixin private FolderOptions folder = new FolderOptions();
 

@@ -1,11 +1,12 @@
 package coffer.node.cli;
 
-import coffer.node.client.SignedClient;
+import coffer.node.cli.option.StoreOptions;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.importer.Import;
 import coffer.node.importer.ImportOptions;
 import coffer.node.importer.object.Job;
+import coffer.node.importer.report.PrintedReport;
 import coffer.store.object.ImportSource;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code coffer import}. */
@@ -35,9 +37,7 @@ import picocli.CommandLine.Option;
       "                       credentials for the source",
       "  COFFER_SOURCE_REGION, COFFER_SOURCE_CA_BUNDLE",
       "                       the region to try first (default: us-east-1), and its CA certificates"
-    },
-    sortOptions = false,
-    usageHelpWidth = 100)
+    })
 final class ImportCommand implements Runnable {
   private static final int CONCURRENCY_MAX = 256;
 
@@ -141,11 +141,14 @@ final class ImportCommand implements Runnable {
   @Option(names = "--verbose", description = "prints every version that is copied or deleted")
   private boolean verbose;
 
+  @Mixin private StoreOptions store = new StoreOptions();
+
   @Override
   public void run() {
     // Keys are UTF-8, whatever the locale.
     var out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-    new Import(options(), System.getenv(), out, System.err).run(SignedClient::ofProcess);
+    var report = new PrintedReport(out, dryRun, store.json());
+    new Import(options(), System.getenv(), report, System.err).run(store::signed);
   }
 
   private ImportOptions options() {
@@ -195,7 +198,7 @@ final class ImportCommand implements Runnable {
         overwrite,
         skipHiddenKeys,
         verbose,
-        rate == null ? 0 : Quantities.bytes("--rate", rate),
+        rate == null ? 0 : Quantities.rate("--rate", rate),
         objectRate == null ? 0 : objectRate,
         concurrency,
         Quantities.duration("--retry-for", retryFor));

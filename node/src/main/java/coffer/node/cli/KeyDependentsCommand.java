@@ -1,54 +1,62 @@
 package coffer.node.cli;
 
+import coffer.node.cli.option.StoreOptions;
 import coffer.node.client.RemoteFailure;
-import coffer.node.client.SignedClient;
 import coffer.node.config.StartException;
 import coffer.store.text.XmlElement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code coffer key-dependents}. */
 @Command(
     name = "key-dependents",
-    customSynopsis = "coffer key-dependents KEY",
     description = {
       "Lists the objects, uploads and bucket defaults that still need a KMS key.",
       "Exits with 0 only if it has read all buckets of all accounts, and found none. Each line has"
           + " the kind, account, bucket, URL-encoded key, and version or upload ID, between tabs."
-          + " KEY is an ID, an ARN or an alias. The server and the operator's credentials are named"
-          + " as for the AWS CLI."
-    },
-    usageHelpWidth = 100)
+          + " With --json, each line is an object. It needs the operator's credentials."
+    })
 final class KeyDependentsCommand implements Runnable {
   private static final int ATTEMPTS = 3;
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final List<String> COLUMNS = List.of("Kind", "Account", "Bucket", "Key", "Id");
 
-  @Parameters(hidden = true)
-  private List<String> words = new ArrayList<>();
+  @Parameters(paramLabel = "KEY", description = "the ID, ARN or alias of a KMS key")
+  private String key = "";
+
+  @Mixin private StoreOptions store = new StoreOptions();
 
   @Override
   public void run() {
-    if (words.size() != 1) {
-      throw new StartException("coffer key-dependents needs the ID, ARN or alias of one KMS key");
-    }
-    try (var client = SignedClient.ofProcess()) {
+    try (var client = store.signed()) {
       System.err.println(
           "coffer: "
               + search(
-                  words.getFirst(),
+                  key,
                   parameters -> client.query("iam", "ListKeyDependents", parameters),
-                  System.out::println));
+                  line -> store.print(fields(line), () -> line + "\n")));
     }
+  }
+
+  /** No column has a tab, as keys are URL-encoded. */
+  private static Map<String, String> fields(String line) {
+    var values = line.split("\t", -1);
+    var fields = new LinkedHashMap<String, String>();
+    for (int at = 0; at < COLUMNS.size(); at++) {
+      fields.put(COLUMNS.get(at).toLowerCase(Locale.ROOT), values[at]);
+    }
+    return fields;
   }
 
   /** Returns the sentence that nothing needs the key, or fails. */

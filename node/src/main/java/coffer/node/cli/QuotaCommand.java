@@ -1,118 +1,119 @@
 package coffer.node.cli;
 
 import coffer.node.cli.account.ShownQuota;
+import coffer.node.cli.option.BucketParameter;
+import coffer.node.cli.option.StoreOptions;
 import coffer.node.client.SignedClient;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.store.text.XmlWriter;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The commands {@code coffer quota set}, {@code show} and {@code remove}. */
 @Command(
     name = "quota",
-    customSynopsis = "coffer quota (set | show | remove) BUCKET [OPTIONS]",
     description = {
       "Limits how much a bucket may hold, with its older versions and unfinished uploads.",
-      "set changes the limits that it is given, and keeps the other. The server and the"
-          + " credentials are named as for the AWS CLI. For an account, see coffer account quota."
+      "For an account, see coffer account quota."
     },
-    sortOptions = false,
-    usageHelpWidth = 100)
-final class QuotaCommand implements Runnable {
+    subcommands = {QuotaCommand.SetQuota.class, QuotaCommand.Show.class, QuotaCommand.Remove.class})
+final class QuotaCommand {
   private static final String ROOT = "QuotaConfiguration";
-  private static final String NONE = "none";
-  private static final String NUMBER = "[0-9]{1,18}";
   private static final Map<String, String> QUOTA = Map.of("quota", "");
 
-  @Parameters(hidden = true)
-  private List<String> words = new ArrayList<>();
+  /** The limits of a bucket or an account. */
+  static final class Limits {
+    @Option(
+        names = "--bytes",
+        paramLabel = "SIZE",
+        description = "bytes stored, for example 1.5TiB, or none")
+    private @Nullable String bytes;
 
-  @Option(
-      names = "--bytes",
-      paramLabel = "SIZE",
-      description = "set: bytes stored, for example 50GiB, or none")
-  private @Nullable String bytes;
+    @Option(names = "--objects", paramLabel = "N", description = "objects stored, or none")
+    private @Nullable String objects;
 
-  @Option(names = "--objects", paramLabel = "N", description = "set: objects stored, or none")
-  private @Nullable String objects;
-
-  @Option(names = "--json", description = "set, show: prints JSON")
-  private boolean json;
-
-  @Override
-  public void run() {
-    var action = action();
-    var bucket = words.getLast();
-    var maxBytes = Optional.ofNullable(bytes).map(QuotaCommand::size);
-    var maxObjects = Optional.ofNullable(objects).map(QuotaCommand::count);
-    try (var client = SignedClient.ofProcess()) {
-      if (action.equals("remove")) {
-        client.send("DELETE", "/" + bucket, QUOTA);
-        System.out.println("coffer: bucket " + bucket + " has no quota");
-        return;
+    /** Returns those that are given, at least one, by their names in the API. */
+    Map<String, OptionalLong> given(String command) {
+      var given = new HashMap<String, OptionalLong>();
+      if (bytes != null) {
+        given.put("Bytes", Quantities.byteLimit("--bytes", bytes));
       }
-      if (action.equals("set")) {
-        var kept = read(client, bucket).quota();
+      if (objects != null) {
+        given.put("Objects", Quantities.countLimit("--objects", objects));
+      }
+      if (given.isEmpty()) {
+        throw new StartException(command + " needs --bytes or --objects");
+      }
+      return given;
+    }
+  }
+
+  /** A verb for one bucket. */
+  abstract static class OfBucket implements Runnable {
+    @Mixin BucketParameter bucket = new BucketParameter();
+    @Mixin StoreOptions store = new StoreOptions();
+
+    final ShownQuota read(SignedClient client) {
+      return ShownQuota.of(bucket.name(), client.send("GET", bucket.path(), QUOTA).xml(ROOT));
+    }
+
+    final void show(SignedClient client) {
+      var shown = read(client);
+      store.print(shown, shown::text);
+    }
+  }
+
+  @Command(name = "set", description = "Changes the limits that it is given, and keeps the other.")
+  static final class SetQuota extends OfBucket {
+    @Mixin private Limits limits = new Limits();
+
+    @Override
+    public void run() {
+      var given = limits.given("coffer quota set");
+      try (var client = store.signed()) {
+        var kept = read(client).quota();
         var body =
             XmlWriter.document(ROOT)
-                .text("Bytes", limit(maxBytes, kept.bytes()))
-                .text("Objects", limit(maxObjects, kept.objects()));
-        client.send("PUT", "/" + bucket, QUOTA, Map.of(), body.bytes());
+                .text("Bytes", limit(given, "Bytes", kept.bytes()))
+                .text("Objects", limit(given, "Objects", kept.objects()));
+        client.send("PUT", bucket.path(), QUOTA, Map.of(), body.bytes());
+        show(client);
       }
-      var shown = read(client, bucket);
-      System.out.print(json ? StatusPage.json(shown) + "\n" : shown.text());
+    }
+
+    private static Optional<String> limit(
+        Map<String, OptionalLong> given, String name, @Nullable Long kept) {
+      var limit =
+          given.getOrDefault(name, kept == null ? OptionalLong.empty() : OptionalLong.of(kept));
+      return limit.stream().mapToObj(Long::toString).findFirst();
     }
   }
 
-  private String action() {
-    var action = words.isEmpty() ? "" : words.getFirst();
-    if (!List.of("set", "show", "remove").contains(action)) {
-      throw new StartException("coffer quota needs set, show or remove");
-    }
-    boolean limits = bytes != null || objects != null;
-    require(
-        words.size() == 2 && words.getLast().matches("[A-Za-z0-9][A-Za-z0-9._-]*"),
-        "needs the name of one bucket");
-    require(limits || !action.equals("set"), "needs --bytes or --objects");
-    require(!limits || action.equals("set"), "does not take --bytes or --objects");
-    require(!json || !action.equals("remove"), "does not take --json");
-    return action;
-  }
-
-  private void require(boolean met, String otherwise) {
-    if (!met) {
-      throw new StartException("coffer quota " + words.getFirst() + " " + otherwise);
+  @Command(name = "show", description = "Shows a bucket's quota and use.")
+  static final class Show extends OfBucket {
+    @Override
+    public void run() {
+      try (var client = store.signed()) {
+        show(client);
+      }
     }
   }
 
-  private static ShownQuota read(SignedClient client, String bucket) {
-    return ShownQuota.of(bucket, client.send("GET", "/" + bucket, QUOTA).xml(ROOT));
-  }
-
-  private static Optional<String> limit(Optional<String> given, @Nullable Long kept) {
-    return given
-        .or(() -> Optional.ofNullable(kept).map(String::valueOf))
-        .filter(text -> !text.equals(NONE));
-  }
-
-  private static String size(String text) {
-    return text.equals(NONE) || text.matches(NUMBER)
-        ? text
-        : Long.toString(Quantities.bytes("--bytes", text));
-  }
-
-  private static String count(String text) {
-    if (!text.equals(NONE) && !text.matches(NUMBER)) {
-      throw new StartException("--objects needs a whole number or none, not " + text);
+  @Command(name = "remove", description = "Removes a bucket's quota.")
+  static final class Remove extends OfBucket {
+    @Override
+    public void run() {
+      try (var client = store.signed()) {
+        client.send("DELETE", bucket.path(), QUOTA);
+      }
+      store.confirm(Map.of("removed", bucket.name()), "bucket " + bucket.name() + " has no quota");
     }
-    return text;
   }
 }

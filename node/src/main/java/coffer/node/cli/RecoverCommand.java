@@ -1,5 +1,7 @@
 package coffer.node.cli;
 
+import coffer.node.cli.option.FolderOptions;
+import coffer.node.cli.option.LocalOnly;
 import coffer.node.cluster.recover.Operator;
 import coffer.node.cluster.recover.Recovery;
 import coffer.node.config.DataFolder;
@@ -13,6 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code coffer recover}. */
+@LocalOnly("it must work without a quorum")
 @Command(
     name = "recover",
     description = {
@@ -20,9 +23,7 @@ import picocli.CommandLine.Option;
       "Start all surviving nodes, then run this on the data folder of one of them. On the folder of"
           + " a node that refuses to start, it abandons the missing parts. It shows what may be"
           + " lost and asks for confirmation."
-    },
-    sortOptions = false,
-    usageHelpWidth = 100)
+    })
 final class RecoverCommand implements Runnable, Operator {
   /** A node that restarts itself, as survivors do, is away for up to 20 s. */
   private static final Duration WAIT = Duration.ofSeconds(30);

@@ -5,6 +5,7 @@ import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.restore.BucketRestore;
 import coffer.node.backup.restore.Restore;
 import coffer.node.cli.folder.FolderRestore;
+import coffer.node.cli.option.LocalOnly;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code coffer restore}. */
+@LocalOnly("it handles key material")
 @Command(
     name = "restore",
     customSynopsis = "coffer restore --from PLACE [OPTIONS]",
@@ -31,9 +33,7 @@ import picocli.CommandLine.Option;
       "Restores a backup into an empty data folder, or into the empty cluster of a running node.",
       "With --bucket it restores one bucket, or a part of it, into a cluster that is in use.",
       "It needs the root key that the backup was made with."
-    },
-    sortOptions = false,
-    usageHelpWidth = 100)
+    })
 final class RestoreCommand implements Runnable {
   @Option(
       names = "--from",
@@ -104,6 +104,14 @@ final class RestoreCommand implements Runnable {
               ? "--keys-only writes to no drive: give --drive to coffer serve"
               : "--drive is for a restore into empty folders: a running node uses the drives that"
                   + " it has");
+    }
+    if (running && !keysOnly && (zone != null || rootKey != null)) {
+      System.err.println(
+          "coffer: warning: --zone and --root-key have no effect on a running node, which has its"
+              + " own");
+    }
+    if (keysOnly && skipDamaged) {
+      System.err.println("coffer: warning: --skip-damaged has no effect with --keys-only");
     }
     try (var named = Places.of("--from", place)) {
       var chosen = id == null ? newest(named) : id;

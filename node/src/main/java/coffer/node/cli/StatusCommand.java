@@ -1,41 +1,32 @@
 package coffer.node.cli;
 
+import coffer.node.cli.option.StoreOptions;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.StatusPage;
-import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
-import coffer.node.config.UserPath;
-import coffer.node.folder.mirror.Home;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.TlsContexts;
 import coffer.node.start.ClusterFolder;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command {@code coffer status}. */
 @Command(
     name = "status",
-    description = "Shows the status of the cluster as seen by one of its nodes.",
-    sortOptions = false,
-    usageHelpWidth = 100)
+    description = {
+      "Shows the status of the cluster as seen by one of its nodes.",
+      "If no option names a store, it asks http://127.0.0.1:9000 first."
+    })
 final class StatusCommand implements Runnable {
-  @Option(
-      names = "--url",
-      paramLabel = "URL",
-      description = "S3 endpoint of the node to query (default: http://127.0.0.1:9000)")
-  private String url = "http://127.0.0.1:9000";
-
-  @Option(names = "--json", description = "prints the JSON of /-/status")
-  private boolean json;
+  private static final URI USUAL = URI.create("http://127.0.0.1:9000");
 
   @Option(names = "--check", description = "exits with 1 unless the store is healthy")
   private boolean check;
@@ -45,29 +36,23 @@ final class StatusCommand implements Runnable {
       description = "prints no status; exits with 1 unless this node can serve a bucket")
   private boolean ready;
 
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description = "data folder whose certificate authority is trusted for HTTPS (default: data)")
-  private @Nullable String data;
-
-  @Option(names = "--drive", paramLabel = "DIR", description = FolderOptions.DRIVE)
-  private List<String> drives = new ArrayList<>();
+  @Mixin private StoreOptions store = new StoreOptions();
 
   @Override
   public void run() {
-    var address = address();
     if (ready) {
-      if (json || check) {
-        throw new StartException("--ready excludes --json and --check");
+      if (check) {
+        throw new StartException("--ready excludes --check");
       }
-      if (!StatusPage.isReady(address, trust(address))) {
+      boolean isReady = ask(() -> StatusPage.isReady(USUAL, Optional.empty()), store::isReady);
+      store.print(Map.of("ready", isReady), () -> "");
+      if (!isReady) {
         throw new StartException("not ready");
       }
       return;
     }
-    var status = StatusPage.ask(address, trust(address));
-    System.out.print(json ? StatusPage.json(status) + "\n" : StatusPage.text(status));
+    var status = ask(() -> StatusPage.ask(USUAL), store::status);
+    store.print(status, () -> StatusPage.text(status));
     if (check && !status.healthy()) {
       var names =
           status.conditions().stream()
@@ -78,30 +63,22 @@ final class StatusCommand implements Runnable {
     }
   }
 
-  private Optional<SSLContext> trust(URI address) {
-    if (!"https".equalsIgnoreCase(address.getScheme())) {
-      return Optional.empty();
+  /** Without options, earlier releases asked only the usual port, as a local cluster has it. */
+  private <T> T ask(Supplier<T> atUsualPort, Supplier<T> byOptions) {
+    if (store.hasOptions()) {
+      return byOptions.get();
     }
-    var folder = data == null ? NodeSettings.DATA : UserPath.of(data);
-    return authorityIn(folder).or(() -> authorityIn(home()));
+    try {
+      return atUsualPort.get();
+    } catch (StartException silent) {
+      if (!store.hasDefault()) {
+        throw silent;
+      }
+      return byOptions.get();
+    }
   }
 
   static Optional<SSLContext> authorityIn(Path data) {
     return ClusterAuthority.certificateIn(ClusterFolder.tls(data)).map(TlsContexts::trusting);
-  }
-
-  /** A mirror, if the data folder is lost. */
-  private Path home() {
-    var options =
-        NodeOptions.ofFolder(data == null ? NodeSettings.DATA.toString() : data, null, drives);
-    return Home.find(NodeSettings.of(options, System.getenv())).data();
-  }
-
-  private URI address() {
-    try {
-      return URI.create(url);
-    } catch (IllegalArgumentException malformed) {
-      throw new StartException("--url needs a URL, not " + url);
-    }
   }
 }

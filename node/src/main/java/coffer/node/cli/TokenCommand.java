@@ -1,16 +1,17 @@
 package coffer.node.cli;
 
+import coffer.node.cli.option.FolderOptions;
+import coffer.node.cli.option.LocalOnly;
 import coffer.node.config.OffsetClock;
 import coffer.node.start.ClusterFolder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The command {@code coffer token}. */
+@LocalOnly("it signs the token with the root key")
 @Command(
     name = "token",
-    description = "Prints a token that allows nodes to join the cluster; valid for 24 hours.",
-    sortOptions = false,
-    usageHelpWidth = 100)
+    description = "Prints a token that allows nodes to join the cluster; valid for 24 hours.")
 final class TokenCommand implements Runnable {
   @Mixin private FolderOptions folder = new FolderOptions();
 

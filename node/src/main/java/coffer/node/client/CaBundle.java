@@ -8,7 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * A PEM file with the certificate authorities of a store, as the AWS CLI takes it and the SDK for
@@ -24,7 +24,7 @@ public record CaBundle(Path file) {
   /**
    * @throws StartException if the file cannot be read, or has no certificate
    */
-  public TrustManager trust() {
+  public X509ExtendedTrustManager trust() {
     try {
       var pem = Files.readAllBytes(file);
       if (pem.length == 0) {

@@ -48,7 +48,11 @@ public record S3Access(
    * @throws StartException when there are no credentials, or something is malformed
    */
   public static S3Access ofProcess() {
-    var environment = System.getenv();
+    return ofProcess(System.getenv());
+  }
+
+  /** As {@link #ofProcess()}, with variables that the options of a command have changed. */
+  public static S3Access ofProcess(Map<String, String> environment) {
     var named = text(environment, "AWS_PROFILE");
     try {
       var files = ProfileFileSupplier.defaultSupplier();

@@ -90,15 +90,15 @@ public final class SignedClient implements AutoCloseable {
     this.http = http;
   }
 
-  /** For the server that this process is given, as the AWS CLI would be. */
-  public static SignedClient ofProcess() {
-    return of(S3Access.ofProcess());
-  }
-
   /**
    * @throws StartException if no endpoint is named, or it has more than a host and a port
    */
   public static SignedClient of(S3Access access) {
+    return of(access, () -> OutboundClient.pooled(access.authorities().map(CaBundle::context)));
+  }
+
+  /** As {@link #of(S3Access)}, over connections that may trust other authorities. */
+  public static SignedClient of(S3Access access, Supplier<OutboundClient> connections) {
     var endpoint =
         access
             .endpoint()
@@ -113,8 +113,7 @@ public final class SignedClient implements AutoCloseable {
       throw new StartException(
           "the URL of " + endpoint.getHost() + " must have only a scheme, a host and a port");
     }
-    return new SignedClient(
-        endpoint, access.region(), access::keys, access.authorities().map(CaBundle::context));
+    return new SignedClient(endpoint, access.region(), access::keys, connections.get());
   }
 
   /**

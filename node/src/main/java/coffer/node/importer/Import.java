@@ -45,11 +45,11 @@ public final class Import {
   public Import(
       ImportOptions options,
       Map<String, String> environment,
-      PrintStream out,
+      PrintedReport report,
       PrintStream progress) {
     this.options = options;
     this.environment = environment;
-    this.report = new PrintedReport(out, options.mode() == Job.Mode.DRY_RUN);
+    this.report = report;
     this.progress = progress;
   }
 
@@ -146,7 +146,8 @@ public final class Import {
   private Side greet(Side source, SignedClient target) {
     if (TargetBucket.origin(source.client().endpoint())
         .equals(TargetBucket.origin(target.endpoint()))) {
-      throw new StartException("--from names the target itself: AWS_ENDPOINT_URL must name Coffer");
+      throw new StartException(
+          "--from names the target itself: --url or AWS_ENDPOINT_URL must name Coffer");
     }
     if (options.buckets().isEmpty()) {
       return source.inRegionOf("/", Map.of());

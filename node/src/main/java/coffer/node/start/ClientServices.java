@@ -17,6 +17,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.node.admin.Answers;
+import coffer.node.admin.EndpointRoutes;
 import coffer.node.admin.StatusRoutes;
 import coffer.node.admin.WorkerRoutes;
 import coffer.node.bucket.ShardedBucketKeys;
@@ -160,6 +161,7 @@ final class ClientServices {
       keys.addTo(base.workers().group());
       int port =
           keys.listen(new KeyServiceGateway(keys.dependencies())::handle, Optional.of(trace));
+      EndpointRoutes.addTo(admin, settings.withPort(port), keys.dependencies().ready());
       NodeAdmin.serve(admin, folder.path(), base, stopWith);
       return port;
     }
@@ -273,6 +275,7 @@ final class ClientServices {
         Listeners.REVIEW_INTERVAL,
         "review of listeners",
         () -> listeners.review().toCompletableFuture().join());
+    EndpointRoutes.addTo(admin, settings.withPort(port), services.ready());
     // They stop before the server, which waits for its answers to end.
     NodeAdmin.serve(admin, folder.path(), base, stopWith);
     stopWith.accept("listeners", listeners);

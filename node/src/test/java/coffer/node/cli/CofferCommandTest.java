@@ -1,14 +1,20 @@
 package coffer.node.cli;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cli.option.SharedOptions;
 import coffer.node.config.StartException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 final class CofferCommandTest {
 
@@ -23,7 +29,7 @@ final class CofferCommandTest {
         "serve --what             | unknown option --what: try --help",
         "serve --what=x           | unknown option --what: try --help",
         "serve --dta x            | unknown option --dta: did you mean --data?",
-        "serve x                  | unknown option x: try --help",
+        "serve x                  | coffer serve does not take x: try --help",
         "serve --port             | --port needs a value",
         "serve --port x           | --port needs a number from 0 to 65535, not x",
         "serve --port 65536       | --port needs a number from 0 to 65535, not 65536",
@@ -35,6 +41,20 @@ final class CofferCommandTest {
         "cluster up --zones 10    | --zones needs a number from 1 to 9, not 10",
         "cluster up --nodes 0     | --nodes needs a number from 1 to 9, not 0",
         "decommission --data x    | --node needs the id of a node: coffer status shows them",
+        "account                  | coffer account needs list, create, show, suspend, resume,"
+            + " delete, new-key, quota or limit",
+        "account list --bytes 1   | coffer account list does not take --bytes",
+        "account --bytes 1 show a | coffer account show does not take --bytes",
+        "account show             | coffer account show needs ACCOUNT",
+        "account show a b         | coffer account show does not take b: try --help",
+        "account quota a          | coffer account quota needs --bytes or --objects",
+        "quota set a --bytes 1,5G | --bytes needs a size, for example 50MiB, not 1,5G",
+        "target show site         | coffer target show needs NAME",
+        "target show queue a      | a target is a webhook or a site, not a queue",
+        "backup check --to a      | coffer backup needs list, verify or prune, not check",
+        "root-key status --from a | coffer root-key status does not take --from",
+        "root-key rotate --url=a  | coffer root-key rotate does not take --url: it runs only on the"
+            + " machine that has the files, because it handles the root key",
         "status --url a\\b        | --url needs a URL, not a\\b"
       })
   void invalidOptionsAreRejectedInOneLine(String line, String message) {
@@ -52,22 +72,71 @@ final class CofferCommandTest {
         "clock confirm --data a --zone zone1-az1",
         "decommission --node a --data b --cluster-host c --join d:1 --cluster-id e --token f",
         "cluster down --data a --zones 2 --nodes 2 --port 1",
+        "cluster --data a down",
+        "backup --to list --keep 1 prune",
+        "backup list --to a --data b --port 1 --tls --limit 1",
+        "account --json create list",
         "status --json --url http://127.0.0.1:1"
       })
   void optionsAreAccepted(String line) {
-    var command = parse(line);
-    assertTrue(command.getClass().getSimpleName().endsWith("Command"), command::toString);
+    assertDoesNotThrow(() -> parse(line));
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"serve", "init", "token", "status", "decommission", "clock", "cluster", "version"})
-  void everyCommandHasHelp(String name) {
-    var usage = CofferCommand.usage(name);
-    assertTrue(usage.startsWith("Usage: coffer " + name + " "), usage);
-    assertTrue(usage.contains("--help"), usage);
-    assertTrue(CofferCommand.usage("").contains("\n  " + name + " "));
-    assertTrue(usage.lines().allMatch(line -> line.length() <= 100), usage);
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "token --data a --port=1          | --port has no effect on coffer token",
+        "status --tls                     | --tls has no effect on coffer status",
+        "cluster down --zones 2 --zones 3 | --zones has no effect on coffer cluster down",
+        "backup --to a --keep 3           | --keep has no effect on coffer backup",
+        "backup list --to a --data b      | --data has no effect on coffer backup list"
+      })
+  void optionOfAnEarlierReleaseThatHasNoEffectGetsAWarning(String line, String warning) {
+    assertEquals(List.of(warning), CommandTree.parse(CofferCommand.find(List.of(line.split(" ")))));
+  }
+
+  @Test
+  void everyCommandAndVerbHasItsOwnHelp() {
+    for (var command : CommandTree.walk(CofferCommand.all().root()).skip(1).toList()) {
+      var spec = command.getCommandSpec();
+      var words = List.of(spec.qualifiedName().split(" "));
+      var usage = Usage.of(CofferCommand.find(words.subList(1, words.size())).command(), false);
+      assertTrue(usage.startsWith("Usage: " + spec.qualifiedName() + " "), usage);
+      assertTrue(usage.contains("--help"), usage);
+      assertTrue(usage.lines().allMatch(line -> line.length() <= 100), usage);
+      assertTrue(spec.usageMessage().description().length > 0, usage);
+      for (var argument : spec.args()) {
+        assertTrue(argument.description().length > 0, usage);
+        // A hidden parameter would be a verb that is parsed by hand.
+        assertFalse(argument.isPositional() && argument.hidden(), usage);
+      }
+    }
+  }
+
+  @Test
+  void everyCommandTakesTheSharedOptionsOrSaysWhyNot() {
+    var withoutStore =
+        CommandTree.walk(CofferCommand.all().root())
+            .filter(command -> command.getCommand() instanceof Runnable)
+            .map(CommandLine::getCommandSpec)
+            .filter(spec -> CommandTree.localReason(spec).isEmpty())
+            .filter(spec -> !takesSharedOptions(spec))
+            .map(spec -> spec.qualifiedName().substring("coffer ".length()))
+            .toList();
+    assertEquals(
+        List.of("serve", "init", "login", "lab", "completion bash", "completion zsh", "version"),
+        withoutStore);
+  }
+
+  private static boolean takesSharedOptions(CommandSpec spec) {
+    var names =
+        List.of(
+            "--store-url", "--profile", "--ca-bundle", "--data", "--config", "--node", "--json");
+    return spec.optionsMap().containsKey("--url")
+        && spec.mixins().values().stream()
+            .filter(mixin -> mixin.userObject() instanceof SharedOptions)
+            .anyMatch(mixin -> mixin.optionsMap().keySet().containsAll(names));
   }
 
   private static Runnable parse(String line) {

@@ -85,7 +85,7 @@ final class ConfigurationPageTest {
     var table = page.rows("Variable", "Default").stream().map(List::getFirst).toList();
     assertEquals(known, found(VARIABLE, table.toString()));
     assertEquals(known, found(VARIABLE, page.text()));
-    assertEquals(known, found(VARIABLE, CofferCommand.manual()));
+    assertEquals(known, found(VARIABLE, CofferCommand.manual().toString()));
   }
 
   private static Set<String> found(Pattern pattern, String text) {

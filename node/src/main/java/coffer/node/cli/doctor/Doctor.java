@@ -1,6 +1,7 @@
 package coffer.node.cli.doctor;
 
 import coffer.kms.stage.Reason;
+import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.NodeSettings;
 import coffer.node.folder.mirror.Home;
 import coffer.node.runtime.machine.Machine;
@@ -54,6 +55,16 @@ public final class Doctor {
       findings.add(Finding.problem("drives", "cannot read their list: " + Reason.of(failed)));
     }
     findings.addAll(DriveChecks.of(configured.data(), configured.drives(), known));
+    return findings;
+  }
+
+  /** Checks what the status of a store shows, for a command that is not on the node's machine. */
+  public static List<Finding> examine(ClusterStatus status) {
+    var findings = new ArrayList<>(HealthChecks.of(status.conditions()));
+    findings.add(
+        Finding.warning(
+            "machine",
+            "its limits, drives and root key are not checked: run coffer doctor on the node"));
     return findings;
   }
 

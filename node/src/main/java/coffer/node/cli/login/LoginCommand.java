@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
     usageHelpWidth = 100)
 public final class LoginCommand implements Runnable {
   @Option(
-      names = "--endpoint",
+      names = {"--endpoint", "--url"},
       paramLabel = "URL",
       description = "the server (default: AWS_ENDPOINT_URL, or endpoint_url of the profile)")
   private @Nullable URI endpoint;

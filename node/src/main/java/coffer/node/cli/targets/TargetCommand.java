@@ -1,11 +1,12 @@
 package coffer.node.cli.targets;
 
+import coffer.node.cli.option.SharedOptions;
+import coffer.node.cli.option.StoreOptions;
 import coffer.node.client.RemoteFailure;
-import coffer.node.client.SignedClient;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import coffer.store.text.XmlElement;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,88 +19,231 @@ import picocli.CommandLine.Parameters;
 /** The command {@code coffer target}. */
 @Command(
     name = "target",
-    customSynopsis = {
-      "coffer target list [--json]",
-      "       coffer target (add | update | show | test | purge | remove) (webhook | site) NAME"
-          + " [OPTIONS]"
-    },
     description = {
       "Manages the webhooks that get events, and the sites that buckets replicate to.",
-      "  list     shows all targets with their backlogs and last errors",
-      "  add      defines a target",
-      "  update   changes the settings that are given, and keeps the backlog",
-      "  show     shows one target",
-      "  test     posts a test event to a webhook, or tries a site's address, key and encryption",
-      "  purge    discards the backlog of a webhook",
-      "  remove   deletes a target",
-      "The server and the operator's credentials are named as for the AWS CLI."
+      "It needs the operator's credentials."
     },
-    sortOptions = false,
-    usageHelpWidth = 100)
-public final class TargetCommand implements Runnable {
-  private static final Map<String, String> OPERATIONS =
-      Map.of(
-          "list", "ListTargets",
-          "add", "CreateTarget",
-          "update", "UpdateTarget",
-          "show", "GetTarget",
-          "test", "TestTarget",
-          "purge", "PurgeTarget",
-          "remove", "DeleteTarget");
+    subcommands = {
+      TargetCommand.ListTargets.class,
+      TargetCommand.Add.class,
+      TargetCommand.Update.class,
+      TargetCommand.Show.class,
+      TargetCommand.Test.class,
+      TargetCommand.Purge.class,
+      TargetCommand.Remove.class
+    })
+public final class TargetCommand {
+  private static final String WHICH_URL =
+      "Here --url is the target's; --store-url names the store.";
 
-  @Parameters(hidden = true)
-  private List<String> words = new ArrayList<>();
+  /** The kind and the name of one target. */
+  static final class Named {
+    @Parameters(
+        index = "0",
+        paramLabel = "KIND",
+        completionCandidates = Kinds.class,
+        description = "webhook or site")
+    private String kind = "";
 
-  @Mixin private TargetOptions options = new TargetOptions();
+    @Parameters(index = "1", paramLabel = "NAME", description = "the name of the target")
+    private String name = "";
 
-  @Option(
-      names = "--bucket",
-      paramLabel = "NAME",
-      description = "test: a bucket at the site, which must have versioning")
-  private @Nullable String bucket;
-
-  @Option(names = "--force", description = "remove: even if events wait, which are dropped")
-  private boolean force;
-
-  @Option(names = "--json", description = "prints JSON")
-  private boolean json;
-
-  @Override
-  public void run() {
-    var action = words.isEmpty() ? "" : words.getFirst();
-    var operation = OPERATIONS.get(action);
-    if (operation == null) {
-      throw new StartException(
-          "coffer target needs list, add, update, show, test, purge or remove");
+    boolean isSite() {
+      return kind.equals("site");
     }
-    var parameters = parameters(action);
-    var newKey =
-        defines(action)
-            ? TargetOptions.addSecret(parameters, System.getenv(TargetOptions.SECRET))
-            : Optional.<String>empty();
-    try (var client = SignedClient.ofProcess()) {
-      System.out.print(text(action, client.query("iam", operation, parameters), newKey));
-      if (action.equals("add") && words.get(1).equals("site")) {
-        System.err.print(advice(client));
+
+    XmlElement call(SharedOptions store, String operation, Map<String, String> settings) {
+      if (!Kinds.ALL.contains(kind)) {
+        throw new StartException("a target is a webhook or a site, not a " + kind);
+      }
+      var parameters = new HashMap<>(settings);
+      parameters.put("Kind", kind);
+      parameters.put("Name", name);
+      try (var client = store.signed()) {
+        return client.query("iam", operation, parameters);
+      }
+    }
+
+    @Override
+    public String toString() {
+      return kind + " " + name;
+    }
+  }
+
+  /** What a shell offers as the kind. */
+  static final class Kinds implements Iterable<String> {
+    static final List<String> ALL = List.of("webhook", "site");
+
+    @Override
+    public Iterator<String> iterator() {
+      return ALL.iterator();
+    }
+  }
+
+  @Command(name = "list", description = "Shows all targets with their backlogs and last errors.")
+  static final class ListTargets implements Runnable {
+    @Mixin private StoreOptions store = new StoreOptions();
+
+    @Override
+    public void run() {
+      try (var client = store.signed()) {
+        var all =
+            client
+                .query("iam", "ListTargets", Map.of())
+                .child("Targets")
+                .orElseThrow()
+                .children("member")
+                .stream()
+                .map(target -> ShownTarget.of(target, Optional.empty()))
+                .toList();
+        store.print(Map.of("targets", all), () -> TargetText.table(all));
       }
     }
   }
 
-  /** A site is added even while it is down, so nothing that its test finds is an error. */
-  private String advice(SignedClient client) {
-    try {
-      var answer = client.query("iam", "TestTarget", Map.of("Kind", "site", "Name", words.get(2)));
-      return answer
-          .childText("Reason")
-          .map(
-              reason -> "coffer: warning: the site is added, but its test failed: " + reason + "\n")
-          .orElseGet(() -> encryption(answer));
-    } catch (RemoteFailure failed) {
-      return "coffer: warning: the site is added, but not tested: " + failed.getMessage() + "\n";
+  /** A verb that takes the settings of a target. */
+  abstract static class Definition implements Runnable {
+    @Mixin Named target = new Named();
+    @Mixin TargetOptions options = new TargetOptions();
+    @Mixin SharedOptions.WithoutUrl store = new SharedOptions.WithoutUrl();
+
+    final void define(String operation, Map<String, String> settings) {
+      var newKey = TargetOptions.addSecret(settings, System.getenv(TargetOptions.SECRET));
+      print(store, target.call(store, operation, settings), newKey);
     }
   }
 
-  private String encryption(XmlElement tested) {
+  @Command(
+      name = "add",
+      description = {"Defines a target.", WHICH_URL})
+  static final class Add extends Definition {
+    @Override
+    public void run() {
+      var settings = options.parameters();
+      if (!settings.containsKey("Endpoint")) {
+        throw new StartException("coffer target add needs --url");
+      }
+      define("CreateTarget", settings);
+      if (target.isSite()) {
+        System.err.print(advice());
+      }
+    }
+
+    /** A site is added even while it is down, so nothing that its test finds is an error. */
+    private String advice() {
+      try {
+        var answer = target.call(store, "TestTarget", Map.of());
+        return answer
+            .childText("Reason")
+            .map(
+                reason ->
+                    "coffer: warning: the site is added, but its test failed: " + reason + "\n")
+            .orElseGet(() -> encryption(target, answer, false));
+      } catch (RemoteFailure failed) {
+        return "coffer: warning: the site is added, but not tested: " + failed.getMessage() + "\n";
+      }
+    }
+  }
+
+  @Command(
+      name = "update",
+      description = {"Changes the settings that are given, and keeps the backlog.", WHICH_URL})
+  static final class Update extends Definition {
+    @Override
+    public void run() {
+      var settings = options.parameters();
+      if (settings.isEmpty()) {
+        throw new StartException("coffer target update needs a setting: try --help");
+      }
+      define("UpdateTarget", settings);
+    }
+  }
+
+  /** A verb for one target that exists. */
+  abstract static class OfTarget implements Runnable {
+    @Mixin Named target = new Named();
+    @Mixin StoreOptions store = new StoreOptions();
+  }
+
+  @Command(name = "show", description = "Shows one target.")
+  static final class Show extends OfTarget {
+    @Override
+    public void run() {
+      print(store, target.call(store, "GetTarget", Map.of()), Optional.empty());
+    }
+  }
+
+  @Command(
+      name = "test",
+      description =
+          "Posts a test event to a webhook, or tries a site's address, key and encryption.")
+  static final class Test extends OfTarget {
+    @Option(
+        names = "--bucket",
+        paramLabel = "NAME",
+        description = "a bucket at the site, which must have versioning")
+    private @Nullable String bucket;
+
+    @Override
+    public void run() {
+      var answer =
+          target.call(store, "TestTarget", bucket == null ? Map.of() : Map.of("Bucket", bucket));
+      var reason = answer.childText("Reason");
+      var tested =
+          new Tested(
+              reason.isEmpty(),
+              reason.orElse(null),
+              answer.childText("Encrypts").map(Boolean::valueOf).orElse(null));
+      if (reason.isPresent()) {
+        store.print(tested, () -> "");
+        var failed = target.isSite() ? " cannot be used: " : " has not taken the test event: ";
+        throw new StartException(target + failed + reason.get());
+      }
+      var outcome =
+          target.isSite()
+              ? " answers and accepts the key\n" + encryption(target, answer, bucket != null)
+              : " has taken the test event\n";
+      store.print(tested, () -> "coffer: " + target + outcome);
+    }
+  }
+
+  record Tested(boolean passed, @Nullable String reason, @Nullable Boolean encrypts) {}
+
+  @Command(name = "purge", description = "Discards the backlog of a webhook.")
+  static final class Purge extends OfTarget {
+    @Override
+    public void run() {
+      long events = events(target.call(store, "PurgeTarget", Map.of()));
+      store.confirm(Map.of("discarded", events), target + " is purged (" + events + " discarded)");
+    }
+  }
+
+  @Command(name = "remove", description = "Deletes a target.")
+  static final class Remove extends OfTarget {
+    @Option(names = "--force", description = "even if events wait, which are dropped")
+    private boolean force;
+
+    @Override
+    public void run() {
+      long events =
+          events(target.call(store, "DeleteTarget", force ? Map.of("Force", "true") : Map.of()));
+      store.confirm(
+          Map.of("dropped", events),
+          "%s is removed (%s dropped); events of rules that still name it will be dropped"
+              .formatted(target, events));
+    }
+  }
+
+  private static long events(XmlElement answer) {
+    return Long.parseLong(answer.childText("Events").orElse("0"));
+  }
+
+  private static void print(SharedOptions store, XmlElement answer, Optional<String> newKey) {
+    var target = ShownTarget.of(answer.child("Target").orElseThrow(), newKey);
+    store.print(target, () -> TargetText.of(target));
+  }
+
+  private static String encryption(Named site, XmlElement tested, boolean withBucket) {
     return switch (tested.childText("Encrypts").orElse("")) {
       case "true" -> "coffer: it encrypts replicas\n";
       case "false" ->
@@ -107,80 +251,9 @@ public final class TargetCommand implements Runnable {
               + " --encryption required refuses them\n";
       default ->
           "coffer: it is not known whether it encrypts replicas; "
-              + (bucket == null
-                  ? "run coffer target test site " + words.get(2) + " --bucket BUCKET\n"
-                  : "its key may not upload .coffer-test to this bucket\n");
+              + (withBucket
+                  ? "its key may not upload .coffer-test to this bucket\n"
+                  : "run coffer target test " + site + " --bucket BUCKET\n");
     };
-  }
-
-  private static boolean defines(String action) {
-    return action.equals("add") || action.equals("update");
-  }
-
-  private Map<String, String> parameters(String action) {
-    var parameters = options.parameters();
-    require(defines(action) || parameters.isEmpty(), "takes no settings: add and update do");
-    require(bucket == null || action.equals("test"), "does not take --bucket");
-    require(!force || action.equals("remove"), "does not take --force");
-    require(!json || !List.of("test", "purge", "remove").contains(action), "does not take --json");
-    if (action.equals("list")) {
-      require(words.size() == 1, "takes no target");
-      return parameters;
-    }
-    require(
-        words.size() == 3 && List.of("webhook", "site").contains(words.get(1)),
-        "needs webhook or site, and a name");
-    require(!action.equals("add") || parameters.containsKey("Endpoint"), "needs --url");
-    require(!action.equals("update") || !parameters.isEmpty(), "needs a setting: try --help");
-    parameters.put("Kind", words.get(1));
-    parameters.put("Name", words.get(2));
-    if (bucket != null) {
-      parameters.put("Bucket", bucket);
-    }
-    if (force) {
-      parameters.put("Force", "true");
-    }
-    return parameters;
-  }
-
-  private String text(String action, XmlElement answer, Optional<String> newKey) {
-    var named = String.join(" ", words.subList(1, words.size()));
-    var events = answer.childText("Events").orElse("0");
-    return switch (action) {
-      case "list" -> {
-        var all =
-            answer.child("Targets").orElseThrow().children("member").stream()
-                .map(target -> ShownTarget.of(target, Optional.empty()))
-                .toList();
-        yield json ? StatusPage.json(Map.of("targets", all)) + "\n" : TargetText.table(all);
-      }
-      case "test" -> {
-        var reason = answer.childText("Reason");
-        boolean isSite = words.get(1).equals("site");
-        if (reason.isPresent()) {
-          var failed = isSite ? " cannot be used: " : " has not taken the test event: ";
-          throw new StartException(named + failed + reason.get());
-        }
-        yield "coffer: "
-            + named
-            + (isSite
-                ? " answers and accepts the key\n" + encryption(answer)
-                : " has taken the test event\n");
-      }
-      case "purge" -> "coffer: " + named + " is purged (" + events + " discarded)\n";
-      case "remove" ->
-          "coffer: %s is removed (%s dropped); events of rules that still name it will be dropped\n"
-              .formatted(named, events);
-      default -> {
-        var target = ShownTarget.of(answer.child("Target").orElseThrow(), newKey);
-        yield json ? StatusPage.json(target) + "\n" : TargetText.of(target);
-      }
-    };
-  }
-
-  private void require(boolean met, String otherwise) {
-    if (!met) {
-      throw new StartException("coffer target " + words.getFirst() + " " + otherwise);
-    }
   }
 }

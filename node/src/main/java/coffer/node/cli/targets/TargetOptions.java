@@ -1,12 +1,8 @@
 package coffer.node.cli.targets;
 
 import coffer.http.event.webhook.Signature;
-import coffer.kms.stage.Reason;
 import coffer.node.config.Quantities;
-import coffer.node.config.StartException;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import coffer.node.config.SecretFile;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -23,10 +19,12 @@ final class TargetOptions {
   static final String SECRET = "COFFER_TARGET_SECRET";
 
   private static final String NONE = "none";
-  private static final int FILE_BYTES_MAX = 64 * 1024;
   private static final int KEY_BYTES = 32;
 
-  @Option(names = "--url", paramLabel = "URL", description = "the address; required for add")
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description = "the address of the target; required for add")
   private @Nullable String url;
 
   @Option(names = "--allow-http", description = "allows a URL without TLS to another host")
@@ -47,7 +45,8 @@ final class TargetOptions {
   @Option(
       names = "--secret-file",
       paramLabel = "FILE",
-      description = "the token, signing key or secret access key; or set " + SECRET)
+      description =
+          "the token, signing key or secret access key, - for the standard input; or set " + SECRET)
   private @Nullable Path secretFile;
 
   @Option(names = "--format", paramLabel = "NAME", description = "webhook: aws (default) or minio")
@@ -123,9 +122,13 @@ final class TargetOptions {
     var all = new HashMap<String, String>();
     put(all, "Endpoint", url, text -> text);
     put(all, "AllowHttp", allowHttp ? true : null, flag -> flag);
-    put(all, "Authorities", authorities, file -> file.toString().equals(NONE) ? "" : read(file));
+    put(
+        all,
+        "Authorities",
+        authorities,
+        file -> file.toString().equals(NONE) ? "" : read("--ca", file));
     put(all, "Accounts", accounts, text -> text);
-    put(all, "Secret", secretFile, TargetOptions::read);
+    put(all, "Secret", secretFile, file -> read("--secret-file", file));
     put(all, "Format", format, text -> text);
     put(all, "Authentication", authentication, text -> text);
     put(all, "Concurrency", concurrency, text -> text);
@@ -149,7 +152,7 @@ final class TargetOptions {
   }
 
   private static long bytesPerSecond(String text) {
-    return text.equals(NONE) ? 0 : Quantities.bytes("--rate", text.replaceFirst("/s$", ""));
+    return text.equals(NONE) ? 0 : Quantities.rate("--rate", text);
   }
 
   /** Adds the secret of the environment, or else a new signing key, which it returns. */
@@ -168,15 +171,7 @@ final class TargetOptions {
     return Optional.of(key);
   }
 
-  private static String read(Path file) {
-    try (var in = Files.newInputStream(file)) {
-      var text = new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8).strip();
-      if (text.isEmpty() || in.read() >= 0) {
-        throw new StartException(file + " is empty, or longer than 64 KiB");
-      }
-      return text;
-    } catch (IOException unreadable) {
-      throw new StartException("cannot read a file: " + Reason.of(unreadable));
-    }
+  private static String read(String option, Path file) {
+    return SecretFile.read(option, file).strip();
   }
 }

@@ -63,12 +63,21 @@ public final class StatusPage {
    * @throws StartException when it does not answer
    */
   public static ClusterStatus ask(URI url, Optional<SSLContext> trust) {
+    return askIfOpen(url, trust)
+        .orElseThrow(() -> new StartException(url + " shows its status only to signed requests"));
+  }
+
+  /** As {@link #ask}; empty if the node shows it only to signed requests. */
+  public static Optional<ClusterStatus> askIfOpen(URI url, Optional<SSLContext> trust) {
     var answer = get(url, "/-/status", trust);
+    if (answer.status() == 401 || answer.status() == 403) {
+      return Optional.empty();
+    }
     if (answer.status() != 200) {
       throw new StartException(url + " answers " + answer.status());
     }
     try {
-      return parse(answer.body(), ClusterStatus.class);
+      return Optional.of(parse(answer.body(), ClusterStatus.class));
     } catch (IllegalArgumentException malformed) {
       throw new StartException("no status from " + url + ": " + malformed.getMessage());
     }
@@ -95,7 +104,8 @@ public final class StatusPage {
       throw new StartException(
           "the certificate of "
               + url
-              + " is not trusted: pass the folder of a node of its cluster with --data ("
+              + " is not trusted: pass the folder of a node of its cluster with --data, or its"
+              + " authority with --ca-bundle ("
               + Reason.of(refused)
               + ")");
     } catch (IOException | IllegalArgumentException failed) {

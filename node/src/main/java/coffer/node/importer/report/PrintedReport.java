@@ -1,7 +1,10 @@
 package coffer.node.importer.report;
 
+import coffer.node.cluster.status.StatusPage;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** The findings of a run as lines of text, and their count. */
 public final class PrintedReport implements Report {
@@ -9,6 +12,7 @@ public final class PrintedReport implements Report {
 
   private final PrintStream out;
   private final String mood;
+  private final boolean json;
   private final AtomicLong left = new AtomicLong();
   private final AtomicLong differences = new AtomicLong();
   private final AtomicLong unverified = new AtomicLong();
@@ -16,36 +20,42 @@ public final class PrintedReport implements Report {
   private final AtomicLong deletions = new AtomicLong();
 
   public PrintedReport(PrintStream out, boolean dryRun) {
+    this(out, dryRun, false);
+  }
+
+  /** With {@code json}, each line is an object with a kind, and a subject or a text or both. */
+  public PrintedReport(PrintStream out, boolean dryRun, boolean json) {
+    this.json = json;
     this.out = out;
     this.mood = dryRun ? "would " : "";
   }
 
   @Override
   public void planned(String what) {
-    line(mood + "copy: " + what);
+    print(new Line(mood + "copy", what, null));
   }
 
   @Override
   public void note(String subject, String reason) {
-    line("note: " + subject + ": " + reason);
+    print(new Line("note", subject, reason));
   }
 
   @Override
   public void leftBehind(String subject, String reason) {
     left.incrementAndGet();
-    line("not carried over: " + subject + ": " + reason);
+    print(new Line("not carried over", subject, reason));
   }
 
   /** A finding of {@code --verify}. */
   public void differs(String subject, String reason) {
     differences.incrementAndGet();
-    line("differs: " + subject + ": " + reason);
+    print(new Line("differs", subject, reason));
   }
 
   /** Something of which {@code --verify} cannot tell whether it has arrived. */
   public void unverified(String subject, String reason) {
     unverified.incrementAndGet();
-    line("not verified: " + subject + ": " + reason);
+    print(new Line("not verified", subject, reason));
   }
 
   /** A version of a client or of another source. A shared bucket may have millions. */
@@ -63,7 +73,7 @@ public final class PrintedReport implements Report {
   public void deleted(String subject, boolean isAlwaysNamed) {
     long count = isAlwaysNamed ? 0 : deletions.incrementAndGet();
     if (count <= NAMED_MAX) {
-      line(mood + "delete: " + subject);
+      print(new Line(mood + "delete", subject, null));
     } else if (count == NAMED_MAX + 1) {
       line("Further deletions are only counted; --verbose names them all.");
     }
@@ -81,8 +91,28 @@ public final class PrintedReport implements Report {
     return differences.get();
   }
 
-  /** Prints one line, whatever characters the names in it have. */
+  /** Prints a summary or an advice. */
   public void line(String text) {
+    if (json) {
+      print(new Line("message", null, text));
+    } else {
+      printText(text);
+    }
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Line(String kind, @Nullable String subject, @Nullable String text) {}
+
+  private void print(Line line) {
+    if (json) {
+      out.println(StatusPage.json(line));
+    } else {
+      printText(line.kind + ": " + line.subject + (line.text == null ? "" : ": " + line.text));
+    }
+  }
+
+  /** Prints one line, whatever characters the names in it have. */
+  private void printText(String text) {
     var shown = new StringBuilder(text.length());
     text.codePoints()
         .forEach(

@@ -5,19 +5,22 @@ import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * The trust manager of clients that connect to the S3 port of nodes: trusts the cluster's own
- * authority and those of the machine. The cluster's authority certifies only its nodes, so any name
- * or address may lead to them; other certificates must name the host.
+ * authority and some others. The cluster's authority certifies only its nodes, so any name or
+ * address may lead to them; other certificates must name the host.
  */
 final class EndpointTrust extends X509ExtendedTrustManager {
   private final X509ExtendedTrustManager cluster;
+  private final Supplier<X509ExtendedTrustManager> others;
 
-  EndpointTrust(X509Certificate authority) {
+  EndpointTrust(X509Certificate authority, Supplier<X509ExtendedTrustManager> others) {
+    this.others = others;
     cluster = Authorities.only(List.of(authority));
   }
 
@@ -34,7 +37,7 @@ final class EndpointTrust extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
       throws CertificateException {
     if (!isOfCluster(chain, type)) {
-      Authorities.ofMachine().checkServerTrusted(chain, type, socket);
+      others.get().checkServerTrusted(chain, type, socket);
     }
   }
 
@@ -42,14 +45,14 @@ final class EndpointTrust extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
     if (!isOfCluster(chain, type)) {
-      Authorities.ofMachine().checkServerTrusted(chain, type, engine);
+      others.get().checkServerTrusted(chain, type, engine);
     }
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
     if (!isOfCluster(chain, type)) {
-      Authorities.ofMachine().checkServerTrusted(chain, type);
+      others.get().checkServerTrusted(chain, type);
     }
   }
 
@@ -76,7 +79,7 @@ final class EndpointTrust extends X509ExtendedTrustManager {
 
   @Override
   public X509Certificate[] getAcceptedIssuers() {
-    return Stream.of(cluster, Authorities.ofMachine())
+    return Stream.of(cluster, others.get())
         .flatMap(each -> Stream.of(each.getAcceptedIssuers()))
         .toArray(X509Certificate[]::new);
   }

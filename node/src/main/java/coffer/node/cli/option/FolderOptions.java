@@ -1,0 +1,119 @@
+package coffer.node.cli.option;
+
+import coffer.node.config.DataFolder;
+import coffer.node.config.NodeOptions;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
+import coffer.node.config.UserPath;
+import coffer.node.folder.mirror.Home;
+import coffer.node.peer.tls.ClusterAuthority;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that name an existing data folder. */
+public final class FolderOptions {
+  /** The description of {@code --drive}. */
+  public static final String DRIVE =
+      "a drive of that node, by which it is found if its data folder is lost; may be repeated";
+
+  /**
+   * The description of a hidden option that an earlier release accepted without using it. Scripts
+   * may pass it, so it gets a warning instead of a refusal.
+   */
+  public static final String NO_EFFECT = "has no effect";
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "data folder of a node on this machine (default: data)")
+  private @Nullable String data;
+
+  @Option(names = "--drive", paramLabel = "DIR", description = DRIVE)
+  private List<String> drives = new ArrayList<>();
+
+  @Option(names = "--config", paramLabel = "FILE", description = "configuration file of that node")
+  private @Nullable String config;
+
+  /** Options of {@code coffer serve}, which scripts pass to all commands. */
+  @Option(
+      names = {
+        "--port",
+        "--host",
+        "--zone",
+        "--domain",
+        "--tls-certificate-file",
+        "--tls-key-file",
+        "--trusted-proxy",
+        "--cluster-host",
+        "--cluster-port",
+        "--join",
+        "--cluster-id",
+        "--cluster-id-file",
+        "--token"
+      },
+      hidden = true,
+      description = NO_EFFECT)
+  private List<String> unused = new ArrayList<>();
+
+  @Option(names = "--tls", hidden = true, description = NO_EFFECT)
+  private boolean unusedFlag;
+
+  /** Returns the settings with the folder that the node runs from, which may be a mirror. */
+  public NodeSettings settings() {
+    return Home.find(configured());
+  }
+
+  /** Returns the settings with the data folder as it is named. */
+  public NodeSettings configured() {
+    return NodeSettings.of(NodeOptions.ofFolder(data, config, drives), System.getenv());
+  }
+
+  /** Whether the folder has a store, or may have one that this user cannot see. */
+  boolean hasStore() {
+    try {
+      var home = settings().data();
+      return DataFolder.exists(home) || LocalNode.isClosed(home);
+    } catch (StartException unreadable) {
+      return true;
+    }
+  }
+
+  /** Returns the certificate of the cluster's authority, from a mirror if the folder is lost. */
+  Optional<X509Certificate> authority() {
+    // The service's configuration file may be unreadable, and is not needed for its usual folder.
+    var named = data == null ? NodeSettings.DATA : UserPath.of(data);
+    var found = config == null ? authorityIn(named) : Optional.<X509Certificate>empty();
+    try {
+      return found.or(() -> authorityIn(settings().data()));
+    } catch (StartException unreadable) {
+      if (isGiven()) {
+        throw unreadable;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<X509Certificate> authorityIn(Path folder) {
+    return ClusterAuthority.certificateIn(DataFolder.tls(folder));
+  }
+
+  String asText() {
+    return Stream.of(
+            Stream.ofNullable(data).map(value -> "--data " + value),
+            drives.stream().map(value -> "--drive " + value),
+            Stream.ofNullable(config).map(value -> "--config " + value))
+        .flatMap(part -> part)
+        .collect(Collectors.joining(" "));
+  }
+
+  boolean isGiven() {
+    return data != null || config != null || !drives.isEmpty();
+  }
+}
