@@ -10,7 +10,7 @@ from .table import Excepted, Proven
 
 CHECKOUT = pathlib.Path(__file__).parents[5]
 # What the gateway calls requests that have a table of their own, or no route.
-SERVICES = {"SQS", "KMS", "STS", "CloudTrail", "Console", "Health", "None"}
+SERVICES = {"SQS", "KMS", "STS", "CloudTrail", "Admin", "Console", "Health", "None"}
 REPEATED = re.compile(r'(?:\bevery|\.onDemand|\.once|(?:orkers|tasks)(?:\(\))?\s*\.add)\((?:[^";{]*?,)?\s*"([^"]+)"')
 THREAD = re.compile(r"Thread\.of(Virtual|Platform)|new Thread\(|startVirtualThread|(schedule|startTimer)(With|At)Fixed"
                     r"|orkers\s*\.(add|every|once|onDemand)\(")

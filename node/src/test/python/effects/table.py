@@ -210,6 +210,7 @@ STS = {
 
 PAGES = {
     "/-/live /-/ready /-/metrics /-/status": {METADATA: Excepted("`/-/live`")},
+    "/-/admin": dict.fromkeys((METADATA, WRITES, DELETES), Proven("coffer:*", "everyOperationIsDocumentedAndObeysItsDenial")),
     "/-/console /-/sign-on": {METADATA: Excepted("`/-/console`")},
 }
 
@@ -222,6 +223,7 @@ DELIVERY = Proven("s3:PutObject", "nothingIsWrittenAgainstThePolicyOfTheTarget")
 # Repeated tasks by PACKAGE/CLASS:NAME, and other classes that start threads or timers by PACKAGE/CLASS. Patterns stand only for
 # packages that work below objects and accounts.
 TASKS = {
+    "admin/AdminApi node/admin/AdminSocket": {METADATA: UPKEEP, WRITES: UPKEEP},
     "node/replication/Lane node/replication/Replicator:replication":
         {DATA: Proven("s3:GetObjectVersionForReplication", "test_key_policy_and_bucket_policy_keep_versions_here"),
          METADATA: Excepted("Replication"), KEY: Proven("kms:Decrypt", "test_key_policy_and_bucket_policy_keep_versions_here"),

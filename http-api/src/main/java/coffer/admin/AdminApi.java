@@ -116,7 +116,7 @@ public final class AdminApi implements AutoCloseable {
         (_, call) ->
             new Allowed(
                 routes().stream()
-                    .filter(route -> !route.is(Trait.LOCAL_ONLY) && call.allows(route))
+                    .filter(route -> call.allows(route))
                     .map(AdminRoute::action)
                     .distinct()
                     .toList()));
@@ -348,7 +348,7 @@ public final class AdminApi implements AutoCloseable {
         }
       } catch (IOException | RuntimeException failure) {
         var error = AdminException.of(failure).body();
-        if (!stream) {
+        if (!stream || call.isOpen()) {
           record(error);
         }
         return new AdminPart.Failed(error);

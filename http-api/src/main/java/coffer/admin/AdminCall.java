@@ -72,7 +72,8 @@ public final class AdminCall {
   }
 
   boolean allows(AdminRoute<?, ?> route) {
-    return permissions.denial(route.action()).isEmpty();
+    return (local || !route.is(AdminRoute.Trait.LOCAL_ONLY))
+        && permissions.denial(route.action()).isEmpty();
   }
 
   void send(byte[] json) {

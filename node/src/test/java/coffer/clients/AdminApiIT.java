@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.admin.AdminApi;
 import coffer.admin.AdminException;
+import coffer.admin.AdminRoute;
 import coffer.node.admin.StatusRoutes;
 import coffer.node.cli.account.ShownAccount;
 import coffer.node.cli.account.ShownQuota;
@@ -15,15 +16,23 @@ import coffer.node.client.RemoteFailure;
 import coffer.node.client.SignedClient;
 import coffer.node.client.SignedClient.Keys;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.cluster.trace.TraceFilter;
+import coffer.node.cluster.trace.TraceRoutes;
 import coffer.store.text.XmlWriter;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,6 +45,7 @@ final class AdminApiIT {
   private static final String MANAGED = "arn:aws:iam::aws:policy/";
   private static final String ALL = "{'Effect':'Allow','Action':'*','Resource':'*'}";
   private static final String ADMIN = "{'Effect':'Allow','Action':'coffer:*','Resource':'*'}";
+  private static final TraceFilter QUIET = new TraceFilter("no-such-bucket", null, 0, false);
   private static final byte[] NOTHING = {};
   private static final AtomicInteger USERS = new AtomicInteger();
 
@@ -96,6 +106,83 @@ final class AdminApiIT {
   private static List<String> allowed(Keys keys) {
     try (var client = AdminCalls.port(node, keys)) {
       return client.call(AdminApi.PERMISSIONS).allowed();
+    }
+  }
+
+  @Test
+  void everyOperationIsDocumentedAndObeysItsDenial() throws IOException {
+    var rows =
+        Pattern.compile("(?m)^\\| `(GET|POST) ([^`]+)` \\| `(\\w+)`")
+            .matcher(Files.readString(Path.of("../docs/reference/admin-api.md")))
+            .results()
+            .toList();
+    assertEquals(
+        new TreeSet<>(AdminCalls.socket(node).call(AdminApi.PERMISSIONS).allowed()),
+        rows.stream()
+            .map(row -> "coffer:" + row.group(3))
+            .collect(Collectors.toCollection(TreeSet::new)));
+    var denied = user(policy(ADMIN, "{'Effect':'Deny','Action':'coffer:*','Resource':'*'}"));
+    for (var keys : List.of(denied, tenant, user("AdministratorAccess"))) {
+      try (var client = AdminCalls.signed(node, keys)) {
+        for (var row : rows.stream().filter(one -> !one.group(2).equals("permissions")).toList()) {
+          var refused =
+              assertThrows(
+                  RemoteFailure.class,
+                  () ->
+                      client.send(
+                          "coffer",
+                          row.group(1),
+                          AdminRoute.PREFIX + row.group(2),
+                          Map.of(),
+                          Map.of(),
+                          NOTHING));
+          assertTrue(
+              String.valueOf(refused.getMessage())
+                  .contains("not authorized to perform: coffer:" + row.group(3) + " "),
+              refused::getMessage);
+        }
+      }
+    }
+  }
+
+  @Test
+  void streamEndsWithItsCredentials() {
+    var keys = user("CofferAdminFullAccess");
+    var revocation =
+        Map.of("UserName", "user" + USERS.get(), "AccessKeyId", keys.id(), "Status", "Inactive");
+    try (var client = AdminCalls.port(node, keys)) {
+      long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+      var refused =
+          AdminCalls.refusal(
+              () ->
+                  client.follow(
+                      TraceRoutes.TRACE,
+                      QUIET,
+                      () -> System.nanoTime() - deadline < 0,
+                      line -> root.query("iam", "UpdateAccessKey", revocation)));
+      assertEquals("the credentials have expired or were revoked", refused.getMessage());
+    }
+  }
+
+  @Test
+  void streamsThatTheirClientsLeftMakeRoom() throws InterruptedException {
+    try (var client = AdminCalls.port(node, AdminCalls.ROOT)) {
+      long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+      var lines = new AtomicInteger();
+      while (lines.get() < 12) {
+        int before = lines.get();
+        try {
+          client.follow(
+              TraceRoutes.TRACE,
+              QUIET,
+              () -> lines.get() == before,
+              line -> lines.incrementAndGet());
+        } catch (AdminException full) {
+          assertEquals("SlowDown", full.code());
+          assertTrue(System.nanoTime() - deadline < 0, "the streams go on");
+          TimeUnit.MILLISECONDS.sleep(200);
+        }
+      }
     }
   }
 
