@@ -1,9 +1,12 @@
 package coffer.clients;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.client.S3Access;
+import coffer.node.client.SignedClient;
 import coffer.node.config.DataFolder;
 import coffer.node.config.RootCredentials;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,6 +17,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -78,6 +83,36 @@ final class SharedOptionsIT {
       assertTrue(json("session list " + way).has("buckets"));
     }
     assertTrue(json("doctor --profile whole").get("findings").toString().contains("not checked"));
+  }
+
+  @Test
+  void verbsOfABucketWorkOnTheSocket() throws IOException {
+    var store = " --data " + data;
+    var access = S3Access.ofProcess(Map.of("AWS_PROFILE", "whole"));
+    try (var client = SignedClient.of(access)) {
+      client.send("PUT", "/photos", Map.of());
+    }
+    var quota = json("quota set photos --bytes 1.5TiB" + store).get("quota");
+    assertEquals(3L << 39, quota.get("bytes").asLong());
+    assertEquals(
+        quota.get("bytes"), json("quota set photos --objects 7" + store).at("/quota/bytes"));
+    assertEquals("photos", json("quota remove photos" + store).get("removed").asText());
+    assertFails("NoSuchBucket", "quota show missing" + store);
+  }
+
+  @Test
+  void importReachesTheS3PortOfAFolder() throws IOException {
+    var export = files.resolve("buckets.zip");
+    try (var zip = new ZipOutputStream(Files.newOutputStream(export))) {
+      zip.putNextEntry(new ZipEntry("imported/versioning.xml"));
+      zip.write(
+          "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>"
+              .getBytes(UTF_8));
+    }
+    var said =
+        Coffer.run(
+            "import", "--bucket-export", export.toString(), "--dry-run", "--json", "--data", data);
+    assertTrue(said.startsWith("{\"kind\":\"would copy\"") && said.endsWith("exit 0"), said);
   }
 
   @Test

@@ -77,6 +77,11 @@ public final class AdminClient implements AutoCloseable {
     return delegated().s3(method, path, query, body);
   }
 
+  /** As {@link #s3(String, String, Map, byte[])}, without a body. */
+  public Answer s3(String method, String path, Map<String, String> query) {
+    return s3(method, path, query, new byte[0]);
+  }
+
   private DelegatedCalls delegated() {
     return new DelegatedCalls(
         this,

@@ -20,10 +20,7 @@ import picocli.CommandLine.Parameters;
 /** The command {@code coffer account}. */
 @Command(
     name = "account",
-    description = {
-      "Manages the accounts of a running store.",
-      "It needs the operator's credentials."
-    },
+    description = "Manages the accounts of a running store.",
     subcommands = {
       AccountCommand.ListAccounts.class,
       AccountCommand.Create.class,
@@ -46,10 +43,10 @@ final class AccountCommand {
     public void run() {
       var all = new ArrayList<ShownAccount>();
       var parameters = new HashMap<>(Map.of("MaxItems", "1000"));
-      try (var client = store.signed()) {
+      try (var client = store.awsFirst().admin()) {
         Optional<String> marker;
         do {
-          var page = client.query("iam", "ListAccounts", parameters);
+          var page = client.iam("ListAccounts", parameters);
           page.child("Accounts").orElseThrow().children("member").stream()
               .map(account -> ShownAccount.of(account, Optional.empty()))
               .forEach(all::add);
@@ -70,8 +67,8 @@ final class AccountCommand {
 
     @Override
     public void run() {
-      try (var client = store.signed()) {
-        print(store, client.query("iam", "CreateAccount", Map.of("AccountName", name)));
+      try (var client = store.awsFirst().admin()) {
+        print(store, client.iam("CreateAccount", Map.of("AccountName", name)));
       }
     }
   }
@@ -86,8 +83,8 @@ final class AccountCommand {
     final XmlElement call(String operation, Map<String, String> settings) {
       var parameters = new HashMap<>(settings);
       parameters.put("AccountId", account);
-      try (var client = store.signed()) {
-        return client.query("iam", operation, parameters);
+      try (var client = store.awsFirst().admin()) {
+        return client.iam(operation, parameters);
       }
     }
   }
@@ -177,7 +174,8 @@ final class AccountCommand {
         settings.put("BytesPerSecond", text(Quantities.byteLimit("--bytes", size)));
       }
       if (requests != null) {
-        settings.put("RequestsPerSecond", text(Quantities.countLimit("--requests", requests)));
+        var count = requests.replaceFirst("/s$", "");
+        settings.put("RequestsPerSecond", text(Quantities.countLimit("--requests", count)));
       }
       if (settings.isEmpty()) {
         throw new StartException("coffer account limit needs --requests or --bytes");

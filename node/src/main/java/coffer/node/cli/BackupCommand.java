@@ -1,9 +1,10 @@
 package coffer.node.cli;
 
+import coffer.admin.AdminException;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
-import coffer.node.admin.ServingNode;
+import coffer.node.admin.FolderStatus;
 import coffer.node.backup.Backup;
 import coffer.node.backup.Prune;
 import coffer.node.backup.Verification;
@@ -126,9 +127,9 @@ final class BackupCommand implements Runnable {
   }
 
   private static boolean hasTwoHistories(Path data) {
-    try (var node = ServingNode.of(data).orElse(null)) {
-      return node != null && node.status().hasTwoHistories();
-    } catch (IOException earlierRelease) {
+    try {
+      return FolderStatus.of(data).hasTwoHistories();
+    } catch (AdminException earlierRelease) {
       return false;
     }
   }

@@ -101,7 +101,11 @@ final class CompletionCommand {
           switch (argument.paramLabel()) {
             case "DIR", "DRIVE", "PLACE" -> "_files -/";
             case "FILE" -> "_files";
-            default -> choices == null ? " " : "(" + String.join(" ", choices) + ")";
+            // A parameter without choices must not keep an option from being completed.
+            default ->
+                choices == null
+                    ? "_guard \"^-*\" " + escaped(argument.paramLabel())
+                    : "(" + String.join(" ", choices) + ")";
           };
       return ":" + escaped(argument.paramLabel()) + ":" + action;
     }

@@ -148,7 +148,7 @@ final class ImportCommand implements Runnable {
     // Keys are UTF-8, whatever the locale.
     var out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     var report = new PrintedReport(out, dryRun, store.json());
-    new Import(options(), System.getenv(), report, System.err).run(store::signed);
+    new Import(options(), System.getenv(), report, System.err).run(store.awsFirst()::signed);
   }
 
   private ImportOptions options() {

@@ -15,10 +15,7 @@ import picocli.CommandLine.Mixin;
       "Creates the data folder of a cluster's first node, and prints the cluster id and a join"
           + " token.",
       "Requires --cluster-host. Further drives are given to coffer serve."
-    },
-    sortOptions = false,
-    abbreviateSynopsis = true,
-    usageHelpWidth = 100)
+    })
 final class InitCommand implements Runnable {
   @Mixin private NodeOptions options = new NodeOptions();
 

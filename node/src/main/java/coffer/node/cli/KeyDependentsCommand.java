@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Lists the objects, uploads and bucket defaults that still need a KMS key.",
       "Exits with 0 only if it has read all buckets of all accounts, and found none. Each line has"
           + " the kind, account, bucket, URL-encoded key, and version or upload ID, between tabs."
-          + " With --json, each line is an object. It needs the operator's credentials."
+          + " With --json, each line is an object."
     })
 final class KeyDependentsCommand implements Runnable {
   private static final int ATTEMPTS = 3;
@@ -39,12 +39,12 @@ final class KeyDependentsCommand implements Runnable {
 
   @Override
   public void run() {
-    try (var client = store.signed()) {
+    try (var client = store.awsFirst().admin()) {
       System.err.println(
           "coffer: "
               + search(
                   key,
-                  parameters -> client.query("iam", "ListKeyDependents", parameters),
+                  parameters -> client.iam("ListKeyDependents", parameters),
                   line -> store.print(fields(line), () -> line + "\n")));
     }
   }

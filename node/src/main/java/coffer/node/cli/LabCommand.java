@@ -12,8 +12,7 @@ import picocli.CommandLine.Command;
     customSynopsis = "coffer lab COMMAND [OPTIONS]",
     description =
         "Runs a local cluster and injects faults into its nodes, zones, disks and keys; see coffer"
-            + " lab --help.",
-    usageHelpWidth = 100)
+            + " lab --help.")
 final class LabCommand implements Runnable {
   @Override
   public void run() {

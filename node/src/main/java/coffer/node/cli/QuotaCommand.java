@@ -1,9 +1,9 @@
 package coffer.node.cli;
 
+import coffer.node.admin.AdminClient;
 import coffer.node.cli.account.ShownQuota;
 import coffer.node.cli.option.BucketParameter;
 import coffer.node.cli.option.StoreOptions;
-import coffer.node.client.SignedClient;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.store.text.XmlWriter;
@@ -60,11 +60,11 @@ final class QuotaCommand {
     @Mixin BucketParameter bucket = new BucketParameter();
     @Mixin StoreOptions store = new StoreOptions();
 
-    final ShownQuota read(SignedClient client) {
-      return ShownQuota.of(bucket.name(), client.send("GET", bucket.path(), QUOTA).xml(ROOT));
+    final ShownQuota read(AdminClient client) {
+      return ShownQuota.of(bucket.name(), client.s3("GET", bucket.path(), QUOTA).xml(ROOT));
     }
 
-    final void show(SignedClient client) {
+    final void show(AdminClient client) {
       var shown = read(client);
       store.print(shown, shown::text);
     }
@@ -77,13 +77,13 @@ final class QuotaCommand {
     @Override
     public void run() {
       var given = limits.given("coffer quota set");
-      try (var client = store.signed()) {
+      try (var client = store.awsFirst().admin()) {
         var kept = read(client).quota();
         var body =
             XmlWriter.document(ROOT)
                 .text("Bytes", limit(given, "Bytes", kept.bytes()))
                 .text("Objects", limit(given, "Objects", kept.objects()));
-        client.send("PUT", bucket.path(), QUOTA, Map.of(), body.bytes());
+        client.s3("PUT", bucket.path(), QUOTA, body.bytes());
         show(client);
       }
     }
@@ -100,7 +100,7 @@ final class QuotaCommand {
   static final class Show extends OfBucket {
     @Override
     public void run() {
-      try (var client = store.signed()) {
+      try (var client = store.awsFirst().admin()) {
         show(client);
       }
     }
@@ -110,8 +110,8 @@ final class QuotaCommand {
   static final class Remove extends OfBucket {
     @Override
     public void run() {
-      try (var client = store.signed()) {
-        client.send("DELETE", bucket.path(), QUOTA);
+      try (var client = store.awsFirst().admin()) {
+        client.s3("DELETE", bucket.path(), QUOTA);
       }
       store.confirm(Map.of("removed", bucket.name()), "bucket " + bucket.name() + " has no quota");
     }

@@ -1,12 +1,14 @@
 package coffer.node.cli;
 
-import coffer.node.admin.ServingNode;
+import coffer.admin.AdminException;
+import coffer.kms.stage.Reason;
+import coffer.node.admin.AdminClient;
+import coffer.node.admin.CredentialRoutes;
 import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
-import coffer.node.cluster.credentials.Rotation;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
-import java.io.IOException;
+import coffer.node.peer.FolderSocket;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,35 +33,32 @@ final class RootCredentialsCommand {
     @Override
     public void run() {
       var data = folder.settings().data();
-      switch (rotate(data)) {
-        case Rotation.Failed(var reason) -> throw new StartException(reason);
-        case Rotation.Done(var accessKeyId, var everywhere) -> {
-          System.out.println("coffer: the old root credentials and their sessions are revoked");
-          if (!everywhere) {
-            System.out.println(
-                "coffer: a node does not answer, and accepts them until it has caught up: see"
-                    + " coffer status");
-          }
-          System.out.println("coffer: to use the new access key " + accessKeyId + ":");
-          System.out.println("  set -a; . " + RootCredentials.file(data) + "; set +a");
-        }
+      var rotated = rotate(data);
+      System.out.println("coffer: the old root credentials and their sessions are revoked");
+      if (!rotated.everywhere()) {
+        System.out.println(
+            "coffer: a node does not answer, and accepts them until it has caught up: see coffer"
+                + " status");
       }
+      System.out.println("coffer: to use the new access key " + rotated.accessKeyId() + ":");
+      System.out.println("  set -a; . " + RootCredentials.file(data) + "; set +a");
     }
   }
 
-  private static Rotation rotate(Path data) {
-    try (var node = ServingNode.of(data).orElseThrow(() -> notServed(data))) {
-      return node.rotateRootCredentials();
-    } catch (IOException gone) {
+  private static CredentialRoutes.Rotated rotate(Path data) {
+    if (!FolderSocket.BACKUP.isServed(data)) {
       throw new StartException(
-          "the rotation is not confirmed: the node in "
+          "no node serves "
               + data
-              + " has stopped, or runs an earlier release");
+              + ", so nothing was changed: start it, and run this as its user");
     }
-  }
-
-  private static StartException notServed(Path data) {
-    return new StartException(
-        "no node serves " + data + ", so nothing was changed: start it, and run this as its user");
+    try (var admin = AdminClient.ofFolder(data)) {
+      return admin.call(CredentialRoutes.ROTATE);
+    } catch (AdminException failed) {
+      if (failed.code().equals(AdminException.UNREACHABLE)) {
+        throw new StartException("the rotation is not confirmed: " + Reason.of(failed));
+      }
+      throw failed;
+    }
   }
 }

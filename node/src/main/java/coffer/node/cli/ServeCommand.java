@@ -22,10 +22,7 @@ import picocli.CommandLine.Mixin;
 /** The command {@code coffer serve}. */
 @Command(
     name = "serve",
-    description = "Runs a standalone node, or with --cluster-host a node of a cluster.",
-    sortOptions = false,
-    abbreviateSynopsis = true,
-    usageHelpWidth = 100)
+    description = "Runs a standalone node, or with --cluster-host a node of a cluster.")
 public final class ServeCommand implements Runnable {
   /** Whether a log keeps what the process prints even to a terminal, as that of a container. */
   private static final boolean OUTPUT_KEPT = Boolean.getBoolean("coffer.output-kept");

@@ -1,8 +1,8 @@
 package coffer.node.cli;
 
+import coffer.node.admin.AdminClient;
 import coffer.node.cli.account.ShownSessions;
 import coffer.node.cli.option.StoreOptions;
-import coffer.node.client.SignedClient;
 import coffer.node.config.StartException;
 import coffer.store.text.XmlElement;
 import java.util.ArrayList;
@@ -58,13 +58,12 @@ final class SessionCommand {
     @Override
     public void run() {
       var query = query("coffer session list");
-      try (var client = store.signed()) {
+      try (var client = store.awsFirst().admin()) {
         var buckets = bucket == null ? buckets(client) : List.of(bucket);
         var all = new ArrayList<ShownSessions>();
         for (var each : buckets) {
           var shown =
-              ShownSessions.of(
-                  each, client.send("GET", "/" + each, query).xml("ListSessionsResult"));
+              ShownSessions.of(each, client.s3("GET", "/" + each, query).xml("ListSessionsResult"));
           if (store.json()) {
             all.add(shown);
           } else {
@@ -92,10 +91,10 @@ final class SessionCommand {
         throw new StartException("coffer session end needs a bucket or --principal");
       }
       XmlElement answer;
-      try (var client = store.signed()) {
+      try (var client = store.awsFirst().admin()) {
         answer =
             client
-                .send("DELETE", bucket == null ? "/" : "/" + bucket, query)
+                .s3("DELETE", bucket == null ? "/" : "/" + bucket, query)
                 .xml("EndSessionsResult");
       }
       boolean confirmed = answer.childText("IsConfirmed").orElse("").equals("true");
@@ -119,15 +118,12 @@ final class SessionCommand {
 
   record Ended(boolean confirmed, List<String> unconfirmedNodes) {}
 
-  private static List<String> buckets(SignedClient client) {
+  private static List<String> buckets(AdminClient client) {
     var names = new ArrayList<String>();
     var query = new HashMap<String, String>();
     Optional<String> token;
     do {
-      var page =
-          client
-              .send("s3express", "GET", "/", query, Map.of(), new byte[0])
-              .xml("ListAllMyDirectoryBucketsResult");
+      var page = client.s3("GET", "/", query).xml("ListAllMyDirectoryBucketsResult");
       for (var bucket : page.child("Buckets").orElseThrow().children("Bucket")) {
         names.add(bucket.childText("Name").orElseThrow());
       }

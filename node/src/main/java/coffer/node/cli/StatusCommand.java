@@ -69,7 +69,9 @@ final class StatusCommand implements Runnable {
       return byOptions.get();
     }
     try {
-      return atUsualPort.get();
+      var answer = atUsualPort.get();
+      store.tellOfLocalChoice();
+      return answer;
     } catch (StartException silent) {
       if (!store.hasDefault()) {
         throw silent;

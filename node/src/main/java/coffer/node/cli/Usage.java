@@ -1,6 +1,7 @@
 package coffer.node.cli;
 
 import coffer.node.cli.option.SharedOptions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -34,6 +35,7 @@ final class Usage {
             .filter(mixin -> mixin.userObject() instanceof SharedOptions)
             .flatMap(mixin -> mixin.options().stream())
             .filter(option -> !option.hidden())
+            .sorted(Comparator.comparing(option -> !option.longestName().equals("--store-url")))
             .toList();
     command
         .getHelpSectionMap()

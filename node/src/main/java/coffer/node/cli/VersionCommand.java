@@ -14,9 +14,7 @@ import picocli.CommandLine.Command;
 /** The command {@code coffer version}. */
 @Command(
     name = "version",
-    description = "Prints the version, the commit and the format versions of data folders.",
-    sortOptions = false,
-    usageHelpWidth = 100)
+    description = "Prints the version, the commit and the format versions of data folders.")
 final class VersionCommand implements Runnable {
   private static final String UNKNOWN = "unknown";
 

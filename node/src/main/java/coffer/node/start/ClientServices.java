@@ -17,6 +17,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.node.admin.Answers;
+import coffer.node.admin.CredentialRoutes;
 import coffer.node.admin.EndpointRoutes;
 import coffer.node.admin.StatusRoutes;
 import coffer.node.admin.WorkerRoutes;
@@ -141,6 +142,7 @@ final class ClientServices {
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     var admin = keys.dependencies().admin();
     IamDelegation.addTo(admin, keys.dependencies().iam());
+    CredentialRoutes.addTo(admin, keys::rotateRootCredentials);
     StatusRoutes.addTo(admin, health::status);
     WorkerRoutes.addTo(admin, base.workers());
     var trace = NodeTrace.addTo(admin, base, folder.nodeId());

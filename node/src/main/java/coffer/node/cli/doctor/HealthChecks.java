@@ -1,8 +1,9 @@
 package coffer.node.cli.doctor;
 
-import coffer.node.admin.ServingNode;
+import coffer.admin.AdminException;
+import coffer.node.admin.FolderStatus;
 import coffer.node.cluster.status.Condition;
-import java.io.IOException;
+import coffer.node.peer.FolderSocket;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,13 +14,12 @@ final class HealthChecks {
   private HealthChecks() {}
 
   static List<Finding> of(Path data) {
-    var serving = ServingNode.of(data);
-    if (serving.isEmpty()) {
+    if (!FolderSocket.BACKUP.isServed(data)) {
       return List.of(Finding.ok(SUBJECT, "unknown, because no node is running on this folder"));
     }
-    try (var node = serving.get()) {
-      return of(node.status().conditions());
-    } catch (IOException silent) {
+    try {
+      return of(FolderStatus.of(data).conditions());
+    } catch (AdminException silent) {
       return List.of(
           Finding.warning(
               SUBJECT,

@@ -14,9 +14,7 @@ import picocli.CommandLine.Option;
 /** The command {@code coffer login}. */
 @Command(
     name = "login",
-    description = "Signs in through the server's identity provider, for the AWS CLI and SDKs.",
-    sortOptions = false,
-    usageHelpWidth = 100)
+    description = "Signs in through the server's identity provider, for the AWS CLI and SDKs.")
 public final class LoginCommand implements Runnable {
   @Option(
       names = {"--endpoint", "--url"},

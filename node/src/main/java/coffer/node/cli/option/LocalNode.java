@@ -3,14 +3,12 @@ package coffer.node.cli.option;
 import coffer.admin.AdminException;
 import coffer.node.admin.AdminClient;
 import coffer.node.admin.EndpointRoutes;
-import coffer.node.admin.ServingNode;
-import coffer.node.admin.StatusRoutes;
+import coffer.node.admin.FolderStatus;
 import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import coffer.node.peer.tls.EndpointTls;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -35,15 +33,11 @@ record LocalNode(FolderOptions folder, NodeSettings settings) {
     if (isClosed(settings.data())) {
       return configured().status();
     }
-    try (var admin = AdminClient.ofFolder(settings.data())) {
-      return admin.call(StatusRoutes.STATUS);
+    try {
+      return FolderStatus.of(settings.data());
     } catch (AdminException failed) {
       requireEarlierRelease(failed);
-      try (var earlier = ServingNode.of(settings.data()).orElseThrow(() -> failed)) {
-        return earlier.status();
-      } catch (IOException before030) {
-        return configured().status();
-      }
+      return configured().status();
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 
@@ -36,11 +37,15 @@ record Server(
   private static final List<String> ENDPOINTS = List.of(ENDPOINT, "AWS_ENDPOINT_URL_S3");
   private static final String PROFILE = "AWS_PROFILE";
   private static final String CA_BUNDLE = "AWS_CA_BUNDLE";
+  private static final Pattern LOOPBACK =
+      Pattern.compile("https?://(127\\.[0-9.]+|\\[::1]|([a-z0-9.-]+\\.)?localhost)(:[0-9]+)?/?");
 
-  /** Whether a variable is set that the operator may expect to name the store. */
-  boolean isInEnvironment() {
-    return environment.containsKey(PROFILE)
-        || ENDPOINTS.stream().anyMatch(environment::containsKey);
+  /** Whether a variable is set that the operator may expect to lead to another machine. */
+  boolean isElsewhereByVariables() {
+    return !environment.getOrDefault(PROFILE, "").isBlank()
+        || ENDPOINTS.stream()
+            .map(name -> environment.getOrDefault(name, ""))
+            .anyMatch(value -> !value.isBlank() && !LOOPBACK.matcher(value).matches());
   }
 
   /** Returns another node of the same store. */
@@ -107,7 +112,7 @@ record Server(
   }
 
   /** Returns the variables under which the AWS CLI would do what the options say. */
-  Map<String, String> variables() {
+  private Map<String, String> variables() {
     var variables = new HashMap<>(environment);
     if (profile.isPresent()) {
       variables.remove("AWS_ACCESS_KEY_ID");

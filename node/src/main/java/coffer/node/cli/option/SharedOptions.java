@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
  *   <li>{@code --url} or {@code --profile}: a node's S3 port, with the credentials of the AWS CLI.
  *   <li>{@code --data}, {@code --config} or {@code --drive}: the node of that folder.
  *   <li>The default data folder or the server of the AWS variables, whichever there is. With both,
- *       {@link #signed} takes the server and all else the folder, as in earlier releases.
+ *       the folder, or the server after {@link #awsFirst}, as in earlier releases.
  * </ol>
  */
 public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.WithoutUrl {
@@ -67,7 +67,14 @@ public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.W
   @Option(names = "--json", description = "prints JSON")
   private boolean json;
 
+  private Route usual = Route.FOLDER;
   private @Nullable Route chosen;
+
+  /** For the commands on accounts, buckets and targets, which prefer the AWS variables. */
+  public SharedOptions awsFirst() {
+    usual = Route.SERVER;
+    return this;
+  }
 
   /** Returns the store's URL, if the command line has it. */
   public abstract Optional<String> url();
@@ -115,7 +122,7 @@ public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.W
 
   /** Whether the command goes to a data folder on this machine. */
   public boolean isLocal() {
-    return route(Route.FOLDER) == Route.FOLDER;
+    return route() == Route.FOLDER;
   }
 
   /** Returns a client whose calls go to the node of {@code --node}. The caller closes it. */
@@ -163,9 +170,9 @@ public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.W
     }
   }
 
-  /** Returns a client for S3 and IAM, which tenants can use too. The caller closes it. */
+  /** Returns a client for any request to the S3 port. The caller closes it. */
   public SignedClient signed() {
-    boolean local = route(Route.SERVER) == Route.FOLDER;
+    boolean local = isLocal();
     if (node == null) {
       return local ? new LocalNode(folder).signed(Optional.empty()) : server().signed();
     }
@@ -202,7 +209,7 @@ public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.W
   }
 
   /** Decides once, so that a command that waits stays with its store. */
-  private Route route(Route usual) {
+  private Route route() {
     var route = chosen;
     if (route == null) {
       route = named().orElseGet(() -> usual.orTheOther(folder::hasStore, server()::isNamed));
@@ -214,14 +221,20 @@ public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.W
             "coffer: warning: %s has no effect: beside a URL, a folder only gives its certificate authority for HTTPS"
                 .formatted(folder.asText()));
       }
-      if (route == Route.FOLDER && named().isEmpty() && server().isInEnvironment()) {
-        System.err.println(
-            "coffer: using the data folder on this machine; --url or --profile names another"
-                + " store");
+      if (route == Route.FOLDER && named().isEmpty()) {
+        tellOfLocalChoice();
       }
       chosen = route;
     }
     return route;
+  }
+
+  /** Tells whoever has variables for another machine that the command does not go there. */
+  public void tellOfLocalChoice() {
+    if (server().isElsewhereByVariables()) {
+      System.err.println(
+          "coffer: asking the node on this machine; --url or --profile names another store");
+    }
   }
 
   private Server server() {

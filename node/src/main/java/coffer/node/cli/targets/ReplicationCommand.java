@@ -1,9 +1,9 @@
 package coffer.node.cli.targets;
 
+import coffer.node.admin.AdminClient;
 import coffer.node.cli.option.BucketParameter;
 import coffer.node.cli.option.StoreOptions;
 import coffer.node.client.RemoteFailure;
-import coffer.node.client.SignedClient;
 import coffer.node.config.StartException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -71,7 +71,7 @@ public final class ReplicationCommand {
       if (withoutKms && !waits) {
         throw new StartException("--without-kms needs --wait");
       }
-      try (var client = store.signed()) {
+      try (var client = store.awsFirst().admin()) {
         var rules = ask(client, resync);
         var outages = new HashSet<String>();
         while (waits && rules.stream().anyMatch(ShownRule::busy)) {
@@ -115,13 +115,13 @@ public final class ReplicationCommand {
       }
     }
 
-    private List<ShownRule> ask(SignedClient client, boolean resync) {
+    private List<ShownRule> ask(AdminClient client, boolean resync) {
       var query = new HashMap<>(Map.of(resync ? "replication-resync" : "replication-status", ""));
       if (rule != null) {
         query.put("rule", rule);
       }
       return client
-          .send(resync ? "POST" : "GET", bucket.path(), query)
+          .s3(resync ? "POST" : "GET", bucket.path(), query)
           .xml("ReplicationStatus")
           .children("Rule")
           .stream()

@@ -19,10 +19,7 @@ import picocli.CommandLine.Parameters;
 /** The command {@code coffer target}. */
 @Command(
     name = "target",
-    description = {
-      "Manages the webhooks that get events, and the sites that buckets replicate to.",
-      "It needs the operator's credentials."
-    },
+    description = "Manages the webhooks that get events, and the sites that buckets replicate to.",
     subcommands = {
       TargetCommand.ListTargets.class,
       TargetCommand.Add.class,
@@ -59,8 +56,8 @@ public final class TargetCommand {
       var parameters = new HashMap<>(settings);
       parameters.put("Kind", kind);
       parameters.put("Name", name);
-      try (var client = store.signed()) {
-        return client.query("iam", operation, parameters);
+      try (var client = store.awsFirst().admin()) {
+        return client.iam(operation, parameters);
       }
     }
 
@@ -86,10 +83,10 @@ public final class TargetCommand {
 
     @Override
     public void run() {
-      try (var client = store.signed()) {
+      try (var client = store.awsFirst().admin()) {
         var all =
             client
-                .query("iam", "ListTargets", Map.of())
+                .iam("ListTargets", Map.of())
                 .child("Targets")
                 .orElseThrow()
                 .children("member")
