@@ -10,7 +10,7 @@ import {parseXml, text} from './xml.js';
  * A request to one of the APIs.
  *
  * @typedef {object} Call
- * @property {'s3' | 's3express' | 'kms' | 'iam' | 'sts' | 'cloudtrail'} service
+ * @property {'s3' | 's3express' | 'kms' | 'iam' | 'sts' | 'sqs' | 'cloudtrail' | 'coffer'} service
  * @property {string} [method] GET by default
  * @property {string} [path] encoded; the service's root by default
  * @property {Record<string, string | number | undefined>} [query] decoded
@@ -180,7 +180,7 @@ export function unreachable() {
 }
 
 /**
- * Reads an error: XML of S3, IAM and STS, JSON of KMS. HEAD has none.
+ * Reads an error: XML of S3, IAM and STS, JSON of KMS and the admin API. HEAD has none.
  *
  * @param {number} status
  * @param {{get: (name: string) => string | null}} headers
@@ -190,7 +190,7 @@ export function refusal(status, headers, body) {
   const requestId = headers.get('x-amz-request-id') ?? headers.get('x-amzn-requestid') ?? '';
   if (body.startsWith('{')) {
     const parsed = JSON.parse(body);
-    const code = String(parsed.__type ?? '').replace(/^.*#/, '');
+    const code = String(parsed.__type ?? parsed.code ?? '').replace(/^.*#/, '');
     return new ServiceError(code, parsed.message ?? parsed.Message ?? '', status, requestId);
   }
   if (body.startsWith('<')) {

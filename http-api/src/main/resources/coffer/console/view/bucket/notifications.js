@@ -1,10 +1,14 @@
 /** The rules by which a bucket sends events to queues and webhooks. */
 
 import {html} from 'lit';
+import {decodeKey} from '../../api/buckets.js';
 import {NAMESPACE} from '../../api/s3.js';
+import {encode} from '../../api/sigv4.js';
 import {all, first, text, xml} from '../../api/xml.js';
 import {fieldsOf, verbatim} from '../../ui/fields.js';
+import '../../ui/list-field.js';
 import {rulesOf} from './rules.js';
+import {queuesAndWebhooks} from './targets.js';
 
 const FAMILIES = new Map([
   ['s3:ObjectCreated:*', 'Created'],
@@ -22,9 +26,9 @@ const FAMILIES = new Map([
  * @property {string} target an ARN
  * @property {string[]} events
  * @property {string[]} offered the events that have a check box
- * @property {string} prefix
- * @property {string} suffix
- * @property {string[]} spellings the names of the filters as they were put, in any case
+ * @property {string} prefix as keys have it, not encoded
+ * @property {string} suffix the same
+ * @property {{Name: string, Value: string}[]} filters as they were put: names in any case, values in any encoding
  */
 
 /** @returns {import('./config.js').Kind} */
@@ -48,29 +52,53 @@ export function notificationsKind() {
 
 /** @param {Element | undefined} rule @returns {Rule} */
 function readRule(rule) {
-  const filters = all(first(rule, 'Filter/S3Key'), 'FilterRule');
+  const target = text(rule, 'Queue');
+  const filters = all(first(rule, 'Filter/S3Key'), 'FilterRule').map((filter) => ({
+    Name: text(filter, 'Name'),
+    Value: text(filter, 'Value'),
+  }));
   const affix = (/** @type {string} */ name) =>
-    text(
-      filters.find((filter) => text(filter, 'Name').toLowerCase() === name),
-      'Value',
-    );
+    decoded(filters.find(({Name}) => Name.toLowerCase() === name)?.Value ?? '', target);
   const events = all(rule, 'Event').map((event) => event.textContent ?? '');
   return {
     id: text(rule, 'Id'),
-    target: text(rule, 'Queue'),
+    target,
     events,
     offered: [...new Set([...FAMILIES.keys(), ...events])],
     prefix: affix('prefix'),
     suffix: affix('suffix'),
-    spellings: filters.map((filter) => text(filter, 'Name')),
+    filters,
   };
 }
 
+/** The filters of a rule are URL-encoded, unless it has an ARN of MinIO. @param {string} target */
+function encodes(target) {
+  return !target.trim().startsWith('arn:minio:');
+}
+
+/** A malformed value, which only the text can have, stands for itself. @param {string} value @param {string} target */
+function decoded(value, target) {
+  try {
+    return encodes(target) ? decodeKey(value) : value;
+  } catch {
+    return value;
+  }
+}
+
+/** @param {string} affix @param {string} target */
+function encoded(affix, target) {
+  return encodes(target) ? encode(affix).replaceAll('%2F', '/').replaceAll('%20', '+') : affix;
+}
+
 /** @param {Rule} rule */
-function writeRule({id, target, events, prefix, suffix, spellings}) {
+function writeRule({id, target, events, prefix, suffix, filters: before}) {
   const filters = Object.entries({prefix, suffix})
     .filter(([, value]) => value)
-    .map(([name, value]) => ({Name: spellings.find((one) => one.toLowerCase() === name) ?? name, Value: value}));
+    .map(([name, value]) => {
+      const put = before.find(({Name}) => Name.toLowerCase() === name);
+      const unchanged = put && decoded(put.Value, target) === value;
+      return unchanged ? put : {Name: put?.Name ?? name, Value: encoded(value, target)};
+    });
   return {
     Id: id || undefined,
     Queue: target.trim(),
@@ -91,10 +119,17 @@ function fields(rule, remove) {
   const {input} = fieldsOf(rule, () => {});
   return html`<fieldset class="group">
     <legend>Rule</legend>
-    ${input('target', 'ARN of a queue or webhook', {required: true, placeholder: 'arn:coffer:webhook:::NAME'})}
+    <list-field
+      label="Target"
+      typedLabel="ARN of a queue or webhook"
+      placeholder="arn:coffer:webhook:::NAME"
+      .source=${queuesAndWebhooks}
+      .value=${rule.target}
+      @chosen=${(/** @type {CustomEvent<string>} */ event) => (rule.target = event.detail)}
+    ></list-field>
     <div class="columns">
-      ${input('id', 'Name, optional')} ${input('prefix', 'Prefix, URL-encoded', {placeholder: 'images/'})}
-      ${input('suffix', 'Suffix, URL-encoded', {placeholder: '.jpg'})}
+      ${input('id', 'Name, optional')} ${input('prefix', 'Prefix', {placeholder: 'images/'})}
+      ${input('suffix', 'Suffix', {placeholder: '.jpg'})}
     </div>
     <div class="actions" role="group" aria-label="Events">
       ${rule.offered.map(

@@ -4,8 +4,10 @@ import {html} from 'lit';
 import {NAMESPACE, s3} from '../../api/s3.js';
 import {all, first, parseXml, text, xml} from '../../api/xml.js';
 import {fieldsOf, verbatim, warningBox} from '../../ui/fields.js';
+import '../../ui/list-field.js';
 import {BucketConfig} from './config.js';
 import {rulesOf} from './rules.js';
+import {sites} from './targets.js';
 
 const SITE = 'arn:coffer:site:::';
 
@@ -138,7 +140,14 @@ function fields(rule, remove) {
   return html`<fieldset class="group">
     <legend>Rule</legend>
     <div class="columns">
-      ${input('site', 'Site', {required: true})} ${input('bucket', 'Bucket at that site', {required: true})}
+      <list-field
+        label="Site"
+        typedLabel="Name of the site"
+        .source=${sites}
+        .value=${rule.site}
+        @chosen=${(/** @type {CustomEvent<string>} */ event) => (rule.site = event.detail)}
+      ></list-field>
+      ${input('bucket', 'Bucket at that site', {required: true})}
       ${input('prefix', 'Prefix', {placeholder: 'All keys'})}
     </div>
     <div class="columns">

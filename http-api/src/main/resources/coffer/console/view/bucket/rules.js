@@ -1,6 +1,7 @@
 /** Configurations that are a list of rules. */
 
 import {html} from 'lit';
+import {repeat} from 'lit/directives/repeat.js';
 import {all, parseXml, xml} from '../../api/xml.js';
 import {icon} from '../../ui/icons.js';
 
@@ -33,11 +34,14 @@ export function rulesOf({root, element, read, write, sentence, fields, create}) 
             ${rules.map((rule) => html`<li>${sentence(rule)}</li>`)}
           </ul>`,
     form: (/** @type {Model} */ {rules}, refresh) =>
-      html`${rules.map((rule, i) =>
-          fields(rule, () => {
-            rules.splice(i, 1);
-            refresh();
-          }),
+      html`${repeat(
+          rules,
+          (rule) => rule,
+          (rule, i) =>
+            fields(rule, () => {
+              rules.splice(i, 1);
+              refresh();
+            }),
         )}
         <div>
           <button
