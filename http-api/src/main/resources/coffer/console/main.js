@@ -1,12 +1,14 @@
 /** The frame of the console: navigation, the view of the current address, sign-in and sign-out. */
 
 import {html, nothing} from 'lit';
+import {followHealth} from './api/health.js';
 import {session} from './api/session.js';
 import {askNextTime, PROVIDER} from './api/sign-on.js';
 import {uploads} from './api/upload.js';
 import {offeredSections, SECTIONS} from './routes.js';
 import {address, routeOf} from './ui/address.js';
 import {errorBox} from './ui/error.js';
+import './ui/health-banner.js';
 import {icon} from './ui/icons.js';
 import './ui/notify.js';
 import './ui/upload-panel.js';
@@ -27,6 +29,7 @@ class Shell extends PageElement {
     this.error = undefined;
     this.theme = localStorage.getItem('coffer-theme') ?? 'system';
     this.applyTheme();
+    followHealth(this);
     window.addEventListener('hashchange', () => void this.navigate());
     session.addEventListener('change', () => this.sessionChanged());
     void this.navigate();
@@ -146,6 +149,7 @@ class Shell extends PageElement {
           </button>
         </div>
       </header>
+      <health-banner ?linked=${current.name !== 'cluster'}></health-banner>
       <main id="main" tabindex="-1">${errorBox(this.error)} ${this.view}</main>
       <upload-panel></upload-panel>
       <coffer-notes></coffer-notes>

@@ -1,5 +1,6 @@
 /** The views, in the order of the navigation. A view's module is loaded when it is first opened. */
 
+import {health} from './api/health.js';
 import {LAB} from './lab.js';
 
 /**
@@ -11,6 +12,7 @@ import {LAB} from './lab.js';
  *     an address; returns the name of its element
  * @property {() => Promise<boolean>} [offered] whether the navigation shows it to the signed-in user;
  *     without it, to all
+ * @property {() => boolean} [hidden] whether it has turned out to be of no use to that user
  */
 
 /** @type {Section[]} */
@@ -98,6 +100,7 @@ export const SECTIONS = [
     name: 'cluster',
     title: 'Cluster',
     icon: 'cluster',
+    hidden: () => Boolean(health.refusal),
     open: async () => {
       await import('./view/cluster.js');
       return 'cluster-view';
@@ -126,5 +129,5 @@ export function offeredSections(user, changed) {
       }
     });
   }
-  return SECTIONS.filter((section) => !section.offered || known.has(section));
+  return SECTIONS.filter((section) => (!section.offered || known.has(section)) && !section.hidden?.());
 }

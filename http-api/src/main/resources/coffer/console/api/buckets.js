@@ -1,10 +1,10 @@
 /** Buckets: creation, emptying and deletion. */
 
 import {crc32} from './crc32.js';
+import {health} from './health.js';
 import {bypassHeader} from './lock.js';
 import {ServiceError} from './request.js';
 import {isDirectory, NAMESPACE, s3} from './s3.js';
-import {clusterStatus} from './status.js';
 import {all, parseXml, text, xml} from './xml.js';
 
 /**
@@ -28,9 +28,12 @@ export async function createBucket(bucket, {zone, lock}) {
   });
 }
 
-/** The zones in which this cluster has nodes. @returns {Promise<string[]>} */
+/** The zones in which this cluster has nodes; none if the status cannot be read. @returns {Promise<string[]>} */
 export async function listZones() {
-  const {nodes} = await clusterStatus();
+  if (!health.status) {
+    await health.refresh();
+  }
+  const nodes = health.status?.nodes ?? [];
   return [...new Set(nodes.map(({zone}) => zone))].sort();
 }
 

@@ -1,4 +1,8 @@
-/** The state of the cluster and the metrics of this node, which need no signature. */
+/** The state of the cluster and the metrics of this node. They need a signature only if the operator says so. */
+
+import {adminStatus, allowedActions, TIMEOUT_MILLIS} from './admin.js';
+import {perform, ServiceError, unreachable} from './request.js';
+import {session} from './session.js';
 
 /**
  * A node, as `/-/status` answers.
@@ -36,6 +40,7 @@
  * @property {number} freeBytes
  * @property {number} storedBytes
  * @property {number} errors since the node started
+ * @property {string | null} [fileSystem] the same text for drives that share one
  */
 
 /**
@@ -52,11 +57,14 @@
 /** @typedef {{name: string, leader: string, applied: number, voters: string[], listeners: string[]}} Group */
 /** @typedef {{name: string, severity: string, count: number, summary: string, next: string}} Condition */
 /** @typedef {{zones: number, nodes: number, drives: number}} Tolerance */
-/** @typedef {{now: Tolerance | null, target: Tolerance, limit: string | null, scopes: {freeBytes: number | null}[]}} CanFail */
+/** @typedef {{now: Tolerance | null, target: Tolerance, limit: string | null, scopes: ScopeMargin[]}} CanFail */
+/** @typedef {{scope: string, inUse: boolean, now: Tolerance | null, limit: string | null, freeBytes: number | null, vital: {nodes: Record<string, string>}}} ScopeMargin */
+/** @typedef {{scope: string, code: string | null, copies: number}} Placed */
+/** @typedef {{scopes: Placed[], maintenance: {node: string | null, until: number}[], absent: {node: string, out: boolean}[]}} Layout */
 /** @typedef {{target: string, events: number, bytes: number, oldestSeconds: number, dropped: number, refusesWrites: boolean}} Backlog */
 
 /**
- * The answer of `/-/status`. Behind a load balancer it may come from an earlier release, without the last four.
+ * The answer of `/-/status`. Behind a load balancer it may come from an earlier release, without the optional members.
  *
  * @typedef {object} Status
  * @property {string} cluster
@@ -68,11 +76,19 @@
  * @property {{degraded: number | null, unavailable: number | null, lost: number | null}} [blobs] null while unknown
  * @property {Backlog[]} [backlogs]
  * @property {CanFail} [canFail]
+ * @property {Layout | null} [layout]
  */
 
-/** @returns {Promise<Status>} */
+/** Prefers the page to the admin API, whose calls are audited, but a proxy may block it. @returns {Promise<Status>} */
 export async function clusterStatus() {
-  return (await answer('/-/status')).json();
+  try {
+    return await (await answer('/-/status')).json();
+  } catch (error) {
+    if (isClosed(error) && (await allowedActions()).has('GetStatus')) {
+      return adminStatus();
+    }
+    throw error;
+  }
 }
 
 /** The zones of which no node answers. @param {Status} status */
@@ -81,13 +97,47 @@ export function lostZones({nodes}) {
   return [...new Set(nodes.map(({zone}) => zone))].filter((zone) => !alive.has(zone)).sort();
 }
 
-/** @param {string} path */
+/** Whether a failure says that the node, or a proxy, keeps a page from this user. @param {unknown} error */
+export function isClosed(error) {
+  return error instanceof ServiceError && [401, 403, 404].includes(error.status);
+}
+
+/** The pages that were refused without a signature. @type {Set<string>} */
+const GUARDED = new Set();
+
+/** Reads a page, with a signature once that has turned out to be needed. Fails with ServiceError. @param {string} path */
 async function answer(path) {
-  const response = await fetch(path, {cache: 'no-store'}).catch(() => undefined);
-  if (!response?.ok) {
-    throw new Error('The node does not respond. Check that it is running and reachable.');
+  if (!GUARDED.has(path)) {
+    try {
+      return await unsigned(path);
+    } catch (error) {
+      if (!isClosed(error)) {
+        throw error;
+      }
+      GUARDED.add(path);
+    }
+  }
+  return session.authorize((credentials) =>
+    perform({service: 'coffer', path, signal: AbortSignal.timeout(TIMEOUT_MILLIS)}, credentials),
+  );
+}
+
+/** @param {string} path */
+async function unsigned(path) {
+  const signal = AbortSignal.timeout(TIMEOUT_MILLIS);
+  const response = await fetch(path, {cache: 'no-store', signal}).catch(() => Promise.reject(unreachable()));
+  if (!response.ok) {
+    const {status} = response;
+    throw new ServiceError(`HTTP ${status}`, `The node answers ${path} with HTTP ${status}.`, status, '');
   }
   return response;
+}
+
+/** Fails with ServiceError unless the node serves requests. Anybody may ask. */
+export async function readiness() {
+  await unsigned('/-/ready').catch((error) => {
+    throw error.status === 503 ? new ServiceError('NotReady', 'The node is not ready for requests.', 503, '') : error;
+  });
 }
 
 /**

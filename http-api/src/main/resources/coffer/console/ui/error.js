@@ -24,7 +24,7 @@ const ADVICE = {
   NotFound: 'It may have been deleted or renamed in the meantime.',
   SignatureDoesNotMatch:
     'Check the secret access key. If the node is behind a proxy, the proxy must forward the Host header.',
-  ServiceUnavailable: 'Try again in a moment. The Cluster page shows whether any nodes are down.',
+  ServiceUnavailable: 'Try again in a moment. The Cluster page shows whether nodes or drives are down.',
   SlowDown: 'Try again in a moment.',
 };
 

@@ -24,6 +24,11 @@ export function number(value) {
   return NUMBER.format(value);
 }
 
+/** Such as `0.4 ms`, `1,250 ms`. @param {number} value */
+export function milliseconds(value) {
+  return `${number(value < 10 ? Math.round(value * 10) / 10 : Math.round(value))} ms`;
+}
+
 /** Such as `1 object`, `2 objects`. @param {number} count @param {string} noun */
 export function counted(count, noun) {
   return `${number(count)} ${noun}${count === 1 ? '' : 's'}`;

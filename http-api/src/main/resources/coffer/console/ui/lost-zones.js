@@ -1,33 +1,29 @@
 /** Says which zones do not answer, and what that means for buckets. */
 
 import {html, nothing} from 'lit';
-import {clusterStatus, lostZones} from '../api/status.js';
+import {followHealth, health} from '../api/health.js';
+import {lostZones} from '../api/status.js';
 import {icon} from './icons.js';
 import {PageElement} from './view.js';
 
 /** Properties: `zone`, the only one that matters; empty for all. */
 class LostZones extends PageElement {
-  static properties = {zone: {}, lost: {state: true}};
+  static properties = {zone: {}};
 
   constructor() {
     super();
     this.zone = '';
-    /** @type {string[]} */
-    this.lost = [];
+    followHealth(this);
   }
 
   connectedCallback() {
     super.connectedCallback();
-    void this.load();
-  }
-
-  async load() {
-    // Without an answer, the view that this stands in shows its own failure.
-    this.lost = await clusterStatus().then(lostZones, () => []);
+    void health.refresh();
   }
 
   render() {
-    const lost = this.zone ? this.lost.filter((zone) => zone === this.zone) : this.lost;
+    const all = health.status && !health.error ? lostZones(health.status) : [];
+    const lost = this.zone ? all.filter((zone) => zone === this.zone) : all;
     return lost.length === 0
       ? nothing
       : html`<div class="notice warning" role="status">

@@ -1,13 +1,20 @@
 /** The cluster: its health in words, zones, nodes and their background work, and what this node does right now. */
 
 import {html, nothing} from 'lit';
-import {clusterStatus, quantile, requests} from '../api/status.js';
-import {bytes, number} from '../ui/format.js';
+import {allowedActions, latency} from '../api/admin.js';
+import {followHealth, health} from '../api/health.js';
+import {isClosed, quantile, requests} from '../api/status.js';
+import {messageOf} from '../ui/error.js';
+import {warningBox} from '../ui/fields.js';
+import {bytes, dateTime, milliseconds, number} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
-import {View} from '../ui/view.js';
+import {emptyState, View} from '../ui/view.js';
 import {backlogPanel} from './cluster/backlogs.js';
+import {addDriveButton, driveButtons} from './cluster/drive-actions.js';
 import {driveList} from './cluster/drives.js';
-import {activityText, conditionsOf, groupTitle, lastCheck, nameOf, overloadOf, stateOf} from './cluster/health.js';
+import {activityText, conditionsOf, groupTitle, lastCheck, nameOf, nodeName, overloadOf, stateOf} from './cluster/health.js';
+import {latencyPanel} from './cluster/latency.js';
+import {maintenanceButton, maintenanceOf} from './cluster/maintenance.js';
 import './cluster/plot.js';
 import {redundancyPanel} from './cluster/redundancy.js';
 
@@ -16,16 +23,30 @@ import {redundancyPanel} from './cluster/redundancy.js';
 /** @typedef {import('../api/status.js').Condition} Condition */
 
 const PAUSE_MILLIS = 2000;
+/** Longer, since each call of the admin API is audited. */
+const LATENCY_PAUSE_MILLIS = 15_000;
 /** What a plot shows: five minutes. */
 const POINTS_MAX = 150;
 
 class ClusterView extends View {
-  static properties = {status: {state: true}, rates: {state: true}, times: {state: true}};
+  static properties = {
+    rates: {state: true},
+    times: {state: true},
+    requestsError: {state: true},
+    allowed: {state: true},
+    latency: {state: true},
+  };
 
   constructor() {
     super();
-    /** @type {Status | undefined} */
-    this.status = undefined;
+    followHealth(this);
+    /** The actions of the admin API that the user has. @type {Set<string>} */
+    this.allowed = new Set();
+    /** @type {import('../api/admin.js').Latency | Error | undefined} */
+    this.latency = undefined;
+    this.latencyAt = 0;
+    /** @type {unknown} */
+    this.requestsError = undefined;
     /** Times, requests and failures a second. @type {(number | null)[][]} */
     this.rates = [[], [], []];
     /** Times, median and 99th percentile in seconds. @type {(number | null)[][]} */
@@ -49,22 +70,28 @@ class ClusterView extends View {
 
   /** Asks again and again while the view is open. */
   async follow() {
-    if (!document.hidden) {
-      try {
-        await Promise.all([this.loadStatus(), this.loadRequests()]);
-        this.error = undefined;
-      } catch (error) {
-        this.error = error;
-      }
-      this.loading = false;
+    if (!document.hidden && !health.refusal) {
+      await Promise.all([health.refresh(), this.followRequests(), this.followLatency()]);
     }
+    this.loading = false;
     if (this.isConnected) {
       this.timer = setTimeout(() => void this.follow(), PAUSE_MILLIS);
     }
   }
 
-  async loadStatus() {
-    this.status = await clusterStatus();
+  async followRequests() {
+    if (!isClosed(this.requestsError)) {
+      this.requestsError = await this.loadRequests().catch((error) => error);
+    }
+  }
+
+  async followLatency() {
+    if (Date.now() - this.latencyAt < LATENCY_PAUSE_MILLIS) {
+      return;
+    }
+    this.latencyAt = Date.now();
+    this.allowed = await allowedActions().catch(() => this.allowed);
+    this.latency = this.allowed.has('GetLatency') ? await latency().catch((error) => error) : undefined;
   }
 
   async loadRequests() {
@@ -81,19 +108,32 @@ class ClusterView extends View {
   }
 
   render() {
-    const {status} = this;
+    const {status, refusal} = health;
     return html`<div class="title"><h1>Cluster</h1></div>
-      ${this.problem()}
-      ${status ? html`${this.health(status)} ${this.map(status)} ${this.groups(status)} ${backlogPanel(status)}` : nothing}
-      ${this.plots()}`;
+      ${refusal
+        ? emptyState(
+            'The status is closed to you',
+            html`It takes a user of the operator’s account with a policy such as CofferAdminReadOnlyAccess.
+            ${messageOf(refusal)}`,
+          )
+        : html`${this.problem()} ${status ? this.store(status) : nothing} ${this.plots()}`}`;
+  }
+
+  /** @param {Status} status */
+  store(status) {
+    return html`${health.error ? warningBox(`This is the status of ${dateTime(health.readAt)}, the last one that was read.`) : nothing}
+    ${this.health(status)} ${this.map(status)} ${latencyPanel(this.latency, status)} ${this.groups(status)}
+    ${backlogPanel(status)}`;
   }
 
   /** @param {Status} status */
   health(status) {
     const all = conditionsOf(status);
     const of = (/** @type {string[]} */ ...severities) => all.filter(({severity}) => severities.includes(severity));
-    return html`${status.healthy ? this.allWell(status) : nothing} ${this.conditions(of('ERROR'), 'error')}
-    ${this.conditions(of('WARNING', 'UNKNOWN'), 'warning')} ${this.conditions(of('INFO'), '')}
+    const notes = of('INFO');
+    return html`${health.good ? this.allWell(status) : nothing} ${this.conditions(of('ERROR'), 'error')}
+    ${this.conditions(of('WARNING', 'UNKNOWN'), 'warning')} ${this.conditions(notes.filter(isRisk), 'warning')}
+    ${this.conditions(notes.filter((note) => !isRisk(note)), '')}
     ${redundancyPanel(status)} ${this.blobs(status)}`;
   }
 
@@ -155,7 +195,8 @@ class ClusterView extends View {
   }
 
   /** @param {Status} status */
-  map({nodes, groups}) {
+  map(status) {
+    const {nodes} = status;
     const zones = [...new Set(nodes.map(({zone}) => zone))].sort();
     return html`<div class="zones">
       ${zones.map(
@@ -163,15 +204,21 @@ class ClusterView extends View {
           html`<section class="panel" aria-label="Zone ${zone}">
             <header><h2>${zone}</h2></header>
             <ul class="plain">
-              ${nodes.filter((node) => node.zone === zone).map((node) => this.node(node, groups))}
+              ${nodes.filter((node) => node.zone === zone).map((node) => this.node(node, status))}
             </ul>
           </section>`,
       )}
     </div>`;
   }
 
-  /** @param {Node} node @param {import('../api/status.js').Group[]} groups */
-  node(node, groups) {
+  /** @param {Node} node @param {Status} status */
+  node(node, status) {
+    const {groups} = status;
+    const maintenance = maintenanceOf(status, node);
+    const changed = () => void health.refresh();
+    // A confirmation must not describe a state that may be gone.
+    const allowed = health.error ? new Set() : this.allowed;
+    const buttons = [maintenanceButton(status, node, allowed, changed), addDriveButton(node, allowed, changed)];
     const [state, style] = stateOf(node);
     const leads = groups.filter(({leader}) => node.id !== 'self' && leader === node.id).map(({name}) => groupTitle(name));
     const {freeBytes = 0, bytes: size = 0} = node.disk ?? {};
@@ -193,10 +240,12 @@ class ClusterView extends View {
         : nothing}
       ${leads.length > 0 ? html`<span class="faint">Leader of: ${leads.join(', ')}</span>` : nothing}
       ${left > 0 ? html`<span class="faint">${number(left)} ${left === 1 ? 'copy' : 'copies'} missing</span>` : nothing}
+      ${maintenance ? html`<span>In maintenance until ${dateTime(maintenance.until)}</span>` : nothing}
       ${node.overload ? html`<span class="faint">${overloadOf(node)}</span>` : nothing}
       ${lastCheck(node) ? html`<span class="faint">${lastCheck(node)}</span>` : nothing}
       ${(node.activities ?? []).map((activity) => this.activity(activity, node))}
-      ${driveList(node.drives ?? [], nameOf(node))}
+      ${driveList(node, (drive) => driveButtons({status, node, drive}, allowed, changed))}
+      ${buttons.some((button) => button !== nothing) ? html`<div class="actions">${buttons}</div>` : nothing}
     </li>`;
   }
 
@@ -209,14 +258,12 @@ class ClusterView extends View {
   }
 
   /** @param {Status} status */
-  groups({groups, nodes}) {
+  groups(status) {
+    const {groups, nodes} = status;
     if (nodes.length < 2) {
       return nothing;
     }
-    const name = (/** @type {string} */ id) => {
-      const node = nodes.find((one) => one.id === id);
-      return node ? nameOf(node) : id.slice(0, 8);
-    };
+    const name = (/** @type {string} */ id) => nodeName(status, id);
     return html`<section class="panel" aria-label="Leaders">
       <header><h2>Leaders</h2></header>
       <div>
@@ -238,6 +285,9 @@ class ClusterView extends View {
   }
 
   plots() {
+    if (isClosed(this.requestsError)) {
+      return html`<p class="faint">There are no charts, since the metrics are closed to you.</p>`;
+    }
     return html`<div class="plots">
       <section class="panel" aria-label="Requests">
         <header><h2>Requests per second</h2></header>
@@ -251,22 +301,30 @@ class ClusterView extends View {
         </div>
       </section>
       <section class="panel" aria-label="Latency">
-        <header><h2>Latency</h2></header>
+        <header><h2>Latency of requests</h2></header>
         <div>
           <live-plot
             label="Latency"
             .series=${['p50', 'p99']}
-            .format=${(/** @type {number} */ value) => `${number(Math.round(value * 10_000) / 10)} ms`}
+            .format=${(/** @type {number} */ value) => milliseconds(value * 1000)}
             .least=${0.001}
             .data=${this.times}
           ></live-plot>
         </div>
       </section>
     </div>
-    <p class="faint">The charts show the node that serves this page.</p>`;
+    <p class="faint">
+      The charts show the node that serves this page.
+      ${this.requestsError ? `They have stopped. ${messageOf(this.requestsError)}` : nothing}
+    </p>`;
   }
 }
 customElements.define('cluster-view', ClusterView);
+
+/** Whether a condition deserves attention although it leaves the store healthy. @param {Condition} condition */
+function isRisk({name}) {
+  return name === 'DRIVES_SHARE_FILE_SYSTEM';
+}
 
 /** Adds a value to each series and forgets the oldest. @param {(number | null)[][]} data @param {(number | null)[]} values */
 function added(data, values) {

@@ -11,11 +11,11 @@ import {complianceWarning, defaultRetentionFields, PERMANENT} from './bucket/loc
 
 /** Returns the name of the new bucket, or undefined. @returns {Promise<string | undefined>} */
 export async function openCreateBucket() {
-  const zones = await listZones().catch(() => /** @type {string[]} */ ([]));
+  const zones = await listZones();
   let directory = false;
   let base = '';
-  let zone = zones[0] ?? '';
-  const name = () => (directory ? `${base}--${zone}--x-s3` : base);
+  const place = {zone: zones[0] ?? ''};
+  const name = () => (directory ? `${base}--${place.zone}--x-s3` : base);
   const lock = bucketLockOf('');
   let created = false;
   await openDialog({
@@ -60,18 +60,7 @@ export async function openCreateBucket() {
           </span>
         </label>
         ${directory
-          ? html`<label class="field">
-              <span>Zone</span>
-              <select
-                name="zone"
-                @change=${(/** @type {Event} */ event) => {
-                  zone = /** @type {HTMLSelectElement} */ (event.target).value;
-                  refresh();
-                }}
-              >
-                ${zones.map((one) => html`<option ?selected=${one === zone}>${one}</option>`)}
-              </select>
-            </label>`
+          ? zoneField(zones, place, refresh)
           : html`${fieldsOf(lock, refresh).check(
               'enabled',
               'Object Lock',
@@ -85,7 +74,7 @@ export async function openCreateBucket() {
         requireTyped(data, 'lock');
       }
       if (!created) {
-        await createBucket(name(), {zone: directory ? zone : undefined, lock: !directory && lock.enabled});
+        await createBucket(name(), {zone: directory ? place.zone : undefined, lock: !directory && lock.enabled});
         created = true;
       }
       if (retains) {
@@ -98,6 +87,18 @@ export async function openCreateBucket() {
   }
   notify(`Bucket ${name()} created.`);
   return name();
+}
+
+/** @param {string[]} zones @param {{zone: string}} place @param {() => void} refresh */
+function zoneField(zones, place, refresh) {
+  const {input, select} = fieldsOf(place, refresh);
+  return zones.length > 0
+    ? select('zone', 'Zone', zones.map((zone) => [zone, zone]))
+    : input('zone', 'Zone', {
+        required: true,
+        placeholder: 'zone1-az1',
+        hint: 'The zones cannot be listed for you. If you enter one that does not exist, the error names them.',
+      });
 }
 
 /** @param {import('../api/lock.js').BucketLock} lock @param {() => void} refresh */

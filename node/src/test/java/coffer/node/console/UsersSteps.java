@@ -121,6 +121,7 @@ final class UsersSteps {
     browser.open("cluster");
     browser.see("free of");
     browser.page().locator("live-plot canvas").first().waitFor();
-    assertEquals(List.of(), browser.barriers());
+    // This also checks that the plots shrink with the window.
+    new Panels(browser).inspect("cluster");
   }
 }

@@ -28,7 +28,7 @@ import {folderTrail} from './trail.js';
 /** @typedef {import('../../api/objects.js').Tag} Pair */
 
 class BucketObject extends View {
-  static properties = {head: {state: true}, tags: {state: true}, versions: {state: true}};
+  static properties = {head: {state: true}, tags: {state: true}, versions: {state: true}, downloading: {state: true}};
 
   constructor() {
     super();
@@ -40,6 +40,7 @@ class BucketObject extends View {
     this.versions = [];
     /** @type {import('../../api/expiry.js').Expiry | undefined} */
     this.expiry = undefined;
+    this.downloading = false;
   }
 
   /** @returns {import('../../api/objects.js').Place} */
@@ -152,6 +153,14 @@ class BucketObject extends View {
     }
   }
 
+  async download() {
+    if (!this.downloading) {
+      this.downloading = true;
+      await download(this.place);
+      this.downloading = false;
+    }
+  }
+
   facts() {
     const {expiry} = this;
     const version = this.header('x-amz-version-id');
@@ -186,7 +195,7 @@ class BucketObject extends View {
       <div class="title object">
         <h2 class="verbatim">${key.slice(key.lastIndexOf('/', key.length - 2) + 1)}</h2>
         ${versionId ? html`<span class="badge warning">older version</span>` : nothing}
-        <button class="primary" ?disabled=${!this.head} @click=${() => download(this.place)}>
+        <button class="primary" ?disabled=${!this.head} aria-busy=${this.downloading} @click=${this.download}>
           ${icon('download')} Download
         </button>
         <button ?disabled=${!this.head} @click=${() => share(this.place, this.header('content-type'))}>

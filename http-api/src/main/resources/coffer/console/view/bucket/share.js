@@ -1,10 +1,12 @@
 /** Presigned URLs: for a download, and to share with others. */
 
 import {html} from 'lit';
+import {health} from '../../api/health.js';
+import {requireReadable} from '../../api/readable.js';
 import {pathOf} from '../../api/s3.js';
 import {session} from '../../api/session.js';
 import {copy} from '../../ui/copy.js';
-import {openDialog} from '../../ui/dialog.js';
+import {openDialog, showFailure} from '../../ui/dialog.js';
 import {dateTime} from '../../ui/format.js';
 import {previewType} from './preview.js';
 
@@ -34,8 +36,19 @@ function urlOf({bucket, key, versionId}, seconds, shownAs) {
   );
 }
 
-/** Lets the browser save an object, of any size. @param {Place} place */
-export function download(place) {
+/**
+ * Lets the browser save an object, of any size. Browsers do not say why a download fails, so the object is tried first.
+ *
+ * @param {Place} place
+ */
+export async function download(place) {
+  try {
+    await requireReadable(place, !health.good);
+  } catch (error) {
+    void health.refresh();
+    void showFailure('The download failed', error);
+    return;
+  }
   const link = document.createElement('a');
   link.href = urlOf(place, DOWNLOAD_SECONDS);
   link.download = '';

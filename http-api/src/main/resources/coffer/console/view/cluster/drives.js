@@ -2,24 +2,26 @@
 
 import {html, nothing} from 'lit';
 import {bytes, counted} from '../../ui/format.js';
+import {driveName, nameOf} from './health.js';
 
 /** @typedef {import('../../api/status.js').Drive} Drive */
 
 /** @type {Record<string, string>} */
 const STYLES = {serving: 'good', full: 'warning', draining: 'warning'};
 
-/** @param {Drive[]} drives @param {string} node its name */
-export function driveList(drives, node) {
+/** @param {import('../../api/status.js').Node} node @param {(drive: Drive) => unknown} buttons */
+export function driveList(node, buttons) {
+  const {drives = []} = node;
   return drives.length < 2
     ? nothing
-    : html`<ul class="plain drives" aria-label="Drives of ${node}">
-        ${drives.map(drive)}
+    : html`<ul class="plain drives" aria-label="Drives of ${nameOf(node)}">
+        ${drives.map((one) => drive(one, buttons(one)))}
       </ul>`;
 }
 
-/** @param {Drive} one */
-function drive(one) {
-  const name = one.name === 'data' ? 'Data folder' : one.name;
+/** @param {Drive} one @param {unknown} buttons */
+function drive(one, buttons) {
+  const name = driveName(one.name);
   const style = one.outOfService ? 'danger' : (STYLES[one.state] ?? '');
   return html`<li>
     <div class="actions">
@@ -36,6 +38,7 @@ function drive(one) {
           aria-label="Space used on ${name}"
         ></meter>`}
     <span class="faint">${facts(one)}${one.errors > 0 ? `, ${counted(one.errors, 'I/O error')}` : ''}</span>
+    ${buttons}
   </li>`;
 }
 

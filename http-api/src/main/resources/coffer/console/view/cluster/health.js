@@ -10,6 +10,7 @@ import {bytes, counted, dateTime, duration} from '../../ui/format.js';
 /** @type {Record<string, string>} */
 const WORK = {
   repair: 'Repairing',
+  move: 'Moving data',
   'index-copy': 'Fetching the index',
   'catalogue-build': 'Building the blob catalogue',
   'list-build': 'Building the blob list',
@@ -21,6 +22,17 @@ const WORK = {
 export function nameOf({id, url, zone}) {
   const host = url.replace(/^https?:\/\//, '');
   return host || (id === 'self' ? 'this node' : `${zone}/${id.slice(0, 8)}`);
+}
+
+/** @param {Status} status @param {string} id */
+export function nodeName({nodes}, id) {
+  const node = nodes.find((one) => one.id === id);
+  return node ? nameOf(node) : id.slice(0, 8);
+}
+
+/** @param {string} name of a drive in the status */
+export function driveName(name) {
+  return name === 'data' ? 'Data folder' : name;
 }
 
 /** A Raft group as people call it: `region`, or that of a zone. @param {string} name */

@@ -13,6 +13,7 @@ import coffer.store.text.XmlElement;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -94,7 +95,9 @@ public record NewBucketDefaults(
     }
     var present = zones.get();
     if (!present.isEmpty() && !present.contains(zone)) {
-      throw invalid("The zone " + zone + " is not available.");
+      throw invalid(
+          "The zone %s is not available. Available zones: %s."
+              .formatted(zone, String.join(", ", new TreeSet<>(present))));
     }
     if (!bucket.childText("Type").orElse("").equals("Directory")) {
       throw invalid("The bucket type must be Directory.");
