@@ -1,4 +1,6 @@
-/** Background work: the one kind of worker, and the list of those that a node runs. */
+/**
+ * Background work: the one kind of worker, the list of those that run, back-off and rate limits.
+ */
 @NullMarked
 package coffer.worker;
 

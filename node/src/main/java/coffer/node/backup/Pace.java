@@ -1,7 +1,8 @@
 package coffer.node.backup;
 
-import coffer.node.runtime.pace.RateLimit;
+import coffer.node.runtime.pace.Throttle;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -13,24 +14,24 @@ import java.util.function.LongSupplier;
 final class Pace {
   private static final int SHARE_WHEN_BUSY = 10;
 
-  private final RateLimit limit;
-  private final RateLimit whenBusy;
+  private final Throttle limit;
+  private final Throttle whenBusy;
   private final BooleanSupplier busy;
 
   /**
    * @param bytesPerSecond the limit
    * @param busy whether others need the processors now
    */
-  Pace(
-      long bytesPerSecond, BooleanSupplier busy, LongSupplier nanoTime, RateLimit.Sleeper sleeper) {
-    limit = new RateLimit(bytesPerSecond, nanoTime, sleeper);
-    whenBusy = new RateLimit(Math.max(1, bytesPerSecond / SHARE_WHEN_BUSY), nanoTime, sleeper);
+  Pace(long bytesPerSecond, BooleanSupplier busy, LongSupplier nanoTime, Throttle.Sleeper sleeper) {
+    limit = Throttle.of((double) bytesPerSecond, Duration.ZERO, nanoTime, sleeper);
+    whenBusy =
+        Throttle.of((double) bytesPerSecond / SHARE_WHEN_BUSY, Duration.ZERO, nanoTime, sleeper);
     this.busy = busy;
   }
 
   static Pace of(long bytesPerSecond) {
     return new Pace(
-        bytesPerSecond, new OtherLoad()::isHigh, System::nanoTime, RateLimit.Sleeper.THREAD);
+        bytesPerSecond, new OtherLoad()::isHigh, System::nanoTime, Throttle.Sleeper.THREAD);
   }
 
   /** Waits until these bytes may be read. */

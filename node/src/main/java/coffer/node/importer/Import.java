@@ -22,7 +22,6 @@ import coffer.node.importer.side.Side;
 import coffer.node.importer.side.SideFailure;
 import coffer.node.importer.side.Workers;
 import coffer.node.importer.verify.Comparison;
-import coffer.node.runtime.pace.RateLimit;
 import coffer.node.runtime.pace.Throttle;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -181,9 +180,7 @@ public final class Import {
   }
 
   private static Throttle limit(long perSecond) {
-    return perSecond == 0
-        ? count -> {}
-        : new RateLimit(perSecond, System::nanoTime, RateLimit.Sleeper.THREAD);
+    return perSecond == 0 ? count -> {} : Throttle.of(perSecond, Duration.ZERO);
   }
 
   private void conclude(Tally tally, boolean withObjects, Duration taken) {

@@ -1,7 +1,6 @@
 package coffer.node.replication;
 
 import coffer.node.client.copy.VersionUpload;
-import coffer.node.runtime.pace.RateLimit;
 import coffer.node.runtime.pace.Throttle;
 import java.time.Duration;
 import java.util.Map;
@@ -42,11 +41,7 @@ final class SiteBudget {
    * @param bytesPerSecond 0 for no limit
    */
   SiteBudget(long bytesPerSecond) {
-    rate =
-        bytesPerSecond == 0
-            ? Throttle.NONE
-            : new RateLimit(
-                bytesPerSecond, RATE_CREDIT, System::nanoTime, RateLimit.Sleeper.THREAD);
+    rate = bytesPerSecond == 0 ? Throttle.NONE : Throttle.of(bytesPerSecond, RATE_CREDIT);
     units = bytesPerSecond == 0 ? UNITS : Math.clamp(bytesPerSecond / RATE_OF_UNIT, 1, UNITS);
   }
 

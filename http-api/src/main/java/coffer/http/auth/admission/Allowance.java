@@ -1,6 +1,7 @@
 package coffer.http.auth.admission;
 
 import coffer.iam.record.RateLimit;
+import coffer.worker.TokenBucket;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,8 +11,6 @@ import java.util.Optional;
  * {@link System#nanoTime}. Thread-safe.
  */
 final class Allowance {
-  private static final double SECOND = 1e9;
-
   /** Small enough that the transfers under way do not overdraw the bucket by themselves. */
   private static final int SLICES_PER_SECOND = 64;
 
@@ -25,24 +24,25 @@ final class Allowance {
   private final TransferSlots transfers = new TransferSlots(Duration.ofSeconds(10));
   private final String holder;
   private RateLimit limit = RateLimit.NONE;
-  private double requests;
-  private double bytes;
-  private long filledAt;
+  private final long createdAt;
+  private TokenBucket requests;
+  private TokenBucket bytes;
 
   /**
    * @param holder as a refusal names it
    */
   Allowance(String holder, long now) {
     this.holder = holder;
-    this.filledAt = now;
+    createdAt = now;
+    requests = bytes = new TokenBucket(0, now);
   }
 
   /** Another limit starts with full buckets. */
   synchronized void set(RateLimit now) {
     if (!now.equals(limit)) {
       limit = now;
-      requests = now.requests() == null ? 0 : now.requests();
-      bytes = now.bytes() == null ? 0 : now.bytes();
+      requests = new TokenBucket(now.requests() == null ? 0 : now.requests(), createdAt);
+      bytes = new TokenBucket(now.bytes() == null ? 0 : now.bytes(), createdAt);
       long rate = now.bytes() == null ? Long.MAX_VALUE : now.bytes();
       transfers.resize(Math.clamp(rate / BYTES_PER_TRANSFER, TRANSFERS_MIN, Integer.MAX_VALUE));
     }
@@ -50,15 +50,14 @@ final class Allowance {
 
   /** Takes one request; returns why not, if nothing is left. */
   synchronized Optional<String> takeRequest(long now) {
-    fill(now);
-    if (limit.bytes() != null && bytes < -limit.bytes()) {
+    if (limit.bytes() != null && left(bytes, limit.bytes(), now) < -limit.bytes()) {
       return Optional.of(bytesRefusal());
     }
     if (limit.requests() != null) {
-      if (requests < 1) {
+      if (left(requests, limit.requests(), now) < 1) {
         return Optional.of(holder + " is limited to " + limit.requests() + " requests per second.");
       }
-      requests--;
+      requests.take(1);
     }
     return Optional.empty();
   }
@@ -73,7 +72,7 @@ final class Allowance {
 
   /** Gives back a request that another allowance has refused. */
   synchronized void returnRequest() {
-    requests++;
+    requests.take(-1);
   }
 
   /** Takes bytes; returns the nanoseconds until they are paid for. */
@@ -81,9 +80,8 @@ final class Allowance {
     if (limit.bytes() == null) {
       return 0;
     }
-    fill(now);
-    bytes -= (double) count;
-    return bytes >= 0 ? 0 : (long) (-bytes / limit.bytes() * SECOND);
+    bytes.fill(limit.bytes(), limit.bytes(), now);
+    return bytes.nanosUntil(bytes.take((double) count) + (double) count, limit.bytes());
   }
 
   synchronized boolean limitsBytes() {
@@ -97,18 +95,8 @@ final class Allowance {
         : Math.clamp(limit.bytes() / SLICES_PER_SECOND, 1, SLICE_BYTES_MAX);
   }
 
-  /** Threads read the time before they get here, so it can seem to go back. */
-  private void fill(long now) {
-    if (now - filledAt <= 0) {
-      return;
-    }
-    double seconds = (now - filledAt) / SECOND;
-    filledAt = now;
-    if (limit.requests() != null) {
-      requests = Math.min(limit.requests(), requests + seconds * limit.requests());
-    }
-    if (limit.bytes() != null) {
-      bytes = Math.min(limit.bytes(), bytes + seconds * limit.bytes());
-    }
+  private static double left(TokenBucket bucket, double perSecond, long now) {
+    bucket.fill(perSecond, perSecond, now);
+    return bucket.left();
   }
 }

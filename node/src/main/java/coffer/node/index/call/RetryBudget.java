@@ -1,5 +1,6 @@
 package coffer.node.index.call;
 
+import coffer.worker.TokenBucket;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
@@ -15,12 +16,11 @@ final class RetryBudget {
 
   private final LongSupplier nanoTime;
   private final LongAdder firstAttempts = new LongAdder();
-  private double retries = SAVED_MAX;
-  private long countedAt;
+  private final TokenBucket retries;
 
   RetryBudget(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
-    countedAt = nanoTime.getAsLong();
+    retries = new TokenBucket(SAVED_MAX, nanoTime.getAsLong());
   }
 
   void countFirstAttempt() {
@@ -29,15 +29,12 @@ final class RetryBudget {
 
   /** Takes a retry, if there is one. */
   synchronized boolean take() {
-    long now = nanoTime.getAsLong();
-    double earned =
-        (now - countedAt) / 1e9 * PER_SECOND + firstAttempts.sumThenReset() * PER_FIRST_ATTEMPT;
-    retries = Math.min(SAVED_MAX, retries + earned);
-    countedAt = now;
-    if (retries < 1) {
+    retries.take(-PER_FIRST_ATTEMPT * (double) firstAttempts.sumThenReset());
+    retries.fill(PER_SECOND, SAVED_MAX, nanoTime.getAsLong());
+    if (retries.left() < 1) {
       return false;
     }
-    retries--;
+    retries.take(1);
     return true;
   }
 }

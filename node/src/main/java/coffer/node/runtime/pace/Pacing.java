@@ -1,7 +1,8 @@
 package coffer.node.runtime.pace;
 
 import coffer.metrics.LatencyListener;
-import coffer.node.runtime.pace.RateLimit.Sleeper;
+import coffer.node.runtime.pace.Throttle.Sleeper;
+import coffer.worker.TokenBucket;
 import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -26,6 +27,9 @@ public final class Pacing {
 
   /** After so long without work, what was learnt says nothing about the clients of now. */
   private static final long STALE_NS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Makes up for sleeps that last longer than asked. */
+  private static final double BURST_SECONDS = 0.02;
 
   private static final long SLEEP_NS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -56,6 +60,7 @@ public final class Pacing {
   private boolean blind;
   private boolean measuring;
   private long dueAt;
+  private long windowAt;
   private long hastySteps;
 
   /** The other nodes. */
@@ -79,13 +84,18 @@ public final class Pacing {
    */
   public record Speed(long allowed, long actual) {}
 
+  /**
+   * One kind of work. Its tokens are bytes, but at least {@link Throttle#STEP_BYTES_MIN} a step.
+   */
   private static final class Lane {
-    final Allowance allowance;
+    final TokenBucket bucket;
     long rate;
     long actual;
+    long bytesInWindow;
+    double paidBeforeWindow;
 
     Lane(long now) {
-      allowance = new Allowance(now);
+      bucket = new TokenBucket(0, now);
     }
   }
 
@@ -98,6 +108,7 @@ public final class Pacing {
     this.time = time;
     long now = time.nanos().getAsLong();
     dueAt = now - STALE_NS;
+    windowAt = now;
     for (var work : Work.values()) {
       lanes.put(work, new Lane(now));
     }
@@ -154,23 +165,31 @@ public final class Pacing {
 
   private void take(Work work, long bytes) throws InterruptedException {
     measureIfDue();
-    long place = book(work, bytes);
+    double place = book(work, bytes);
     for (long wait = delay(work, place); wait > 0; wait = delay(work, place)) {
       time.sleeper().sleep(Math.min(wait, SLEEP_NS_MAX));
       measureIfDue();
     }
   }
 
-  private synchronized long book(Work work, long bytes) {
+  private synchronized double book(Work work, long bytes) {
     long rate = rate(work);
     if (rate > range(work).floor()) {
       hastySteps++;
     }
-    return lane(work).allowance.book(bytes, rate, time.nanos().getAsLong());
+    lane(work).bytesInWindow += bytes;
+    return filled(work, (double) rate).take((double) Math.max(bytes, Throttle.STEP_BYTES_MIN));
   }
 
-  private synchronized long delay(Work work, long place) {
-    return lane(work).allowance.delay(place, rate(work), time.nanos().getAsLong());
+  private synchronized long delay(Work work, double place) {
+    double rate = (double) rate(work);
+    return filled(work, rate).nanosUntil(place, rate);
+  }
+
+  private TokenBucket filled(Work work, double rate) {
+    var bucket = lane(work).bucket;
+    bucket.fill(rate, rate * BURST_SECONDS, time.nanos().getAsLong());
+    return bucket;
   }
 
   private Lane lane(Work work) {
@@ -253,14 +272,18 @@ public final class Pacing {
 
   private void adjust(Headroom headroom, long now) {
     idle = headroom instanceof Headroom.Idle;
+    double seconds = (double) Math.max(1, now - windowAt) / 1e9;
+    windowAt = now;
     lanes.forEach(
         (work, lane) -> {
-          var used = lane.allowance.endWindow(now);
+          long cost = (long) ((lane.bucket.paid() - lane.paidBeforeWindow) / seconds);
           var range = range(work);
-          long next = headroom.next(work, range, range.nearest(lane.rate), used.cost());
+          long next = headroom.next(work, range, range.nearest(lane.rate), cost);
           // At the floor it follows the floor, which moves with the scrub's needs.
           lane.rate = next > range.floor() ? next : 0;
-          lane.actual = used.bytes();
+          lane.actual = (long) ((double) lane.bytesInWindow / seconds);
+          lane.bytesInWindow = 0;
+          lane.paidBeforeWindow = lane.bucket.paid();
         });
   }
 }

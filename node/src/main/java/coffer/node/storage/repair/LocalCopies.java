@@ -5,7 +5,7 @@ import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
-import coffer.node.runtime.pace.RateLimit;
+import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -43,8 +43,7 @@ public final class LocalCopies implements AutoCloseable {
 
   private final LocalBlobs local;
   private final DamagedCopies damaged;
-  private final RateLimit limit =
-      new RateLimit(BYTES_PER_SECOND, System::nanoTime, RateLimit.Sleeper.THREAD);
+  private final Throttle limit = Throttle.of(BYTES_PER_SECOND, Duration.ZERO);
   private final Set<String> doubts = ConcurrentHashMap.newKeySet();
   private final Queue<Runnable> reads = new ConcurrentLinkedQueue<>();
   private final Workers workers;
