@@ -34,6 +34,8 @@ tls: false                       # HTTPS for clients, with a certificate of the 
 tlsSecret: ""
 # Addresses of the ingress or load balancer whose headers name the client and its protocol, for example [10.42.7.0/24].
 trustedProxies: []
+# A Secret with the key token. Status and metrics then require authentication, and the ServiceMonitor sends that token.
+monitoringSecret: ""
 
 storage:
   size: 100Gi

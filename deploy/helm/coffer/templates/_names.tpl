@@ -16,3 +16,10 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
+
+{{- define "coffer.config" -}}
+{{ .Values.config }}
+{{- if .Values.monitoringSecret }}
+monitoring.token-file = /monitoring/token
+{{- end }}
+{{- end }}

@@ -32,7 +32,7 @@ spec:
               {{- include "coffer.selector" . | nindent 14 }}
       ports: [{ port: calls }, { port: raft }, { port: actors }]
 {{- end }}
-{{- if .Values.config }}
+{{- if include "coffer.config" . }}
 ---
 apiVersion: v1
 kind: Secret
@@ -41,7 +41,7 @@ metadata:
   labels:
     {{- include "coffer.labels" . | nindent 4 }}
 stringData:
-  coffer.conf: {{ .Values.config | quote }}
+  coffer.conf: {{ include "coffer.config" . | quote }}
 {{- end }}
 {{- if .Values.serviceMonitor.enabled }}
 ---
@@ -63,9 +63,12 @@ spec:
     - port: s3
       path: /-/metrics
       interval: {{ .Values.serviceMonitor.interval }}
+      {{- with .Values.monitoringSecret }}
+      authorization: { credentials: { name: {{ . | quote }}, key: token } }
+      {{- end }}
       {{- if eq (include "coffer.scheme" .) "https" }}
       scheme: https
-      # The certificate has no addresses of pods, and metrics are no secret.
+      # The certificate has no addresses of pods.
       tlsConfig: { insecureSkipVerify: true }
       {{- end }}
 {{- end }}

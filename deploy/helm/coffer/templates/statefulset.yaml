@@ -44,7 +44,7 @@ spec:
         {{- include "coffer.labels" $ | nindent 8 }}
         coffer/zone: {{ $zone.name }}
       annotations:
-        checksum/config: {{ $.Values.config | sha256sum }}
+        checksum/config: {{ include "coffer.config" $ | sha256sum }}
     spec:
       automountServiceAccountToken: false
       # The variables for a Service named coffer would begin with COFFER_, like those of the node.
@@ -97,7 +97,7 @@ spec:
             - --trusted-proxy
             - {{ . | quote }}
             {{- end }}
-            {{- if $.Values.config }}
+            {{- if include "coffer.config" $ }}
             - --config
             - /etc/coffer/coffer.conf
             {{- end }}
@@ -159,18 +159,24 @@ spec:
             # The whole Secret: single files of it would not be renewed.
             - { name: tls, mountPath: /tls, readOnly: true }
             {{- end }}
-            {{- if $.Values.config }}
+            {{- if include "coffer.config" $ }}
             - { name: config, mountPath: /etc/coffer, readOnly: true }
+            {{- end }}
+            {{- if $.Values.monitoringSecret }}
+            - { name: monitoring, mountPath: /monitoring, readOnly: true }
             {{- end }}
       volumes:
         # Absent until the cluster is founded.
         - { name: join, secret: { secretName: {{ $.Values.joinSecret }}, optional: true } }
         - { name: store, configMap: { name: {{ $.Values.joinSecret }}-store, optional: true } }
         - { name: tmp, emptyDir: {} }
+        {{- with $.Values.monitoringSecret }}
+        - { name: monitoring, secret: { secretName: {{ . | quote }}, defaultMode: 0440 } }
+        {{- end }}
         {{- with $.Values.tlsSecret }}
         - { name: tls, secret: { secretName: {{ . | quote }}, defaultMode: 0440 } }
         {{- end }}
-        {{- if $.Values.config }}
+        {{- if include "coffer.config" $ }}
         - { name: config, secret: { secretName: {{ $name }}-config } }
         {{- end }}
   volumeClaimTemplates:

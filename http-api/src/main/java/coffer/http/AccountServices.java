@@ -49,8 +49,10 @@ final class AccountServices {
       CountedResponses responses) {
     this.responses = responses;
     region = parts.region();
-    health = new HealthEndpoint(parts.metrics(), parts.ready(), parts.status());
     admin = new AdminEndpoint(authentication, parts.admin(), parts.clock(), parts.region());
+    health =
+        new HealthEndpoint(
+            parts.metrics(), parts.ready(), parts.status(), parts.monitoring(), admin);
     kms = new KmsEndpoint(authentication, parts.kms());
     trail = new TrailEndpoint(authentication, parts.trail(), audit, parts.clock(), parts.region());
     var sts =
@@ -87,16 +89,10 @@ final class AccountServices {
             () -> signOn.orElseThrow(SignOnEndpoint::absent).handle(request),
             of -> stsRefusal(request, of));
       }
-      request.facts().operation("Health");
-      return health.handle(request, request.rawPath());
     }
-    var page = MinioPaths.healthPage(request);
-    if (page.isPresent()) {
+    if (Addressing.isOfNode(request) || MinioPaths.isProbe(request)) {
       request.facts().operation("Health");
-      var refused = MinioPaths.maintenanceRefusal(request);
-      return refused.isPresent()
-          ? CompletableFuture.completedFuture(CountedResponses.s3Refusal(request, refused.get()))
-          : health.handle(request, page.get());
+      return health.handle(request);
     }
     var target = request.headers().first("x-amz-target");
     boolean service = request.bucket().isEmpty() && request.method().equals("POST");

@@ -309,9 +309,9 @@ public final class Gateway {
       return responses.respond(
           "SQS", request, () -> sqs.handle(request), of -> SqsEndpoint.refusal(request, of));
     }
-    if (MinioPaths.healthPage(request).isPresent()) {
-      return MinioPaths.hasBucket(dependencies.buckets())
-          .thenCompose(exists -> exists ? forBuckets(request) : forServices(request));
+    if (MinioPaths.isProbe(request)) {
+      return MinioPaths.probe(
+          dependencies.buckets(), () -> forBuckets(request), () -> forServices(request));
     }
     return forServices(request);
   }

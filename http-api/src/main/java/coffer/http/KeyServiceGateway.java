@@ -55,6 +55,7 @@ public final class KeyServiceGateway {
       String region,
       BooleanSupplier ready,
       Supplier<CompletionStage<String>> status,
+      Monitoring monitoring,
       Optional<SignOnSettings> signOn,
       Strictness strictness,
       AdminApi admin) {}

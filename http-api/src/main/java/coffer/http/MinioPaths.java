@@ -4,18 +4,23 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Request;
+import coffer.http.wire.S3Response;
 import coffer.store.bucket.Buckets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The paths below {@code /minio/} that programs written for MinIO request. Its health checks get
- * the answers of Coffer's, and its other APIs are refused by name. A bucket may have the name
- * {@code minio}, so only requests that cannot be meant for it are taken.
+ * The paths below {@code /minio/} that programs written for MinIO request. Its probes are answered,
+ * and its other APIs are refused by name. A bucket may have the name {@code minio}, so only
+ * requests that it would not serve are taken.
  */
 @NullMarked
 final class MinioPaths {
@@ -23,65 +28,68 @@ final class MinioPaths {
   private static final String ROOT = "/" + BUCKET + "/";
   private static final int LOOKUP_MS_MAX = 500;
 
-  private static final Map<String, String> HEALTH =
-      Map.of(
-          ROOT + "health/live", "/-/live",
-          ROOT + "health/ready", "/-/ready",
-          ROOT + "health/cluster", "/-/ready",
-          ROOT + "health/cluster/read", "/-/ready");
+  static final String LIVE = ROOT + "health/live";
+  static final String READY = ROOT + "health/ready";
+  static final String CLUSTER = ROOT + "health/cluster";
+  static final String CLUSTER_READ = CLUSTER + "/read";
+  private static final Set<String> PROBES = Set.of(LIVE, READY, CLUSTER, CLUSTER_READ);
 
-  private static final String METRICS =
-      "MinIO's metrics. Every node has its own at /-/metrics, without authentication.";
-
-  /** By the beginning of the path below the root. */
-  private static final Map<String, String> APIS =
-      Map.of(
-          "admin/",
-          "MinIO's admin API (mc admin). Use the IAM API for users and policies, and the command"
-              + " coffer for the cluster.",
-          "kms/",
-          "MinIO's KMS API. Use the API of AWS KMS at this endpoint.",
-          "metrics/v3",
-          METRICS,
-          "v2/metrics/",
-          METRICS);
+  /** What replaces the calls of {@code mc admin}, by a word in their paths. The first counts. */
+  private static final List<Map.Entry<String, String>> COMMANDS =
+      List.of(
+          Map.entry("idp", "the setting sign-on"),
+          Map.entry("user|group|polic|account|access-key", "aws iam"),
+          Map.entry("quota", "coffer quota"),
+          Map.entry("trace", "coffer trace"),
+          Map.entry("heal(?!th)", "coffer check"),
+          Map.entry("pools|rebalance", "coffer decommission, coffer drive and coffer layout"),
+          Map.entry("remote-target|replication", "coffer target and coffer replication"),
+          Map.entry("config", "the configuration file"),
+          Map.entry("service|update", "coffer ok-to-stop, and then your service manager"),
+          Map.entry("kms", "aws kms"),
+          Map.entry("healthinfo|obdinfo", "coffer doctor"),
+          Map.entry("info", "coffer status"));
 
   private static final Set<S3Error> NOT_FOR_A_BUCKET =
       Set.of(S3Error.NoSuchBucket, S3Error.MethodNotAllowed);
 
   private MinioPaths() {}
 
-  /** The page of Coffer that answers a health check. A signed request is one for an object. */
-  static Optional<String> healthPage(S3Request request) {
-    if (!isBelowRoot(request)
-        || request.headers().has("authorization")
-        || request.query().has("X-Amz-Signature")
-        || request.query().has("Signature")) {
-      return Optional.empty();
-    }
-    return Optional.ofNullable(HEALTH.get(request.rawPath()));
+  /** Whether a request is for a probe. A signed one is for an object. */
+  static boolean isProbe(S3Request request) {
+    return isBelowRoot(request)
+        && PROBES.contains(request.rawPath())
+        && (request.method().equals("GET") || request.method().equals("HEAD"))
+        && !request.headers().has("authorization")
+        && !request.query().has("X-Amz-Signature")
+        && !request.query().has("Signature");
   }
 
   /**
-   * Whether the paths are keys, since a bucket has the name. False if the index does not tell in
-   * time, because a health check must also be answered without a quorum.
+   * Answers with the object if a bucket has the name and lets the caller in, so that a private one
+   * does not fail the probes. They are also answered if the index is slow or has no quorum.
    */
-  static CompletionStage<Boolean> hasBucket(Buckets buckets) {
+  static CompletionStage<S3Response> probe(
+      Buckets buckets,
+      Supplier<CompletionStage<S3Response>> object,
+      Supplier<CompletionStage<S3Response>> probe) {
     return buckets
         .find(BUCKET)
         .thenApply(Optional::isPresent)
         .exceptionally(_ -> false)
         .toCompletableFuture()
-        .completeOnTimeout(false, LOOKUP_MS_MAX, TimeUnit.MILLISECONDS);
-  }
-
-  /** The refusal of a health check that asks whether the node may be stopped; else empty. */
-  static Optional<S3Exception> maintenanceRefusal(S3Request request) {
-    return request
-        .query()
-        .first("maintenance")
-        .filter("true"::equalsIgnoreCase)
-        .map(_ -> refusal("MinIO's check for maintenance. Use coffer ok-to-stop."));
+        .completeOnTimeout(false, LOOKUP_MS_MAX, TimeUnit.MILLISECONDS)
+        .thenCompose(
+            exists ->
+                exists
+                    ? object
+                        .get()
+                        .thenCompose(
+                            read ->
+                                read.status() == 403
+                                    ? probe.get()
+                                    : CompletableFuture.completedStage(read))
+                    : probe.get());
   }
 
   /** The error for a request that failed as one of S3, which names the API that it is for. */
@@ -90,11 +98,24 @@ final class MinioPaths {
     if (!isBelowRoot(request) || !NOT_FOR_A_BUCKET.contains(refused.error())) {
       return refused;
     }
-    return APIS.entrySet().stream()
-        .filter(api -> request.rawPath().startsWith(api.getKey(), ROOT.length()))
-        .findAny()
-        .map(api -> refusal(api.getValue()))
-        .orElse(refused);
+    var path = request.rawPath().substring(ROOT.length());
+    if (path.startsWith("admin/")) {
+      return refusal("MinIO's admin API (mc admin). Use " + replacement(path) + ".");
+    }
+    if (path.startsWith("kms/")) {
+      return refusal("MinIO's KMS API. Use the API of AWS KMS at this endpoint.");
+    }
+    return path.startsWith("metrics/v3") || path.startsWith("v2/metrics/")
+        ? refusal("MinIO's metrics. Every node has its own at /-/metrics.")
+        : refused;
+  }
+
+  private static String replacement(String path) {
+    return COMMANDS.stream()
+        .filter(command -> Pattern.compile(command.getKey()).matcher(path).find())
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse("the commands that coffer --help lists");
   }
 
   /** With a bucket as virtual host, the same path is a key. */

@@ -38,6 +38,12 @@ record GatewayParts(
     Audit audit,
     Metrics metrics) {
   Gateway gateway(Gateway.Settings settings) {
+    return gateway(
+        settings,
+        new Monitoring(false, Optional.empty(), _ -> CompletableFuture.completedFuture(true)));
+  }
+
+  Gateway gateway(Gateway.Settings settings, Monitoring monitoring) {
     var clock = Clock.fixed(Samples.NOW, ZoneOffset.UTC);
     var identities =
         new ConfiguredIdentities(
@@ -62,6 +68,7 @@ record GatewayParts(
                 "us-east-1",
                 () -> true,
                 () -> CompletableFuture.completedFuture("{}"),
+                monitoring,
                 Optional.empty(),
                 Strictness.LENIENT,
                 new AdminApi(

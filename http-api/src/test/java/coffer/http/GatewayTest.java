@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.http.Monitoring.Probe;
 import coffer.http.auth.Authentication;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
@@ -24,6 +25,7 @@ import coffer.store.object.Uploads;
 import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.SystemMaterializer;
@@ -62,6 +65,12 @@ final class GatewayTest {
   private final FakeKeys keys = new FakeKeys();
   private final Metrics metrics = new Metrics();
   private final List<Map<String, Object>> audited = new ArrayList<>();
+  private final Set<Probe> granted = EnumSet.allOf(Probe.class);
+  private Monitoring monitoring =
+      new Monitoring(
+          false,
+          Optional.empty(),
+          probe -> CompletableFuture.completedFuture(granted.contains(probe)));
 
   @BeforeAll
   static void startSystem() {
@@ -77,7 +86,10 @@ final class GatewayTest {
   private Gateway gateway(boolean strict) {
     var users =
         List.of(
-            user("creator", Samples.allow("s3express:CreateBucket")), user("reader", readOnly()));
+            user("creator", Samples.allow("s3express:CreateBucket")),
+            user("reader", readOnly()),
+            user("scraper", Samples.allow("coffer:GetMetrics")),
+            user("all", Samples.allow("*")));
     return new GatewayParts(
             users,
             buckets,
@@ -95,7 +107,8 @@ final class GatewayTest {
                 List.of("example.org"),
                 false,
                 false,
-                true));
+                true),
+            monitoring);
   }
 
   private static String readOnly() {
@@ -480,17 +493,63 @@ final class GatewayTest {
       assertEquals(200, send(gateway(false), "HEAD", target, open, NOTHING).status(), page);
       assertEquals("NoSuchBucket", code(send(ROOT, "GET", target)), page);
     }
-    var mayStop =
-        send(gateway(false), "GET", "/minio/health/cluster?maintenance=true", open, NOTHING);
-    assertEquals(501, mayStop.status());
-    assertTrue(text(mayStop).contains("coffer ok-to-stop"));
+  }
+
+  private int unsigned(String target, String... authorization) {
+    var headers = new HashMap<String, String>();
+    List.of(authorization).forEach(value -> headers.put("authorization", value));
+    return send(gateway(false), "GET", target, headers, NOTHING).status();
   }
 
   @Test
-  void bucketNamedMinioKeepsThePathsOfHealthChecks() {
+  void clusterProbesFollowTheStore() {
+    assertEquals(200, unsigned("/minio/health/cluster?maintenance=true"));
+    granted.retainAll(Set.of(Probe.READABLE));
+    assertEquals(412, unsigned("/minio/health/cluster?maintenance=true"));
+    assertEquals(503, unsigned("/minio/health/cluster?maintenance=false"));
+    assertEquals(200, unsigned("/minio/health/cluster/read"));
+    granted.clear();
+    assertEquals(503, unsigned("/minio/health/cluster/read"));
+    assertEquals(200, unsigned("/minio/health/live?maintenance=true"));
+    assertEquals(200, unsigned("/minio/health/ready"));
+  }
+
+  @Test
+  void privateBucketNamedMinioFailsNoProbe() {
     assertEquals(200, send(ROOT, "PUT", "/minio").status());
-    var unsigned = send(gateway(false), "GET", "/minio/health/live", new HashMap<>(), NOTHING);
-    assertEquals("AccessDenied", code(unsigned));
+    assertEquals(
+        "live\n",
+        text(send(gateway(false), "GET", "/minio/health/live", new HashMap<>(), NOTHING)));
+    assertEquals(403, unsigned("/minio/health/other"));
+    assertEquals(
+        403, send(gateway(false), "PUT", "/minio/health/live", new HashMap<>(), NOTHING).status());
+  }
+
+  @Test
+  void statusAndMetricsCanRequireAuthentication() {
+    monitoring = new Monitoring(true, Optional.of("the-token"), monitoring.store());
+    for (var page : List.of("/-/status", "/-/metrics")) {
+      var refusal = send(gateway(false), "HEAD", page, new HashMap<>(), NOTHING);
+      assertEquals(401, refusal.status());
+      assertEquals("Bearer", refusal.headers().get("WWW-Authenticate"));
+      for (var wrong : List.of("Bearer ", "Bearer the-toke", "Bearer the-token2", "the-token")) {
+        assertEquals(401, unsigned(page, wrong), wrong);
+      }
+      assertEquals(400, unsigned(page, "AWS4-HMAC-SHA256 nonsense"));
+      assertEquals(200, unsigned(page, "bearer the-token"));
+      assertEquals(200, send(ROOT_S3, "GET", page).status());
+      assertEquals(403, send(new Signer("AKIDROOT", "wrong", "s3"), "GET", page).status());
+      assertEquals(403, send(new Signer("AKIDALL", "all-secret", "s3"), "GET", page).status());
+    }
+    var scraper = new Signer("AKIDSCRAPER", "scraper-secret", "coffer");
+    assertEquals(200, send(scraper, "GET", "/-/metrics").status());
+    assertEquals(403, send(scraper, "GET", "/-/status").status());
+    assertEquals(4, unsigned("/-/admin/v1/nodes", "Bearer the-token") / 100);
+    for (var probe : List.of("/-/live", "/-/ready", "/minio/health/cluster")) {
+      assertEquals(200, unsigned(probe));
+    }
+    monitoring = new Monitoring(true, Optional.empty(), monitoring.store());
+    assertEquals(401, unsigned("/-/metrics", "Bearer "));
   }
 
   @Test
@@ -500,6 +559,8 @@ final class GatewayTest {
       assertEquals("NotImplemented", code(refusal), method);
       assertTrue(text(refusal).contains("mc admin"), method);
     }
+    assertTrue(text(send(ROOT, "GET", "/minio/admin/v3/info")).contains("coffer status"));
+    assertTrue(text(send(ROOT, "GET", "/minio/admin/v3/user-info")).contains("aws iam"));
     assertTrue(text(send(ROOT, "GET", "/minio/v2/metrics/cluster")).contains("/-/metrics"));
     assertEquals("NoSuchBucket", code(send(ROOT, "GET", "/minio/other")));
     assertEquals("NoSuchBucket", code(send(ROOT, "GET", "/other/admin/v3/service")));

@@ -52,6 +52,20 @@ public final class AdminEndpoint {
         .thenCompose(body -> answer(authentication.authenticate(request, SERVICES, body), body));
   }
 
+  /** Fails unless a request for another page is signed by someone who has an action. No audit. */
+  public CompletionStage<Void> authorize(S3Request request, String action) {
+    return authentication
+        .readBody(request, SERVICES)
+        .thenAccept(
+            body -> {
+              var denial =
+                  access(authentication.authenticate(request, SERVICES, body)).denial(action);
+              if (denial.isPresent()) {
+                throw AdminException.denied(denial.get());
+              }
+            });
+  }
+
   private CompletionStage<S3Response> answer(S3Call call, byte[] body) {
     var request = call.request();
     request.connection().admit(true);

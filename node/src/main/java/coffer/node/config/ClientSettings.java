@@ -23,7 +23,8 @@ public record ClientSettings(
     Optional<Boolean> kmsRequiresSigV4,
     Optional<SignOnSettings> signOn,
     Optional<Boolean> kmsPartsRequireDecrypt,
-    Strictness strictness) {
+    Strictness strictness,
+    MonitoringSettings monitoring) {
   static final ClientSettings DEFAULT =
       new ClientSettings(Optional.empty(), TrustedProxies.NONE, Optional.empty(), Optional.empty());
 
@@ -42,7 +43,14 @@ public record ClientSettings(
       TrustedProxies proxies,
       Optional<Boolean> kmsRequiresSigV4,
       Optional<SignOnSettings> signOn) {
-    this(certificate, proxies, kmsRequiresSigV4, signOn, Optional.empty(), Strictness.LENIENT);
+    this(
+        certificate,
+        proxies,
+        kmsRequiresSigV4,
+        signOn,
+        Optional.empty(),
+        Strictness.LENIENT,
+        MonitoringSettings.OPEN);
   }
 
   /**
@@ -55,7 +63,10 @@ public record ClientSettings(
         file.optionalFlag(SIGV4),
         file.find(SignOnSection.GROUP).map(group -> SignOnSection.settings(group, account)),
         file.optionalFlag(PARTS),
-        Strictness.of(file.flag(STRICT) || options.strict()));
+        Strictness.of(file.flag(STRICT) || options.strict()),
+        file.find(MonitoringSettings.GROUP)
+            .map(MonitoringSettings::of)
+            .orElse(MonitoringSettings.OPEN));
   }
 
   private static Optional<OperatorCertificate> certificate(NodeOptions options, SettingsFile file) {

@@ -61,6 +61,7 @@ final class SettingsFile {
           "audit",
           "access-log",
           "metrics",
+          MonitoringSettings.GROUP,
           "lifecycle",
           "file-systems",
           "accounts");
@@ -99,6 +100,7 @@ final class SettingsFile {
           Map.entry("audit", AUDIT.keySet()),
           Map.entry("access-log", ACCESS_LOG.keySet()),
           Map.entry("metrics", METRICS.keySet()),
+          Map.entry(MonitoringSettings.GROUP, MonitoringSettings.NAMES),
           Map.entry(UpkeepSettings.REPAIR, UpkeepSettings.REPAIR_NAMES),
           Map.entry(UpkeepSettings.SCRUB, UpkeepSettings.SCRUB_NAMES));
 

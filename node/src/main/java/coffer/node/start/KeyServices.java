@@ -5,6 +5,7 @@ import coffer.audit.AuditSource;
 import coffer.audit.AuditTrail;
 import coffer.http.Gateway;
 import coffer.http.KeyServiceGateway;
+import coffer.http.Monitoring;
 import coffer.http.admin.AdminAccess;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.admission.Admission;
@@ -32,6 +33,7 @@ import coffer.node.cluster.credentials.Rotation;
 import coffer.node.cluster.health.HealthMetrics;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.cluster.status.StoreProbes;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -59,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -195,9 +198,28 @@ final class KeyServices {
             settings.region(),
             ready,
             () -> health.status().thenApply(StatusPage::json),
+            new Monitoring(
+                settings.clients().monitoring().requireAuthentication(),
+                settings.clients().monitoring().readToken(),
+                probe -> answer(probe, health, folder.nodeId())),
             settings.clients().signOn(),
             settings.clients().strictness(),
             admin);
+  }
+
+  /** Load balancers ask often, so only the question about a stop causes calls to other nodes. */
+  private static CompletionStage<Boolean> answer(
+      Monitoring.Probe probe, NodeHealth health, String nodeId) {
+    return switch (probe) {
+      case READABLE ->
+          CompletableFuture.completedStage(
+              health.recent().filter(StoreProbes::readable).isPresent());
+      case WRITABLE ->
+          CompletableFuture.completedStage(
+              health.recent().filter(StoreProbes::writable).isPresent());
+      case NODE_MAY_STOP ->
+          health.status().thenApply(status -> StoreProbes.mayStop(status, nodeId));
+    };
   }
 
   /** The tickets follow the root key that all nodes have. */

@@ -29,6 +29,7 @@ public final class Doctor {
         .clients()
         .certificate()
         .ifPresent(one -> findings.add(CertificateChecks.of(one, Instant.now())));
+    findings.add(MonitoringChecks.of(settings));
     var data = settings.data().toAbsolutePath();
     try {
       findings.addAll(DiskChecks.of(DiskFacts.measure(existing(data))));
