@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * The handler of {@code /membership/leave/<node>} and {@code /membership/remove/<node>}, for
- * operators.
+ * The handler of {@code /membership/leave/<node>} and {@code /membership/remove/<node>}, for {@code
+ * coffer decommission} of releases up to 0.3.0.
  */
 public final class MembershipHandler implements PeerHandler {
   public static final String PATH = "/membership/";
@@ -40,7 +40,7 @@ public final class MembershipHandler implements PeerHandler {
       return leave(path.substring(LEAVE.length()));
     }
     if (path.startsWith(REMOVE)) {
-      return answered(index.remove(path.substring(REMOVE.length())));
+      return answered(index.removeLeaving(path.substring(REMOVE.length())));
     }
     return CompletableFuture.completedFuture(new Answer.Refused(404, "no such operation"));
   }

@@ -63,6 +63,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Ended sessions, which earlier releases would go on accepting. */
   public static final String ENDED_SESSIONS = "ended-sessions";
 
+  /** Cancelled decommissions, after which a leader of an earlier release would remove the node. */
+  static final String STAYING = "staying";
+
   /**
    * Groups with five voters, which a leader of release 0.3.0 would reduce to three. It has no
    * level: the nodes of a group are asked.
@@ -86,6 +89,7 @@ public final class FeatureCheck implements PeerHandler {
           Map.entry(BUCKET_GUARDS, FeatureLevel.PARTITIONS),
           Map.entry(REPLICATION_GUARDS, FeatureLevel.JOBS),
           Map.entry(JOBS, FeatureLevel.JOBS),
+          Map.entry(STAYING, FeatureLevel.JOBS),
           Map.entry(ENDED_SESSIONS, FeatureLevel.JOBS));
   private static final int NOT_FOUND = 404;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -372,16 +372,26 @@ public final class IndexNode implements AutoCloseable {
 
   /** Marks a node as leaving; false when there is no such node. */
   public CompletionStage<Boolean> leave(String nodeId) {
-    return calls
-        .call(REGION, new IndexCall.Leave(nodeId), IndexReply.Flag.class)
-        .thenApply(IndexReply.Flag::value);
+    return changeMember(new IndexCall.Leave(nodeId));
+  }
+
+  /** Takes {@link #leave} back; false when there is no such node. Fails below feature level 4. */
+  public CompletionStage<Boolean> stay(String nodeId) {
+    return require(FeatureCheck.STAYING).thenCompose(_ -> changeMember(new IndexCall.Stay(nodeId)));
+  }
+
+  /** Removes the row of a leaving node; false when there is no such node, or it is not leaving. */
+  public CompletionStage<Boolean> removeLeaving(String nodeId) {
+    return changeMember(new IndexCall.Remove(nodeId, Optional.of(true)));
   }
 
   /** Removes a node's row; false when there is no such node. */
   public CompletionStage<Boolean> remove(String nodeId) {
-    return calls
-        .call(REGION, new IndexCall.Remove(nodeId), IndexReply.Flag.class)
-        .thenApply(IndexReply.Flag::value);
+    return changeMember(new IndexCall.Remove(nodeId, Optional.empty()));
+  }
+
+  private CompletionStage<Boolean> changeMember(IndexCall.Write call) {
+    return calls.call(REGION, call, IndexReply.Flag.class).thenApply(IndexReply.Flag::value);
   }
 
   /** The databases of the rows by group, without those that are being replaced. */

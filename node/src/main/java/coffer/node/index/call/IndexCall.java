@@ -211,8 +211,15 @@ public sealed interface IndexCall {
   /** Marks the node as leaving: nothing new is placed on it. */
   record Leave(String nodeId) implements Write {}
 
-  /** Removes the node for good. */
-  record Remove(String nodeId) implements Write {}
+  /** Makes a leaving node an active member again. Earlier versions refuse it. */
+  record Stay(String nodeId) implements Write {}
+
+  /**
+   * Removes the node for good.
+   *
+   * @param ifLeaving whether any other node stays; absent from, and ignored by, earlier versions
+   */
+  record Remove(String nodeId, Optional<Boolean> ifLeaving) implements Write {}
 
   /**
    * Writes rows of a backup. Earlier versions refuse it.

@@ -101,8 +101,10 @@ public final class CallDecisions {
           LayoutDecisions.store(view, call).map(IndexReply.Flag::new);
       case IndexCall.Leave(var nodeId) ->
           MemberDecisions.leave(view, nodeId).map(IndexReply.Flag::new);
-      case IndexCall.Remove(var nodeId) ->
-          MemberDecisions.remove(view, nodeId).map(IndexReply.Flag::new);
+      case IndexCall.Stay(var nodeId) ->
+          MemberDecisions.stay(view, nodeId).map(IndexReply.Flag::new);
+      case IndexCall.Remove(var nodeId, var ifLeaving) ->
+          MemberDecisions.remove(view, nodeId, ifLeaving.orElse(false)).map(IndexReply.Flag::new);
       case IndexCall.Restore(var rows) -> done(RestoreDecision.restore(view, rows));
       case IndexCall.Attributed _,
           IndexCall.AddEvent _,

@@ -150,9 +150,23 @@ public final class MemberDecisions {
     return new Decision<>(new RowChanges().put(RowKeys.member(nodeId), row), true);
   }
 
-  /** False when there is no such node. */
-  static Decision<Boolean> remove(IndexView view, String nodeId) {
+  /** Takes {@link #leave} back; false when there is no such node. */
+  static Decision<Boolean> stay(IndexView view, String nodeId) {
     var present = find(view, nodeId);
+    if (present.isEmpty() || present.get().state() != State.LEAVING) {
+      return Decision.unchanged(present.isPresent());
+    }
+    var row = MemberCodec.encode(withState(present.get(), State.ACTIVE));
+    return new Decision<>(new RowChanges().put(RowKeys.member(nodeId), row), true);
+  }
+
+  /**
+   * False when there is no such node, or it stays.
+   *
+   * @param ifLeaving whether it stays unless it is leaving: after {@link #stay} it gets data again
+   */
+  static Decision<Boolean> remove(IndexView view, String nodeId, boolean ifLeaving) {
+    var present = find(view, nodeId).filter(node -> !ifLeaving || node.state() == State.LEAVING);
     if (present.isEmpty()) {
       return Decision.unchanged(false);
     }

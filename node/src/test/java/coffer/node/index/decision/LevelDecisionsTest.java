@@ -75,7 +75,7 @@ final class LevelDecisionsTest {
     assertEquals(List.of("b"), stored().below(3));
     assertEquals(1, stored().cluster());
 
-    view.apply(MemberDecisions.remove(view, "b"));
+    view.apply(MemberDecisions.remove(view, "b", false));
     note(new Sighting("b", 1, 2));
     assertEquals(new Levels(3, Map.of("a", 3)), stored());
   }

@@ -78,8 +78,8 @@ final class MemberDecisionsTest {
   void emptiedZoneIsFoundedAnewWhoeverLeftLast() {
     announce("a", "zone1-az1", 1);
     announce("b", "zone1-az1", 4);
-    view.apply(MemberDecisions.remove(view, "a"));
-    view.apply(MemberDecisions.remove(view, "b"));
+    view.apply(MemberDecisions.remove(view, "a", false));
+    view.apply(MemberDecisions.remove(view, "b", false));
     assertEquals("c", announce("c", "zone1-az1", 7));
   }
 
@@ -100,11 +100,25 @@ final class MemberDecisionsTest {
     var left = MemberDecisions.find(view, "a").orElseThrow();
     assertEquals(State.LEAVING, left.state());
     assertEquals(4, left.port());
-    assertTrue(view.apply(MemberDecisions.remove(view, "a")));
+    assertTrue(view.apply(MemberDecisions.remove(view, "a", false)));
     assertEquals(List.of(), nodes());
-    assertEquals(false, view.apply(MemberDecisions.remove(view, "a")));
+    assertEquals(false, view.apply(MemberDecisions.remove(view, "a", false)));
     assertEquals(false, view.apply(MemberDecisions.leave(view, "a")));
     assertEquals("b", announce("b", "zone1-az1", 7));
+  }
+
+  @Test
+  void cancellingAndFinishingADecommissionExcludeEachOther() {
+    announce("a", "zone1-az1", 1);
+    view.apply(MemberDecisions.leave(view, "a"));
+    assertTrue(view.apply(MemberDecisions.stay(view, "a")));
+    assertEquals(false, view.apply(MemberDecisions.remove(view, "a", true)));
+    assertEquals(State.ACTIVE, MemberDecisions.find(view, "a").orElseThrow().state());
+
+    view.apply(MemberDecisions.leave(view, "a"));
+    assertTrue(view.apply(MemberDecisions.remove(view, "a", true)));
+    assertEquals(false, view.apply(MemberDecisions.stay(view, "a")));
+    assertEquals(List.of(), nodes());
   }
 
   @Test
