@@ -84,7 +84,8 @@ public final class Operator {
 
   /**
    * Runs a command that asks a running node, such as {@code drive replace}, until it succeeds: the
-   * node may be restarting, or may not have noticed the fault yet.
+   * node may be restarting, or may not have noticed the fault yet. It is that of the node's
+   * release.
    *
    * @return its output
    */
@@ -93,7 +94,8 @@ public final class Operator {
     arguments.addAll(cluster.drives().options(node));
     long deadline = System.nanoTime() + ACCEPTED_MAX.toNanos();
     while (true) {
-      var result = cluster.commands().attempt(node, cluster.product(), arguments, RECOVERY_MAX);
+      var release = cluster.versions().of(node);
+      var result = cluster.commands().attempt(node, release, arguments, RECOVERY_MAX);
       if (result.exit() == 0) {
         return result.output();
       }
