@@ -1,8 +1,9 @@
 package coffer.accidents;
 
 import coffer.accidents.Step.Kind;
-import coffer.node.cluster.check.Question;
-import coffer.node.cluster.check.Question.Drive.Action;
+import coffer.node.admin.storage.CheckRoutes;
+import coffer.node.admin.storage.DriveRoutes;
+import coffer.node.admin.storage.LayoutRoutes;
 import coffer.node.folder.mirror.Histories;
 import coffer.node.storage.drive.DriveStatus;
 import java.io.IOException;
@@ -76,7 +77,7 @@ final class History implements AutoCloseable {
           case ADD ->
               server.disks.size() < DISKS_MAX
                   && always(server::awaitDisks)
-                  && demand(Action.ADD, server.addDisk(server.newBay()).bays.getFirst());
+                  && add(server.addDisk(server.newBay()).bays.getFirst());
           case ADD_FOLDER -> addFolder(pick(plugged, number));
           case DRAIN -> drain(pick(plugged, number));
           case CODE -> changeCode(pick(CODES, number));
@@ -131,12 +132,13 @@ final class History implements AutoCloseable {
     client.createBucket();
   }
 
-  private boolean demand(Action action, Path bay) throws Exception {
-    var refusal = server.drive(action, bay).refusal();
-    if (refusal != null) {
-      throw new AssertionError(refusal);
-    }
+  private boolean add(Path bay) throws Exception {
+    server.call(DriveRoutes.ADD, new DriveRoutes.Add(bay.toString()));
     return true;
+  }
+
+  private static DriveRoutes.Change first(Disk disk) {
+    return new DriveRoutes.Change(disk.bays.getFirst().toString(), false);
   }
 
   private boolean replug(Work change) throws Exception {
@@ -171,7 +173,7 @@ final class History implements AutoCloseable {
     server.awaitDisks();
     disk.free();
     snapshots.remove(disk);
-    return demand(Action.ADD, disk.addFolder(server.newBay()));
+    return add(disk.addFolder(server.newBay()));
   }
 
   private boolean drain(Disk disk) throws Exception {
@@ -181,13 +183,11 @@ final class History implements AutoCloseable {
         && Files.exists(key)) {
       drainedKeys.put(disk, new KeyFile(Files.readAllBytes(key), Files.newInputStream(key)));
     }
-    return server.drive(Action.DRAIN, disk.bays.getFirst()).refusal() == null;
+    return server.accepts(DriveRoutes.DRAIN, first(disk));
   }
 
   private boolean changeCode(String code) throws Exception {
-    try (var node = server.connect()) {
-      return node.layouts(new Question.Layout(true, code, List.of(), List.of())).refusal() == null;
-    }
+    return server.accepts(LayoutRoutes.APPLY, new LayoutRoutes.Apply(code));
   }
 
   private boolean replace(Disk old) throws Exception {
@@ -195,7 +195,7 @@ final class History implements AutoCloseable {
     discard(old);
     for (var bay : old.bays) {
       server.addDisk(bay);
-      demand(Action.REPLACE, bay);
+      server.call(DriveRoutes.REPLACE, new DriveRoutes.Replace(bay.toString(), null, false));
     }
     return true;
   }
@@ -204,7 +204,7 @@ final class History implements AutoCloseable {
     boolean removed =
         disk.bays.size() == 1
             && !disk.bays.contains(server.data())
-            && server.drive(Action.REMOVE, disk.bays.getFirst()).refusal() == null;
+            && server.accepts(DriveRoutes.REMOVE, first(disk));
     if (removed) {
       discard(disk);
     }
@@ -318,7 +318,7 @@ final class History implements AutoCloseable {
       Files.setLastModifiedTime(Files.write(table, bytes), time);
     }
     try (var node = server.connect()) {
-      node.check(new Question.Check(null, true), _ -> {});
+      node.follow(CheckRoutes.CHECK, new CheckRoutes.Extent(null, true), _ -> {});
     }
     return !tables.isEmpty();
   }

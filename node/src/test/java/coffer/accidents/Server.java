@@ -1,15 +1,19 @@
 package coffer.accidents;
 
-import coffer.node.admin.ServingNode;
+import coffer.admin.AdminException;
+import coffer.admin.AdminRoute;
+import coffer.node.admin.AdminClient;
+import coffer.node.admin.StatusRoutes;
+import coffer.node.admin.storage.DriveAnswer;
+import coffer.node.admin.storage.DriveRoutes;
+import coffer.node.admin.storage.LayoutRoutes;
 import coffer.node.cli.drive.DriveTable;
-import coffer.node.cluster.check.DriveAnswer;
-import coffer.node.cluster.check.Question;
-import coffer.node.cluster.check.Question.Drive.Action;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.peer.FolderSocket;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.start.Node;
 import coffer.node.storage.drive.DriveStatus;
@@ -129,35 +133,42 @@ final class Server implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + node().port());
   }
 
-  ServingNode connect() throws Exception {
-    await("the node's socket", () -> Files.exists(node().node().folder().resolve("backup.sock")));
-    return ServingNode.of(node().node().folder()).orElseThrow();
+  AdminClient connect() throws Exception {
+    await("the node's socket", () -> FolderSocket.ADMIN.isServed(node().node().folder()));
+    return AdminClient.ofFolder(node().node().folder());
+  }
+
+  <I, O> O call(AdminRoute<I, O> route, I input) throws Exception {
+    try (var node = connect()) {
+      return node.call(route, input);
+    }
+  }
+
+  /** Whether the node carries out an operation, which its state may forbid. */
+  <I> boolean accepts(AdminRoute<I, ?> route, I input) throws Exception {
+    try {
+      call(route, input);
+      return true;
+    } catch (AdminException refused) {
+      if (refused.status() != 409 && refused.status() != 404) {
+        throw refused;
+      }
+      return false;
+    }
   }
 
   ClusterStatus status() throws Exception {
-    try (var node = connect()) {
-      return node.status();
-    }
+    return call(StatusRoutes.STATUS, AdminRoute.NONE);
   }
 
   /** Whether a new plan would change nothing. */
   boolean hasPlannedLayout() throws Exception {
-    try (var node = connect()) {
-      return !node.layouts(new Question.Layout(false, null, List.of(), List.of())).changed();
-    }
-  }
-
-  DriveAnswer drive(Action action, Path bay) throws Exception {
-    try (var node = connect()) {
-      return node.drive(
-          action == Action.ADD
-              ? new Question.Drive(action, null, bay.toString(), false)
-              : new Question.Drive(action, bay.toString(), null, false));
-    }
+    var plan = new LayoutRoutes.Plan(null, List.of(), List.of());
+    return !accepts(LayoutRoutes.PLAN, plan) || !call(LayoutRoutes.PLAN, plan).changed();
   }
 
   List<DriveAnswer.Drive> drives() throws Exception {
-    return drive(Action.LIST, data()).drives();
+    return call(DriveRoutes.LIST, AdminRoute.NONE).drives();
   }
 
   List<DriveAnswer.Drive> drivesOf(Disk disk) throws Exception {

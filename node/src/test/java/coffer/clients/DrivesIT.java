@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.check.DriveAnswer;
+import coffer.node.admin.storage.DriveAnswer;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.DriveReport;
 import coffer.node.cluster.status.StatusPage;
@@ -77,9 +77,9 @@ final class DrivesIT {
           listed().stream().map(DriveAnswer.Drive::folder).toList());
 
       server.kill();
-      assertPrints("no node is running in", command("list"));
+      assertPrints("no running node serves", command("list"));
       assertPrints(
-          "not ok to stop drive data: no node is running in",
+          "not ok to stop drive data: no running node serves",
           Coffer.run("ok-to-stop", "drive", "data", "--wait=1s", "--data=" + data));
       Folders.delete(drive(1));
       Folders.delete(drive(6));

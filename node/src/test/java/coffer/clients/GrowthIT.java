@@ -145,7 +145,7 @@ final class GrowthIT {
     var first = cluster.first();
     var data = first.data();
     var wrong = decommission(data, "0".repeat(32), 1);
-    assertTrue(wrong.contains("no node has that id"), wrong);
+    assertTrue(wrong.contains("there is no node 0000"), wrong);
     var url = leaving.endpoint().toString();
     var id =
         StatusPage.ask(first.endpoint()).nodes().stream()

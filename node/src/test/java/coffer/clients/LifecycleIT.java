@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.runtime.clock.Confirmation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -213,7 +212,7 @@ final class LifecycleIT {
     jump(Duration.ZERO, true);
     assertEquals(Set.of("a"), keys(bucket));
     jump(Duration.ofDays(8), false);
-    assertTrue(Confirmation.ask(server.data()));
+    confirmClock();
     eventually(
         Set.of(),
         () -> {
@@ -222,8 +221,14 @@ final class LifecycleIT {
           jump(Duration.ZERO, false);
           return keys(bucket);
         });
-    assertTrue(Confirmation.ask(server.data()));
+    confirmClock();
     jump(Duration.ZERO, true);
+  }
+
+  private void confirmClock() {
+    assertEquals(
+        "coffer: clock confirmed; expiry resumes\nexit 0",
+        Coffer.run("clock", "confirm", "--data", server.data().toString()));
   }
 
   private void allow(String target, String service) {

@@ -1,10 +1,14 @@
 package coffer.node.admin;
 
+import coffer.admin.AdminException;
 import coffer.admin.AdminJson;
 import coffer.admin.AdminReader;
 import coffer.admin.AdminRoute;
 import coffer.node.client.Answer;
 import coffer.node.client.SignedClient;
+import coffer.node.cluster.join.ClusterAccess;
+import coffer.node.config.DataFolder;
+import coffer.node.config.NodeSettings;
 import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,6 +35,21 @@ public final class AdminClient implements AutoCloseable {
   /** For the node that serves a data folder. Each call connects. */
   public static AdminClient ofFolder(Path data) {
     return new AdminClient(new SocketTransport(data), null);
+  }
+
+  /**
+   * For any other node of a folder's cluster, in the name of that folder's node, which need not
+   * run. It needs the root key. A call that gets no answer is sent to the next node.
+   */
+  public static AdminClient ofPeers(NodeSettings settings) {
+    var folder = DataFolder.openUnlocked(settings.data());
+    var others =
+        folder.peers().stream().filter(node -> !node.nodeId().equals(folder.nodeId())).toList();
+    if (others.isEmpty()) {
+      throw AdminException.unreachable(
+          "the folder " + settings.data() + " knows of no other nodes");
+    }
+    return new AdminClient(new PeerTransport(ClusterAccess.open(settings, folder), others), null);
   }
 
   /** For the node at the endpoint of a client, which is closed with this one. */

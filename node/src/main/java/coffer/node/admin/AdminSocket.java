@@ -147,13 +147,17 @@ public final class AdminSocket implements AutoCloseable {
     var body = new ContentLengthInputStream(buffer, in, Math.max(length, 0)).readAllBytes();
     var agent = head.getFirstHeader("user-agent");
     var user = connection.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
-    var caller =
-        new AdminCaller(
-            Map.of("type", "LocalUser", "userName", user),
-            "local",
-            agent == null ? "" : agent.getValue(),
-            UUID.randomUUID().toString());
+    var caller = caller(user, agent == null ? "" : agent.getValue());
     return AdminRequest.of(head.getMethod(), head.getPath(), body, caller);
+  }
+
+  /** Returns a user of this machine as the caller of a new request. */
+  static AdminCaller caller(String user, String agent) {
+    return new AdminCaller(
+        Map.of("type", "LocalUser", "userName", user),
+        "local",
+        agent,
+        UUID.randomUUID().toString());
   }
 
   private static void whole(OutputStream out, int status, AdminPart value) throws IOException {

@@ -48,11 +48,17 @@ public record PeerForwarding(Members members, PeerCalls calls) implements AdminN
 
   @Override
   public AdminReader forward(AdminNode to, AdminRequest request) {
-    var name = "node " + to.name();
     var member =
         members
             .byId(to.id())
-            .orElseThrow(() -> AdminException.unreachable(name + " has left the cluster"));
+            .orElseThrow(
+                () -> AdminException.unreachable("node " + to.name() + " has left the cluster"));
+    return send(calls, member, request);
+  }
+
+  /** Blocks until the answer begins; fails only if the node does not take the request. */
+  static AdminReader send(PeerCalls calls, Member member, AdminRequest request) {
+    var name = "node " + node(member).name();
     try {
       var answer = calls.open(member, PATH, AdminJson.bytes(request), SILENCE_MAX);
       return LineReader.of(answer, answer, name);

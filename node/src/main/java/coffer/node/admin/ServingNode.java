@@ -1,10 +1,6 @@
 package coffer.node.admin;
 
-import coffer.node.cluster.check.CheckEvent;
-import coffer.node.cluster.check.DriveAnswer;
 import coffer.node.cluster.check.JsonLines;
-import coffer.node.cluster.check.LayoutReport;
-import coffer.node.cluster.check.NodePace;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.credentials.Rotation;
 import coffer.node.cluster.status.ClusterStatus;
@@ -43,40 +39,10 @@ public final class ServingNode implements AutoCloseable {
   }
 
   /**
-   * Passes on all events but the end.
-   *
-   * @throws IOException when the node stops, or runs an earlier release
-   */
-  public void check(Question.Check question, CheckEvent.Sink sink) throws IOException {
-    JsonLines.relay(ask(question), sink);
-  }
-
-  /**
    * @throws IOException when the node stops, or runs an earlier release
    */
   public Rotation rotateRootCredentials() throws IOException {
     return JsonLines.read(ask(new Question.RotateRootCredentials()), Rotation.class);
-  }
-
-  /**
-   * @throws IOException when the node stops, or runs an earlier release
-   */
-  public NodePace.All pace(Question.Pace question) throws IOException {
-    return JsonLines.read(new BufferedInputStream(ask(question)), NodePace.All.class);
-  }
-
-  /**
-   * @throws IOException when the node stops, or runs an earlier release
-   */
-  public LayoutReport layouts(Question.OfLayouts question) throws IOException {
-    return JsonLines.read(new BufferedInputStream(ask(question)), LayoutReport.class);
-  }
-
-  /**
-   * @throws IOException when the node stops, or runs an earlier release
-   */
-  public DriveAnswer drive(Question.Drive question) throws IOException {
-    return JsonLines.read(new BufferedInputStream(ask(question)), DriveAnswer.class);
   }
 
   private InputStream ask(Question question) throws IOException {

@@ -1,43 +1,32 @@
 package coffer.node.cli;
 
-import coffer.node.config.DataFolder;
-import coffer.node.config.StartException;
-import coffer.node.runtime.clock.Confirmation;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import org.jspecify.annotations.Nullable;
+import coffer.node.admin.storage.ClockRoutes;
+import coffer.node.cli.option.StoreOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** The command {@code coffer clock confirm}. */
 @Command(
     name = "clock",
-    customSynopsis = "coffer clock confirm [OPTIONS]",
     description = "Confirms that the clock of a running node is correct, so that expiry resumes.",
-    sortOptions = false,
-    usageHelpWidth = 100)
-final class ClockCommand implements Runnable {
-  @Parameters(arity = "0..1", hidden = true)
-  private @Nullable String action;
+    subcommands = ClockCommand.Confirm.class)
+final class ClockCommand {
+  @Command(
+      name = "confirm",
+      description = {
+        "Confirms that the clock of a running node is correct, so that expiry resumes.",
+        "From another machine, it is refused if the two clocks differ by more than 15 minutes."
+      })
+  static final class Confirm implements Runnable {
+    @Mixin private StoreOptions store = new StoreOptions();
 
-  @Mixin private FolderOptions folder = new FolderOptions();
-
-  @Override
-  public void run() {
-    if (!"confirm".equals(action)) {
-      throw new StartException("coffer clock needs confirm");
-    }
-    var data = folder.settings().data();
-    DataFolder.openUnlocked(data);
-    try {
-      if (!Confirmation.ask(data)) {
-        throw new StartException(
-            "no node is running in " + data + ": start it, then confirm its clock");
+    @Override
+    public void run() {
+      try (var admin = store.admin()) {
+        boolean sameClock = store.isLocal() && store.node().isEmpty();
+        var asked = new ClockRoutes.Confirm(sameClock ? null : System.currentTimeMillis());
+        store.confirm(admin.call(ClockRoutes.CONFIRM, asked), "clock confirmed; expiry resumes");
       }
-    } catch (IOException failed) {
-      throw new UncheckedIOException("cannot confirm the clock in " + data, failed);
     }
-    System.out.println("coffer: clock confirmed; expiry resumes");
   }
 }

@@ -1,236 +1,311 @@
 package coffer.node.cli;
 
-import coffer.node.admin.ServingNode;
+import coffer.admin.AdminRoute;
+import coffer.node.admin.AdminClient;
+import coffer.node.admin.storage.DriveAnswer;
+import coffer.node.admin.storage.DriveAnswer.Drive;
+import coffer.node.admin.storage.DriveRoutes;
 import coffer.node.cli.drive.DrainWatch;
 import coffer.node.cli.drive.DriveTable;
-import coffer.node.cluster.check.DriveAnswer;
-import coffer.node.cluster.check.DriveAnswer.Drive;
-import coffer.node.cluster.check.Question;
-import coffer.node.cluster.check.Question.Drive.Action;
+import coffer.node.cli.option.StoreOptions;
+import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.DriveReport;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StopCheck;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
-import coffer.node.folder.mirror.Home;
-import java.io.IOException;
+import coffer.node.peer.FolderSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code coffer drive}. */
+/** The verbs of {@code coffer drive}. */
 @Command(
     name = "drive",
-    customSynopsis =
-        "coffer drive (list | add DIR | drain DRIVE | replace DRIVE [DIR] | remove DRIVE)"
-            + " [OPTIONS]",
-    description = {
-      "Lists and changes the drives of a running node.",
-      "  list      shows the state and space of each drive",
-      "  add       starts to use an empty folder, or cancels a drain",
-      "  drain     moves the data of a drive to the others, and waits until that is done",
-      "  replace   gives up a drive that is out of service for an empty one in its folder, or in"
-          + " DIR",
-      "  remove    forgets a drive that is drained or out of service",
-      "DRIVE is the id or the folder of a drive."
-    },
-    sortOptions = false,
-    usageHelpWidth = 100)
-final class DriveCommand implements Runnable {
-  private static final Duration LOOK_PAUSE = Duration.ofMillis(500);
-  private static final Question.Drive LIST = new Question.Drive(Action.LIST, null, null, false);
+    description = "Lists and changes the drives of a running node.",
+    subcommands = {
+      DriveCommand.ListDrives.class,
+      DriveCommand.Add.class,
+      DriveCommand.Drain.class,
+      DriveCommand.Replace.class,
+      DriveCommand.Remove.class
+    })
+final class DriveCommand {
+  static final String DRIVE = "the id or the folder of a drive, or data for the data folder";
+  static final String ID = "[0-9a-f]{8}";
 
-  @Parameters(hidden = true)
-  private List<String> words = new ArrayList<>();
+  private static final String FORCE = "gives the drive up even if objects may be lost with it";
+  private static final String ERASE =
+      "erase the old disk before it leaves your control: its blocks may still hold keys and data";
 
-  @Mixin private FolderOptions folder = new FolderOptions();
+  /** What the verbs share. */
+  abstract static class Verb implements Runnable {
+    @Mixin StoreOptions store = new StoreOptions();
 
-  @Option(names = "--json", description = "list: prints JSON")
-  private boolean json;
+    /** Whether the drive's id has led to another node than the one that was reached. */
+    private boolean elsewhere;
 
-  @Option(
-      names = "--force",
-      description =
-          "replace, remove: gives the drive up even if objects may be lost with it; drain: starts"
-              + " even if not all data will fit")
-  private boolean force;
+    abstract void run(AdminClient admin);
 
-  @Override
-  public void run() {
-    var action = action();
-    var configured = folder.configured();
-    var data = Home.find(configured).data();
-    var options =
-        "--data "
-            + configured.data()
-            + (data.equals(configured.data()) ? "" : " --drive " + data.getParent());
-    var question = question(action, configured.data());
-    var created =
-        Optional.ofNullable(question.folder()).filter(path -> Files.notExists(Path.of(path)));
-    var answer = ask(data, question);
-    switch (action) {
-      case LIST ->
-          System.out.print(
-              json
-                  ? StatusPage.json(Map.of("drives", answer.drives())) + "\n"
-                  : DriveTable.of(answer.drives(), options));
-      case ADD -> inService(subject(answer), "");
-      case REPLACE ->
-          inService(subject(answer), "; coffer status shows how far its data has been rebuilt");
-      case DRAIN -> drain(data, subject(answer), options);
-      case REMOVE -> removed(subject(answer));
-    }
-    if (action == Action.REPLACE
-        || action == Action.REMOVE
-        || (action == Action.DRAIN && !subject(answer).dataFolder())) {
-      System.out.println(
-          "coffer: erase the old disk before it leaves your control: its blocks may still hold keys"
-              + " and data");
-    }
-    created.ifPresent(path -> warnOfNewFolder(path, options));
-  }
-
-  private Action action() {
-    var action =
-        Stream.of(Action.values())
-            .filter(one -> words.indexOf(one.name().toLowerCase(Locale.ROOT)) == 0)
-            .findFirst()
-            .orElseThrow(
-                () -> new StartException("coffer drive needs list, add, drain, replace or remove"));
-    int given = words.size() - 1;
-    switch (action) {
-      case LIST -> require(given == 0, "takes no drive or folder");
-      case ADD -> require(given == 1, "needs one folder");
-      case DRAIN, REMOVE -> require(given == 1, "needs the id or the folder of one drive");
-      case REPLACE ->
-          require(
-              given == 1 || given == 2,
-              "needs the id or the folder of one drive, and the new folder if it is another");
-    }
-    require(words.stream().noneMatch(String::isBlank), "got an empty name");
-    require(!json || action == Action.LIST, "does not take --json");
-    require(!force || (action != Action.LIST && action != Action.ADD), "does not take --force");
-    return action;
-  }
-
-  private void require(boolean met, String otherwise) {
-    if (!met) {
-      throw new StartException("coffer drive " + words.getFirst() + " " + otherwise);
-    }
-  }
-
-  private Question.Drive question(Action action, Path data) {
-    return switch (action) {
-      case LIST -> LIST;
-      case ADD -> new Question.Drive(action, null, absolute(words.get(1)), false);
-      case DRAIN, REPLACE, REMOVE ->
-          new Question.Drive(
-              action,
-              drive(words.get(1), data),
-              words.size() > 2 ? absolute(words.get(2)) : null,
-              force);
-    };
-  }
-
-  static String drive(String word, Path data) {
-    return word.matches("[0-9a-f]{8}")
-        ? word
-        : absolute(word.equals(DriveReport.DATA_FOLDER) ? data.toString() : word);
-  }
-
-  /** The node has another working directory. */
-  private static String absolute(String written) {
-    return UserPath.of(written).toAbsolutePath().normalize().toString();
-  }
-
-  private static DriveAnswer ask(Path data, Question.Drive question) {
-    try (var node = ServingNode.of(data).orElseThrow(() -> stopped(data, question.action()))) {
-      var answer = node.drive(question);
-      if (answer.refusal() != null) {
-        throw new StartException(answer.refusal());
+    @Override
+    public void run() {
+      try (var admin = store.admin()) {
+        run(admin);
       }
-      return answer;
-    } catch (IOException failed) {
-      throw new StartException(
-          "no answer from the node in " + data + ": it is stopping, or runs an earlier release");
+    }
+
+    /**
+     * Returns the client for the node of a drive. An id is unique in the store, a folder is not.
+     */
+    AdminClient owner(AdminClient admin, String drive) {
+      if (store.node().isPresent() || !drive.matches(ID)) {
+        OneNode.require(store, admin);
+        return admin;
+      }
+      var reached = admin.call(DriveRoutes.LIST);
+      if (reached.find(drive).isPresent()) {
+        return admin.on(reached.node());
+      }
+      var owners =
+          store.statusOfAnyNode().nodes().stream()
+              .filter(node -> node.drives().stream().anyMatch(one -> one.id().equals(drive)))
+              .map(ClusterStatus.Node::id)
+              .toList();
+      if (owners.size() != 1) {
+        throw new StartException(
+            "no running node has the drive %s, or several have: name its node with --node"
+                .formatted(drive));
+      }
+      elsewhere = true;
+      return admin.on(owners.getFirst());
+    }
+
+    String drive(String word) {
+      return word.matches(ID) || word.equals(DriveReport.DATA_FOLDER) ? word : folder(word);
+    }
+
+    /** The node has another working directory. On another machine, ours means nothing. */
+    String folder(String word) {
+      if (word.isBlank()) {
+        throw new StartException("coffer drive got an empty name");
+      }
+      return store.isLocal() && store.node().isEmpty() ? absolute(word) : word;
+    }
+
+    /** Returns the options that lead a further command to the node that has answered. */
+    String options(DriveAnswer answer) {
+      if (store.node().isPresent()) {
+        return store.asText();
+      }
+      var home = store.folder();
+      if (home.isEmpty()) {
+        return (store.asText() + " --node " + answer.node()).strip();
+      }
+      var data = store.folderOptions().configured().data();
+      return "--data "
+          + data
+          + (home.get().equals(data) ? "" : " --drive " + home.get().getParent())
+          + (elsewhere ? " --node " + answer.node() : "");
+    }
+
+    /** With {@code --json}, standard output has only the answer. */
+    void say(String sentence) {
+      (store.json() ? System.err : System.out).println("coffer: " + sentence);
+    }
+
+    /** Puts a folder into service, and warns of what suggests that its disk is not mounted. */
+    <I> void serve(
+        AdminClient node,
+        AdminRoute<I, DriveAnswer> route,
+        I input,
+        @Nullable String folder,
+        String more) {
+      var absent =
+          Optional.ofNullable(folder)
+              .filter(_ -> store.isLocal())
+              .map(Path::of)
+              .filter(Files::notExists);
+      var answer = node.call(route, input);
+      var drive = subject(answer);
+      store.confirm(
+          answer,
+          "drive %s in %s is %s%s".formatted(drive.id(), drive.folder(), drive.state(), more));
+      if (drive.sharesFileSystem()) {
+        say("warning: it is on the same file system as another drive. Is its disk not mounted?");
+      }
+      if (!drive.configured()) {
+        say(
+            "the node remembers it; name it in --drive or the setting drives too, so that it is"
+                + " found if the data folder is lost");
+      }
+      if (absent.filter(Files::exists).isPresent()) {
+        say(
+            ("warning: the folder did not exist, and was created. If its path is mistyped or its"
+                    + " disk is not mounted, run: coffer drive drain %s %s")
+                .formatted(folder, options(answer)));
+      }
     }
   }
 
-  private static StartException stopped(Path data, Action action) {
-    return new StartException(
-        "no node is running in %s, or this user may not access that folder: start it%s"
-            .formatted(data, action == Action.ADD ? " with --drive for the new folder" : " first"));
+  @Command(name = "list", description = "Shows the state and space of each drive of a node.")
+  static final class ListDrives extends Verb {
+    @Override
+    void run(AdminClient admin) {
+      var answer = admin.call(DriveRoutes.LIST);
+      if (!store.isLocal() && store.node().isEmpty()) {
+        System.err.println("coffer: node " + answer.node() + " answers; --node names another");
+      }
+      store.print(
+          Map.of("drives", answer.drives()), () -> DriveTable.of(answer.drives(), options(answer)));
+    }
+  }
+
+  @Command(
+      name = "add",
+      description = {
+        "Starts to use an empty folder as a drive, or cancels the drain of a drive.",
+        "Unless the command runs on that node, the folder must exist."
+      })
+  static final class Add extends Verb {
+    @Parameters(paramLabel = "DIR", description = "the folder on the node")
+    private String folder = "";
+
+    @Override
+    void run(AdminClient admin) {
+      var path = folder(folder);
+      var stopped =
+          store
+              .folder()
+              .filter(
+                  data ->
+                      !FolderSocket.ADMIN.isServed(data) && !FolderSocket.BACKUP.isServed(data));
+      if (stopped.isPresent()) {
+        throw new StartException(
+            ("no node is running in %s, or this user may not access that folder: start it with"
+                    + " --drive for the new folder")
+                .formatted(stopped.get()));
+      }
+      OneNode.require(store, admin);
+      serve(admin, DriveRoutes.ADD, new DriveRoutes.Add(path), path, "");
+    }
+  }
+
+  @Command(
+      name = "drain",
+      description = {
+        "Moves the data of a drive to the others, and waits until that is done.",
+        "The drain goes on if this is interrupted; coffer drive add cancels it."
+      })
+  static final class Drain extends Verb {
+    @Parameters(paramLabel = "DRIVE", description = DRIVE)
+    private String word = "";
+
+    @Option(names = "--force", description = "starts even if not all data will fit")
+    private boolean force;
+
+    @Override
+    void run(AdminClient admin) {
+      var asked = new DriveRoutes.Change(drive(word), force);
+      var started = owner(admin, word).call(DriveRoutes.DRAIN, asked);
+      var drive = subject(started);
+      say("draining " + drive.folder() + "; this goes on if the command or the node is stopped");
+      var drained = await(admin.on(started.node()), started);
+      if (drive.dataFolder()) {
+        store.confirm(
+            drained, "drained; the data folder is still needed for the index and the keys");
+        return;
+      }
+      var objections =
+          new StopCheck(store.statusOfAnyNode(), true).drive(drive.id(), Optional.empty());
+      if (!objections.isEmpty()) {
+        throw new StartException(OkToStopCommand.refusal("drive " + drive.folder(), objections));
+      }
+      store.confirm(
+          drained,
+          "drained; now run: coffer drive remove " + drive.folder() + " " + options(started));
+      say(ERASE);
+    }
+
+    private DriveAnswer await(AdminClient node, DriveAnswer started) {
+      var drive = subject(started);
+      var watch = new DrainWatch((store.json() ? System.err : System.out)::println);
+      var polls = new Polls();
+      var now = started;
+      while (!watch.look(subject(now), polls.elapsed())) {
+        polls.pause();
+        var listed = node.call(DriveRoutes.LIST);
+        var found =
+            listed
+                .find(drive.id())
+                .orElseThrow(() -> new StartException(drive.folder() + " has been removed"));
+        now = new DriveAnswer(listed.node(), listed.drives(), found);
+      }
+      return now;
+    }
+  }
+
+  @Command(
+      name = "replace",
+      description = {
+        "Gives up a drive that is out of service for an empty one.",
+        "It returns at once; the data is rebuilt in the background."
+      })
+  static final class Replace extends Verb {
+    @Parameters(index = "0", paramLabel = "DRIVE", description = DRIVE)
+    private String word = "";
+
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "DIR",
+        description = "the folder of the new disk (default: that of the old one)")
+    private @Nullable String folder;
+
+    @Option(names = "--force", description = FORCE)
+    private boolean force;
+
+    @Override
+    void run(AdminClient admin) {
+      var path = folder == null ? null : folder(folder);
+      var asked = new DriveRoutes.Replace(drive(word), path, force);
+      var more = "; coffer status shows how far its data has been rebuilt";
+      serve(owner(admin, word), DriveRoutes.REPLACE, asked, path, more);
+      say(ERASE);
+    }
+  }
+
+  @Command(name = "remove", description = "Forgets a drive that is drained or out of service.")
+  static final class Remove extends Verb {
+    @Parameters(paramLabel = "DRIVE", description = DRIVE)
+    private String word = "";
+
+    @Option(names = "--force", description = FORCE)
+    private boolean force;
+
+    @Override
+    void run(AdminClient admin) {
+      var asked = new DriveRoutes.Change(drive(word), force);
+      var answer = owner(admin, word).call(DriveRoutes.REMOVE, asked);
+      var drive = subject(answer);
+      store.confirm(answer, "drive " + drive.id() + " in " + drive.folder() + " is removed");
+      if (drive.configured()) {
+        say("also take it out of --drive, COFFER_DRIVES or the setting drives");
+      }
+      say(ERASE);
+    }
+  }
+
+  static String absolute(String written) {
+    return UserPath.of(written).toAbsolutePath().normalize().toString();
   }
 
   private static Drive subject(DriveAnswer answer) {
     return Objects.requireNonNull(answer.subject());
-  }
-
-  private static void inService(Drive drive, String more) {
-    System.out.println(
-        "coffer: drive %s in %s is %s%s"
-            .formatted(drive.id(), drive.folder(), drive.state(), more));
-    if (drive.sharesFileSystem()) {
-      System.out.println(
-          "coffer: warning: it is on the same file system as another drive. Is its disk not"
-              + " mounted?");
-    }
-    if (!drive.configured()) {
-      System.out.println(
-          "coffer: the node remembers it; name it in --drive or the setting drives too, so that"
-              + " it is found if the data folder is lost");
-    }
-  }
-
-  private static void warnOfNewFolder(String path, String options) {
-    System.out.println(
-        "coffer: warning: the folder did not exist, and was created. If its path is mistyped or its"
-            + " disk is not mounted, run: coffer drive drain %s %s".formatted(path, options));
-  }
-
-  private static void drain(Path data, Drive drive, String options) {
-    System.out.println(
-        "coffer: draining "
-            + drive.folder()
-            + "; this goes on if the command or the node is stopped");
-    var watch = new DrainWatch(System.out::println);
-    long start = System.nanoTime();
-    for (var now = drive; !watch.look(now, Duration.ofNanos(System.nanoTime() - start)); ) {
-      LockSupport.parkNanos(LOOK_PAUSE.toNanos());
-      now =
-          ask(data, LIST)
-              .find(drive.id())
-              .orElseThrow(() -> new StartException(drive.folder() + " has been removed"));
-    }
-    if (!drive.dataFolder()) {
-      OkToStopCommand.require(
-          "drive " + drive.folder(),
-          () -> new StopCheck(LayoutCommand.status(data), true).drive(drive.id(), Optional.empty()),
-          Duration.ZERO);
-    }
-    System.out.println(
-        drive.dataFolder()
-            ? "coffer: drained; the data folder is still needed for the index and the keys"
-            : "coffer: drained; now run: coffer drive remove " + drive.folder() + " " + options);
-  }
-
-  private static void removed(Drive drive) {
-    System.out.println("coffer: drive " + drive.id() + " in " + drive.folder() + " is removed");
-    if (drive.configured()) {
-      System.out.println(
-          "coffer: also take it out of --drive, COFFER_DRIVES or the setting drives");
-    }
   }
 }

@@ -1,7 +1,6 @@
 package coffer.node.cli;
 
 import coffer.node.cluster.check.LayoutReport;
-import coffer.node.cluster.check.Question;
 import coffer.node.cluster.status.Activity;
 import coffer.node.cluster.status.ActivityText;
 import coffer.node.cluster.status.CanFail;
@@ -30,12 +29,10 @@ final class LayoutText {
   }
 
   /** A plan, or one that has been applied. */
-  static String change(LayoutReport report, Question.Layout asked) {
+  static String change(LayoutReport report, boolean applied) {
     var text = layouts(report, report.changed(), LayoutText::planned);
     if (!report.changed()) {
-      return text
-          + "coffer: the layout "
-          + (asked.apply() ? "is unchanged\n" : "would not change\n");
+      return text + "coffer: the layout " + (applied ? "is unchanged\n" : "would not change\n");
     }
     long known =
         report.scopes().stream()
@@ -52,7 +49,7 @@ final class LayoutText {
             + (unknown.isEmpty() ? "" : ", and an unknown amount in " + String.join(", ", unknown))
             + "\n";
     return text
-        + (asked.apply()
+        + (applied
             ? "coffer: applied; coffer layout show has the progress\n"
             : "coffer: this is a preview; nothing was changed\n");
   }

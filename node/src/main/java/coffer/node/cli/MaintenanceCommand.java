@@ -1,102 +1,133 @@
 package coffer.node.cli;
 
-import coffer.node.cluster.check.Question;
+import coffer.node.admin.storage.LayoutRoutes;
+import coffer.node.cli.option.NodeNames;
+import coffer.node.cli.option.StoreOptions;
+import coffer.node.cluster.check.LayoutReport;
+import coffer.node.cluster.layout.LayoutRequest.Maintenance;
 import coffer.node.cluster.status.StopCheck;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
-import java.time.Duration;
-import java.util.List;
+import java.io.PrintStream;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/** The commands {@code coffer maintenance start}, {@code end} and {@code show}. */
+/** The verbs of {@code coffer maintenance}. Its node may be down, so calls do not go there. */
 @Command(
     name = "maintenance",
-    customSynopsis = "coffer maintenance (start | end | show) [OPTIONS]",
-    description = {
-      "Keeps the data of a node that is away from being rebuilt on the other nodes.",
-      "Maintenance ends by itself when its time is up."
-    },
-    sortOptions = false,
-    usageHelpWidth = 100)
-final class MaintenanceCommand implements Runnable {
-  private static final Duration USUAL = Duration.ofHours(4);
-  private static final Duration LONGEST = Duration.ofDays(7);
+    description = "Keeps the data of a node that is away from being rebuilt on the other nodes.",
+    subcommands = {
+      MaintenanceCommand.Start.class,
+      MaintenanceCommand.End.class,
+      MaintenanceCommand.Show.class
+    })
+final class MaintenanceCommand {
+  private static final String ALL = "applies to all nodes of the cluster";
 
-  @Parameters(arity = "0..1", hidden = true)
-  private @Nullable String action;
+  @Command(
+      name = "start",
+      description = {
+        "Starts or extends maintenance for the node of --node, or for all.",
+        "It ends by itself when its time is up."
+      })
+  static final class Start implements Runnable {
+    @Option(names = "--all", description = ALL)
+    private boolean all;
 
-  @Option(
-      names = "--node",
-      paramLabel = "ID",
-      description = "start, end: id of the node, as coffer status shows it")
-  private @Nullable String node;
+    @Option(
+        names = "--for",
+        paramLabel = "AGE",
+        description = "how long it lasts, at most 7d (default: 4h)")
+    private @Nullable String length;
 
-  @Option(names = "--all", description = "start, end: applies to all nodes of the cluster")
-  private boolean all;
+    @Mixin private StoreOptions store = new StoreOptions();
 
-  @Option(
-      names = "--for",
-      paramLabel = "AGE",
-      description = "start: how long it lasts, at most 7d (default: 4h)")
-  private @Nullable String length;
+    @Override
+    public void run() {
+      var asked = request();
+      try (var admin = store.adminOfAnyNode()) {
+        var report = admin.call(LayoutRoutes.START_MAINTENANCE, asked);
+        print(store, report);
+        var notes = store.json() ? System.err : System.out;
+        report.nodes().stream()
+            .filter(one -> one.state().equals("out"))
+            .forEach(
+                one ->
+                    notes.println(
+                        "coffer: "
+                            + one.name()
+                            + " is out already, and stays out until it is back"));
+        store.node().ifPresent(name -> tellWhetherToStop(name, notes));
+      }
+    }
 
-  @Mixin private FolderOptions folder = new FolderOptions();
+    LayoutRoutes.Start request() {
+      var node = subject("start", store, all);
+      var duration = length == null ? Maintenance.USUAL : Quantities.age("--for", length);
+      if (duration.compareTo(Maintenance.LONGEST) > 0) {
+        throw new StartException("--for is at most 7d; start maintenance again to extend it");
+      }
+      return new LayoutRoutes.Start(node, all, Math.max(1, duration.toSeconds()));
+    }
 
-  @Override
-  public void run() {
-    var question = question();
-    var report = LayoutCommand.ask(folder.settings().data(), question);
-    System.out.print(
-        report.maintenance().isEmpty()
-            ? "no node is in maintenance\n"
-            : LayoutText.maintenance(report));
-    if ("start".equals(action)) {
-      report.nodes().stream()
-          .filter(one -> one.state().equals("out"))
-          .forEach(
-              one ->
-                  System.out.println(
-                      "coffer: " + one.name() + " is out already, and stays out until it is back"));
-      if (node != null) {
-        tellWhetherToStop(node);
+    /** Maintenance itself stops nothing, and scripts rely on its exit code, so this only warns. */
+    private void tellWhetherToStop(String name, PrintStream notes) {
+      var objections =
+          OkToStopCommand.objections(
+              store,
+              status -> new StopCheck(status, true).node(NodeNames.resolve(status, name).id()));
+      notes.println(
+          objections.isEmpty()
+              ? "coffer: ok to stop node " + name
+              : "coffer: warning: " + OkToStopCommand.refusal("node " + name, objections));
+    }
+  }
+
+  @Command(name = "end", description = "Ends maintenance for the node of --node, or for all.")
+  static final class End implements Runnable {
+    @Option(names = "--all", description = ALL)
+    private boolean all;
+
+    @Mixin private StoreOptions store = new StoreOptions();
+
+    @Override
+    public void run() {
+      var asked = new LayoutRoutes.End(subject("end", store, all), all);
+      try (var admin = store.adminOfAnyNode()) {
+        print(store, admin.call(LayoutRoutes.END_MAINTENANCE, asked));
       }
     }
   }
 
-  Question.OfLayouts question() {
-    if (action == null || !List.of("start", "end", "show").contains(action)) {
-      throw new StartException("coffer maintenance needs start, end or show");
-    }
-    if (length != null && !action.equals("start")) {
-      throw new StartException("--for is an option of coffer maintenance start");
-    }
-    if (action.equals("show")) {
-      if (all || node != null) {
-        throw new StartException(
-            "--node and --all are options of coffer maintenance start and end");
+  @Command(name = "show", description = "Lists the nodes that are in maintenance.")
+  static final class Show implements Runnable {
+    @Mixin private StoreOptions store = new StoreOptions();
+
+    @Override
+    public void run() {
+      try (var admin = store.admin()) {
+        print(store, admin.call(LayoutRoutes.MAINTENANCE));
       }
-      return new Question.ShowLayout();
     }
-    if (all == (node != null)) {
-      throw new StartException("coffer maintenance " + action + " needs either --node ID or --all");
-    }
-    var duration = length == null ? USUAL : Quantities.age("--for", length);
-    if (duration.compareTo(LONGEST) > 0) {
-      throw new StartException("--for is at most 7d; start maintenance again to extend it");
-    }
-    return new Question.Maintenance(node, action.equals("start") ? duration.toSeconds() : 0);
   }
 
-  /** Maintenance itself stops nothing, and scripts rely on its exit code, so this only warns. */
-  private void tellWhetherToStop(String name) {
-    var objections = new StopCheck(LayoutCommand.status(folder.settings().data()), true).node(name);
-    System.out.println(
-        objections.isEmpty()
-            ? "coffer: ok to stop node " + name
-            : "coffer: warning: " + OkToStopCommand.refusal("node " + name, objections));
+  /** Returns the node's name, or null for all. */
+  private static @Nullable String subject(String verb, StoreOptions store, boolean all) {
+    if (all == store.node().isPresent()) {
+      throw new StartException("coffer maintenance " + verb + " needs either --node ID or --all");
+    }
+    return store.node().orElse(null);
+  }
+
+  private static void print(StoreOptions store, LayoutReport report) {
+    store.print(
+        Map.of("maintenance", report.maintenance()),
+        () ->
+            report.maintenance().isEmpty()
+                ? "no node is in maintenance\n"
+                : LayoutText.maintenance(report));
   }
 }

@@ -1,133 +1,162 @@
 package coffer.node.cli;
 
 import coffer.kms.stage.Reason;
+import coffer.node.admin.storage.StopRoutes.Verdict;
+import coffer.node.cli.option.NodeNames;
+import coffer.node.cli.option.StoreOptions;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.DriveReport;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StopCheck;
 import coffer.node.config.DataFolder;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
-import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code coffer ok-to-stop}. */
+/**
+ * The verbs of {@code coffer ok-to-stop}. They judge the status, as the operation of the admin API
+ * does, and so need no credentials where the status is public.
+ */
 @Command(
     name = "ok-to-stop",
-    customSynopsis = "coffer ok-to-stop (node ID | zone ZONE | drive DRIVE) [OPTIONS]",
     description = {
       "Tells whether a node, zone or drive can be stopped now, with all objects still served.",
-      "Exits with 0 if so, and with 1 if not or if that is unknown. It changes nothing.",
-      "DRIVE is the id or the folder of a drive, or data for the data folder."
+      OkToStopCommand.EXIT
     },
-    sortOptions = false,
-    usageHelpWidth = 100)
-final class OkToStopCommand implements Runnable {
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+    subcommands = {
+      OkToStopCommand.OfNode.class,
+      OkToStopCommand.OfZone.class,
+      OkToStopCommand.OfDrive.class
+    })
+final class OkToStopCommand {
+  static final String EXIT =
+      "Exits with 0 if so, and with 1 if not or if that is unknown. It changes nothing.";
 
-  @Parameters(hidden = true)
-  private List<String> words = new ArrayList<>();
+  /** What the verbs share. */
+  abstract static class Verb implements Runnable {
+    @Option(
+        names = "--wait",
+        paramLabel = "AGE",
+        description = "asks again for so long until the answer is yes, for example 30m")
+    private @Nullable String wait;
 
-  @Option(
-      names = "--node",
-      paramLabel = "ID",
-      description = "drive: its node, if several have a drive in that folder")
-  private @Nullable String node;
+    @Option(
+        names = "--ignore-directory-buckets",
+        description = "accepts that the directory buckets of the zone become unavailable")
+    private boolean ignoresDirectoryBuckets;
 
-  @Option(
-      names = "--wait",
-      paramLabel = "AGE",
-      description = "asks again for so long until the answer is yes, for example 30m")
-  private @Nullable String wait;
+    @Mixin StoreOptions store = new StoreOptions();
 
-  @Option(
-      names = "--ignore-directory-buckets",
-      description = "accepts that the directory buckets of the zone become unavailable")
-  private boolean ignoresDirectoryBuckets;
-
-  @Option(
-      names = "--url",
-      paramLabel = "URL",
-      description = "S3 endpoint of any node, instead of the node in the data folder")
-  private @Nullable URI url;
-
-  @Mixin private FolderOptions folder = new FolderOptions();
-
-  @Override
-  public void run() {
-    if (words.size() != 2 || !List.of("node", "zone", "drive").contains(words.getFirst())) {
-      throw new StartException(
-          "coffer ok-to-stop needs node ID, zone ZONE or drive DRIVE, one at a time");
-    }
-    if (node != null && !words.getFirst().equals("drive")) {
-      throw new StartException("--node is an option of coffer ok-to-stop drive");
-    }
-    var limit = wait == null ? Duration.ZERO : Quantities.age("--wait", wait);
-    require(String.join(" ", words), this::objections, limit);
-    System.out.println("coffer: ok to stop " + String.join(" ", words));
-  }
-
-  /** Asks until there is no objection; throws the last ones when the time is up. */
-  static void require(String subject, Supplier<List<String>> objections, Duration limit) {
-    long start = System.nanoTime();
-    for (var open = objections.get(); !open.isEmpty(); open = objections.get()) {
-      if (Duration.ofNanos(System.nanoTime() - start).compareTo(limit) >= 0) {
-        throw new StartException(refusal(subject, open));
+    /** Asks until there is no objection; throws the last ones when the time is up. */
+    void require(String subject, Function<StopCheck, List<String>> check) {
+      var limit = wait == null ? Duration.ZERO : Quantities.age("--wait", wait);
+      Function<ClusterStatus, List<String>> judge =
+          status -> check.apply(new StopCheck(status, !ignoresDirectoryBuckets));
+      var polls = new Polls();
+      for (var open = objections(store, judge); !open.isEmpty(); open = objections(store, judge)) {
+        if (polls.elapsed().compareTo(limit) >= 0) {
+          store.print(Verdict.of(open), () -> "");
+          throw new StartException(refusal(subject, open));
+        }
+        polls.pause();
       }
-      LockSupport.parkNanos(PAUSE.toNanos());
+      store.confirm(Verdict.of(List.of()), "ok to stop " + subject);
+    }
+
+    void refuseNodeOption() {
+      if (store.node().isPresent()) {
+        throw new StartException("--node is an option of coffer ok-to-stop drive");
+      }
     }
   }
 
-  static String refusal(String subject, List<String> objections) {
-    return "not ok to stop " + subject + ": " + String.join("; ", objections);
+  @Command(
+      name = "node",
+      description = {"Tells whether a node can be stopped.", EXIT})
+  static final class OfNode extends Verb {
+    @Parameters(paramLabel = "ID", description = "the node, by any name that coffer status shows")
+    private String name = "";
+
+    @Override
+    public void run() {
+      refuseNodeOption();
+      require("node " + name, check -> check.node(NodeNames.resolve(check.status(), name).id()));
+    }
   }
 
-  private List<String> objections() {
-    var data = folder.settings().data();
+  @Command(
+      name = "zone",
+      description = {"Tells whether all nodes of a zone can be stopped.", EXIT})
+  static final class OfZone extends Verb {
+    @Parameters(paramLabel = "ZONE", description = "the zone, for example zone1-az1")
+    private String name = "";
+
+    @Override
+    public void run() {
+      refuseNodeOption();
+      require("zone " + name, check -> check.zone(name));
+    }
+  }
+
+  @Command(
+      name = "drive",
+      description = {
+        "Tells whether a drive can be taken away.",
+        "It needs --node if several nodes have a drive in that folder.",
+        EXIT
+      })
+  static final class OfDrive extends Verb {
+    @Parameters(paramLabel = "DRIVE", description = DriveCommand.DRIVE)
+    private String name = "";
+
+    @Override
+    public void run() {
+      require("drive " + name, check -> check.drive(drive(), owner(check.status())));
+    }
+
+    /** The path of a data folder also tells its node. */
+    private Optional<String> owner(ClusterStatus status) {
+      if (store.node().isPresent()) {
+        return store.node().map(word -> NodeNames.resolve(status, word).id());
+      }
+      return status.nodes().size() > 1
+              && !name.equals(DriveReport.DATA_FOLDER)
+              && drive().equals(DriveReport.DATA_FOLDER)
+          ? Optional.of(DataFolder.openUnlocked(store.folderOptions().configured().data()).nodeId())
+          : Optional.empty();
+    }
+
+    /** The status does not have the path of the data folder. */
+    private String drive() {
+      if (name.matches(DriveCommand.ID) || name.equals(DriveReport.DATA_FOLDER)) {
+        return name;
+      }
+      var path = DriveCommand.absolute(name);
+      var data = DriveCommand.absolute(store.folderOptions().configured().data().toString());
+      return path.equals(data) ? DriveReport.DATA_FOLDER : path;
+    }
+  }
+
+  /** Judges the store's status; that there is none is an objection too. */
+  static List<String> objections(StoreOptions store, Function<ClusterStatus, List<String>> judge) {
     ClusterStatus status;
     try {
-      status =
-          url == null
-              ? LayoutCommand.status(data)
-              : StatusPage.ask(url, StatusCommand.authorityIn(data));
+      status = store.statusOfAnyNode();
     } catch (StartException silent) {
       // In a rolling restart, the node that is asked may still be starting.
       return List.of(Reason.of(silent));
     }
-    var check = new StopCheck(status, !ignoresDirectoryBuckets);
-    var name = words.getLast();
-    return switch (words.getFirst()) {
-      case "node" -> check.node(name);
-      case "zone" -> check.zone(name);
-      default -> check.drive(drive(name), Optional.ofNullable(node).or(() -> owner(name, status)));
-    };
+    return judge.apply(status);
   }
 
-  /** The path of a data folder also tells its node. */
-  private Optional<String> owner(String word, ClusterStatus status) {
-    return status.nodes().size() > 1
-            && !word.equals(DriveReport.DATA_FOLDER)
-            && drive(word).equals(DriveReport.DATA_FOLDER)
-        ? Optional.of(DataFolder.openUnlocked(folder.configured().data()).nodeId())
-        : Optional.empty();
-  }
-
-  /** The status does not have the path of the data folder. */
-  private String drive(String word) {
-    var data = folder.configured().data();
-    var name = DriveCommand.drive(word, data);
-    return name.equals(DriveCommand.drive(DriveReport.DATA_FOLDER, data))
-        ? DriveReport.DATA_FOLDER
-        : name;
+  static String refusal(String subject, List<String> objections) {
+    return "not ok to stop " + subject + ": " + String.join("; ", objections);
   }
 }

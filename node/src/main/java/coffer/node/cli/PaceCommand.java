@@ -1,17 +1,14 @@
 package coffer.node.cli;
 
-import coffer.node.admin.ServingNode;
+import coffer.node.admin.storage.PaceRoutes;
+import coffer.node.cli.option.StoreOptions;
 import coffer.node.cluster.check.NodePace;
-import coffer.node.cluster.check.Question;
 import coffer.node.cluster.status.ActivityText;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.runtime.clock.DurationText;
-import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Rates;
-import java.io.IOException;
-import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,9 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "pace",
     description =
-        "Shows the rates of repair and scrub, and changes their limits until the next restart.",
-    sortOptions = false,
-    usageHelpWidth = 100)
+        "Shows the rates of repair and scrub, and changes their limits until the next restart.")
 final class PaceCommand implements Runnable {
   @Option(
       names = "--repair-floor",
@@ -64,13 +59,15 @@ final class PaceCommand implements Runnable {
   @Option(names = "--all", description = "applies to all nodes of the cluster")
   private boolean all;
 
-  @Mixin private FolderOptions folder = new FolderOptions();
+  @Mixin private StoreOptions store = new StoreOptions();
 
   @Override
   public void run() {
-    var nodes = ask(question());
-    nodes.forEach(node -> System.out.print(text(node)));
-    if (nodes.stream().map(NodePace::pace).anyMatch(pace -> pace != null && pace.changed())) {
+    var answer = ask(limits());
+    var nodes = answer.nodes();
+    store.print(answer, () -> nodes.stream().map(PaceCommand::text).collect(Collectors.joining()));
+    if (!store.json()
+        && nodes.stream().map(NodePace::pace).anyMatch(pace -> pace != null && pace.changed())) {
       System.out.println(
           "coffer: a restart undoes changed limits; to keep them, put them into the configuration"
               + " file");
@@ -85,9 +82,9 @@ final class PaceCommand implements Runnable {
     }
   }
 
-  private Question.Pace question() {
-    var question =
-        new Question.Pace(
+  private PaceRoutes.Limits limits() {
+    var limits =
+        new PaceRoutes.Limits(
             rate("--repair-floor", repairFloor),
             rate("--repair-cap", repairCap),
             rate("--scrub-floor", scrubFloor),
@@ -96,33 +93,27 @@ final class PaceCommand implements Runnable {
             reset,
             all);
     try {
-      // What fits the defaults fits any limits, so no node changes unless all can.
-      var unused = question.applyTo(PaceLimits.USUAL, PaceLimits.USUAL);
+      limits.check();
     } catch (IllegalArgumentException invalid) {
       throw new StartException(
           String.valueOf(invalid.getMessage()).replaceAll("(repair|scrub)\\.", "--$1-"));
     }
-    return question;
+    return limits;
   }
 
   private static @Nullable Long rate(String option, @Nullable String text) {
-    return text == null ? null : Quantities.bytes(option, text.replaceFirst("/s$", ""));
+    return text == null ? null : Quantities.rate(option, text);
   }
 
-  private List<NodePace> ask(Question.Pace question) {
-    var data = folder.settings().data();
-    try (var node =
-        ServingNode.of(data)
-            .orElseThrow(
-                () ->
-                    new StartException(
-                        "no node is running in "
-                            + data
-                            + ", or this user may not access that folder"))) {
-      return node.pace(question).nodes();
-    } catch (IOException failed) {
-      throw new StartException(
-          "no answer from the node in " + data + ": it is stopping, or runs an earlier release");
+  private NodePace.All ask(PaceRoutes.Limits limits) {
+    try (var admin = store.admin()) {
+      if (limits.equals(PaceRoutes.Limits.unchanged(all))) {
+        return admin.call(PaceRoutes.SHOW, new PaceRoutes.Nodes(all));
+      }
+      if (!all) {
+        OneNode.require(store, admin);
+      }
+      return admin.call(PaceRoutes.SET, limits);
     }
   }
 

@@ -23,7 +23,6 @@ import coffer.node.admin.StatusRoutes;
 import coffer.node.admin.WorkerRoutes;
 import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
-import coffer.node.cluster.check.DriveRequests;
 import coffer.node.cluster.health.BacklogMetrics;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.health.PaceMetrics;
@@ -146,19 +145,8 @@ final class ClientServices {
     StatusRoutes.addTo(admin, health::status);
     WorkerRoutes.addTo(admin, base.workers());
     var trace = NodeTrace.addTo(admin, base, folder.nodeId());
-    base.commands()
-        .answerWith(
-            new Answers(
-                health::status,
-                health.check(),
-                new DriveRequests(
-                    base.disk(),
-                    settings.drives(),
-                    () -> health.status().toCompletableFuture().join().blobs(),
-                    base.layouts()::objectionToDraining),
-                health::pace,
-                base.layouts()::answer,
-                keys::rotateRootCredentials));
+    StorageRoutes.addTo(admin, settings, base, health, quarantine);
+    base.commands().answerWith(new Answers(health::status, keys::rotateRootCredentials));
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(base.workers().group());
       int port =

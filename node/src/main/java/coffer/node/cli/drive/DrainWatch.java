@@ -1,6 +1,6 @@
 package coffer.node.cli.drive;
 
-import coffer.node.cluster.check.DriveAnswer.Drive;
+import coffer.node.admin.storage.DriveAnswer.Drive;
 import coffer.node.cluster.status.ActivityText;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Count;

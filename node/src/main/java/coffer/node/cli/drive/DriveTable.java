@@ -2,7 +2,7 @@ package coffer.node.cli.drive;
 
 import static coffer.node.cluster.status.ActivityText.size;
 
-import coffer.node.cluster.check.DriveAnswer.Drive;
+import coffer.node.admin.storage.DriveAnswer.Drive;
 import coffer.node.runtime.Count;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;

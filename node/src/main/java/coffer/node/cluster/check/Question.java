@@ -4,19 +4,14 @@ import coffer.node.runtime.pace.PaceLimits;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a command asks the node of a data folder: one line of JSON, answered by further lines. */
+/** What one node asks another for an operator, in the JSON that release 0.3.0 reads. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "question")
 @JsonSubTypes({
   @JsonSubTypes.Type(value = Question.Status.class, name = "status"),
   @JsonSubTypes.Type(value = Question.Check.class, name = "check"),
-  @JsonSubTypes.Type(value = Question.ShowLayout.class, name = "show-layout"),
-  @JsonSubTypes.Type(value = Question.Layout.class, name = "layout"),
-  @JsonSubTypes.Type(value = Question.Maintenance.class, name = "maintenance"),
-  @JsonSubTypes.Type(value = Question.Drive.class, name = "drive"),
   @JsonSubTypes.Type(value = Question.Pace.class, name = "pace"),
   @JsonSubTypes.Type(value = Question.RotateRootCredentials.class, name = "rotate-root-credentials")
 })
@@ -31,24 +26,6 @@ public sealed interface Question {
    * @param deep whether to read all data
    */
   record Check(@Nullable String bucket, boolean deep) implements Question {}
-
-  /**
-   * Answered by a {@link DriveAnswer}.
-   *
-   * @param drive the id or the absolute path of one of the node's
-   * @param folder the absolute path of a new one
-   * @param force whether to give up a drive that blobs may depend on
-   */
-  record Drive(Action action, @Nullable String drive, @Nullable String folder, boolean force)
-      implements Question {
-    public enum Action {
-      LIST,
-      ADD,
-      DRAIN,
-      REPLACE,
-      REMOVE
-    }
-  }
 
   /**
    * Answered by {@link NodePace.All}. Rates are in bytes per second; null leaves a limit as it is.
@@ -81,33 +58,6 @@ public sealed interface Question {
                   Optional.ofNullable(scrubPeriodSeconds).map(Duration::ofSeconds)));
     }
   }
-
-  /** Answered by a {@link LayoutReport}. */
-  sealed interface OfLayouts extends Question {}
-
-  /** For the layouts as they are stored. */
-  record ShowLayout() implements OfLayouts {}
-
-  /**
-   * For the layouts after a change.
-   *
-   * @param apply whether to store them
-   * @param code {@code auto}, {@code off} or a code; null leaves it as it is
-   * @param without nodes to plan without
-   */
-  record Layout(boolean apply, @Nullable String code, List<String> without, List<NewNode> added)
-      implements OfLayouts {
-    /** A node to plan with, which does not exist. */
-    public record NewNode(String zone, long bytes, int drives) {}
-  }
-
-  /**
-   * Starts or ends maintenance.
-   *
-   * @param node null for all
-   * @param seconds from now on; 0 ends it
-   */
-  record Maintenance(@Nullable String node, long seconds) implements OfLayouts {}
 
   /** Answered by a {@link coffer.node.cluster.credentials.Rotation}. */
   record RotateRootCredentials() implements Question {}

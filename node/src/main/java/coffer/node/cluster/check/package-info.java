@@ -1,7 +1,6 @@
 /**
- * The questions that commands put to the node of a data folder: {@code coffer check}, {@code coffer
- * doctor} and {@code coffer root-credentials}. Begin with {@link
- * coffer.node.cluster.check.Question}.
+ * The search for unreadable objects, and what nodes ask each other for an operator. Begin with
+ * {@link coffer.node.cluster.check.StoreCheck}.
  */
 @NullMarked
 package coffer.node.cluster.check;

@@ -1,6 +1,5 @@
 package coffer.node.cluster.layout;
 
-import coffer.node.cluster.check.Question;
 import coffer.node.cluster.status.ActivityText;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.record.NodeCapacity;
@@ -68,7 +67,7 @@ record Draft(List<Member> members, StoredLayouts rows, Map<String, NodeCapacity>
     return new Draft(next, rows, answers);
   }
 
-  Draft with(Question.Layout.NewNode added) {
+  Draft with(LayoutRequest.NewNode added) {
     var id = NEW + (members.stream().filter(node -> node.nodeId().startsWith(NEW)).count() + 1);
     var node = new Member(id, added.zone(), "", 0, "", Member.State.ACTIVE, "");
     var more = new HashMap<>(answers);

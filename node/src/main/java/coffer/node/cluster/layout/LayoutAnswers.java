@@ -2,7 +2,6 @@ package coffer.node.cluster.layout;
 
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.check.LayoutReport;
-import coffer.node.cluster.check.Question;
 import coffer.node.index.record.LayoutBasis;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.peer.Member;
@@ -24,13 +23,13 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
   /** Attempts to store a change, while the keeper or another operator stores theirs. */
   private static final int ATTEMPTS = 5;
 
-  LayoutReport answer(Question.OfLayouts question) {
+  LayoutReport answer(LayoutRequest question) {
     try {
       return switch (question) {
-        case Question.ShowLayout _ -> report(now());
-        case Question.Layout asked ->
+        case LayoutRequest.Show _ -> report(now());
+        case LayoutRequest.Change asked ->
             asked.apply() ? change(now -> planned(now, asked), question) : plan(asked);
-        case Question.Maintenance asked -> change(now -> maintained(now, asked), question);
+        case LayoutRequest.Maintenance asked -> change(now -> maintained(now, asked), question);
       };
     } catch (Refusal refusal) {
       return LayoutReport.refused(Reason.of(refusal));
@@ -117,13 +116,13 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
         now, then, planning, scope -> region.bytes(scope, now.answers().keySet()), clock.instant());
   }
 
-  private LayoutReport plan(Question.Layout asked) {
+  private LayoutReport plan(LayoutRequest.Change asked) {
     requireSupport();
     var now = now();
     return report(now, planned(now, asked));
   }
 
-  private Draft planned(Draft now, Question.Layout asked) {
+  private Draft planned(Draft now, LayoutRequest.Change asked) {
     if (asked.apply() && (!asked.without().isEmpty() || !asked.added().isEmpty())) {
       throw new Refusal("nodes are added by joining them, and removed by coffer decommission");
     }
@@ -160,7 +159,7 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
     }
   }
 
-  private Draft maintained(Draft now, Question.Maintenance asked) {
+  private Draft maintained(Draft now, LayoutRequest.Maintenance asked) {
     if (planning.standalone()) {
       throw new Refusal(
           "a standalone node needs no maintenance mode: no other node rebuilds its data");
@@ -183,7 +182,7 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
         now.members(), now.rows().with(now.rows().basis().withMaintenance(ends)), now.answers());
   }
 
-  private LayoutReport change(UnaryOperator<Draft> change, Question.OfLayouts question) {
+  private LayoutReport change(UnaryOperator<Draft> change, LayoutRequest question) {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       region.catchUp();
       requireSupport();
@@ -196,7 +195,7 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
       var report = report(now, then);
       // Capacities are stored only with the layouts that were planned from them.
       var rows =
-          question instanceof Question.Layout
+          question instanceof LayoutRequest.Change
               ? then.rows()
               : then.rows().with(then.rows().basis().withCapacities(stored.basis().capacities()));
       if (rows.equals(stored) || region.store(members, stored, rows)) {

@@ -3,7 +3,6 @@ package coffer.node.cluster.layout;
 import coffer.kms.stage.Backoff;
 import coffer.metrics.Metrics;
 import coffer.node.cluster.check.LayoutReport;
-import coffer.node.cluster.check.Question;
 import coffer.node.cluster.status.DriveCapacity;
 import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.index.GroupRows;
@@ -120,7 +119,7 @@ public final class Layouts implements AutoCloseable {
   }
 
   /** Blocks. */
-  public LayoutReport answer(Question.OfLayouts question) {
+  public LayoutReport answer(LayoutRequest question) {
     return answers.answer(question);
   }
 

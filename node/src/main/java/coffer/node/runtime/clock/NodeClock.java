@@ -47,7 +47,7 @@ public final class NodeClock implements AutoCloseable {
   private long witnessed;
   private long at;
   private int confirmations;
-  private long storedAt = Long.MIN_VALUE / 2;
+  private volatile long storedAt = Long.MIN_VALUE / 2;
   private boolean loggedPaused;
   private long loggedAt = Long.MIN_VALUE / 2;
   private volatile long earliest;
@@ -56,7 +56,6 @@ public final class NodeClock implements AutoCloseable {
     this.folder = folder;
     this.clock = clock;
     this.uptime = uptime;
-    Confirmation.forget(folder);
     stored = PersistedTime.open(folder, clock.millis());
     witnessed = stored.witnessed(uptime);
     at = uptime.millis();
@@ -126,15 +125,9 @@ public final class NodeClock implements AutoCloseable {
     return new TimestampClock(clock, () -> earliest, APART_MAX);
   }
 
-  /**
-   * Runs every second: takes confirmations, logs changes of trust, and stores the time
-   * periodically.
-   */
+  /** Runs every second: logs changes of trust, and stores the time periodically. */
   Duration tick() {
     try {
-      if (Confirmation.take(folder)) {
-        confirm();
-      }
       var now = reading();
       boolean changed = log(now);
       if (changed || at - storedAt >= STORE_MS) {
@@ -147,8 +140,8 @@ public final class NodeClock implements AutoCloseable {
     return TICK;
   }
 
-  /** Applies an operator's confirmation of the clock. */
-  private void confirm() throws IOException {
+  /** Trusts the wall clock, as an operator has confirmed it; returns its time. Blocks. */
+  public Instant confirm() throws IOException {
     long confirmed = clock.millis();
     synchronized (this) {
       reading();
@@ -157,6 +150,7 @@ public final class NodeClock implements AutoCloseable {
     }
     store();
     LOG.warn("an operator confirmed that the time is {}", Instant.ofEpochMilli(confirmed));
+    return Instant.ofEpochMilli(confirmed);
   }
 
   /** Flushes without the lock of the readings, which would else wait for a busy disk. */

@@ -3,12 +3,10 @@ package coffer.node.storage.quarantine;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.placement.ClusterView;
-import coffer.node.runtime.mark.RequestFile;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -17,13 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link Quarantine} of a data folder: its list outlasts the process, and an operator can
- * resume it. Whatever happens to the list only makes blobs stay longer.
+ * The {@link Quarantine} of a data folder: its list outlasts the process. Whatever happens to the
+ * list only makes blobs stay longer.
  */
 public final class KeptQuarantine implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(KeptQuarantine.class);
-  private static final String RESUME = "quarantine-resume";
-  private static final Duration REQUEST_INTERVAL = Duration.ofSeconds(1);
 
   /** What a crash adds to a quarantine at most. */
   private static final Duration KEEP_INTERVAL = Duration.ofMinutes(10);
@@ -31,13 +27,12 @@ public final class KeptQuarantine implements AutoCloseable {
   private final Path folder;
   private final Quarantine quarantine;
   private final Worker keeping;
-  private final Worker resuming;
 
   /** After a restart in this process the folder is that of the next quarantine. */
   private volatile boolean closed;
 
   /**
-   * Reads the list of a locked data folder, and starts to take requests.
+   * Reads the list of a locked data folder.
    *
    * @param view empty for a node that should hold one copy of each blob
    * @param period how long a blob stays, in running time of the node
@@ -53,15 +48,7 @@ public final class KeptQuarantine implements AutoCloseable {
       Workers workers) {
     this.folder = folder;
     quarantine = new Quarantine(local, index, view, period, steady, read(folder), this::keep);
-    // A request from before the start was meant for other blobs.
-    takeRequest();
-    resuming = workers.every(REQUEST_INTERVAL, "resuming the sweep", this::resumeIfAsked);
     keeping = workers.every(KEEP_INTERVAL, "keeping the quarantine", quarantine::keepTime);
-  }
-
-  /** The request that the running node of a folder lets its paused sweep go on. */
-  public static RequestFile resumeRequest(Path folder) {
-    return new RequestFile(folder.resolve(RESUME));
   }
 
   public Quarantine quarantine() {
@@ -75,20 +62,6 @@ public final class KeptQuarantine implements AutoCloseable {
       LOG.warn("the quarantine of unreferenced blobs starts over: {}", Reason.of(unreadable));
       discard(folder);
       return QuarantineList.EMPTY;
-    }
-  }
-
-  private void resumeIfAsked() {
-    if (takeRequest()) {
-      quarantine.resume();
-    }
-  }
-
-  private boolean takeRequest() {
-    try {
-      return resumeRequest(folder).take();
-    } catch (IOException failed) {
-      throw new UncheckedIOException("cannot delete " + folder.resolve(RESUME), failed);
     }
   }
 
@@ -119,7 +92,6 @@ public final class KeptQuarantine implements AutoCloseable {
   public void close() {
     // An interrupt would close the file during a write.
     keeping.stop();
-    resuming.stop();
     quarantine.keepTime();
     closed = true;
   }

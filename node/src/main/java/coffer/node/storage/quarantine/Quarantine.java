@@ -243,14 +243,21 @@ public final class Quarantine {
     return deleted;
   }
 
-  /** Lets a paused sweep go on, for an operator who has looked at the blobs. */
-  synchronized void resume() {
+  /** Returns the list as it is now. */
+  public synchronized QuarantineList list() {
+    return current();
+  }
+
+  /** Lets a paused sweep go on, with the operator's consent; returns the state before. */
+  public synchronized State resume() {
+    var before = state();
     if (list.paused()) {
       change(QuarantineList::resumed);
       LOG.warn(
           "an operator allowed the deletion of {} after the quarantine period",
           Count.of(list.count(), "blob"));
     }
+    return before;
   }
 
   /** Keeps the list with the time that has passed. */

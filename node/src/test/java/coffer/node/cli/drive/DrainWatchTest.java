@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.check.DriveAnswer.Drive;
+import coffer.node.admin.storage.DriveAnswer.Drive;
 import coffer.node.cluster.status.TestDrives;
 import coffer.node.config.StartException;
 import coffer.node.storage.drive.DriveStatus.State;

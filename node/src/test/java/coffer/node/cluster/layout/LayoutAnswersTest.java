@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.check.LayoutReport;
-import coffer.node.cluster.check.Question;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.peer.Member;
 import java.util.Arrays;
@@ -22,11 +21,11 @@ import org.junit.jupiter.api.Test;
 
 final class LayoutAnswersTest {
   private static LayoutReport ask(FakeRegion region, boolean apply, @Nullable String code) {
-    return region.answers.answer(new Question.Layout(apply, code, List.of(), List.of()));
+    return region.answers.answer(new LayoutRequest.Change(apply, code, List.of(), List.of()));
   }
 
   private static LayoutReport maintain(FakeRegion region, @Nullable String node, int minutes) {
-    return region.answers.answer(new Question.Maintenance(node, minutes * 60L));
+    return region.answers.answer(new LayoutRequest.Maintenance(node, minutes * 60L));
   }
 
   private static void assertRefused(String words, LayoutReport report) {
@@ -41,7 +40,7 @@ final class LayoutAnswersTest {
   void olderClusterGetsALayoutAndThenACodeOnlyOnRequest() {
     var region =
         new FakeRegion(false, false).add("a1", 3, TB).add("b1", 3, TB).add("c1", 3, TB).settle();
-    assertNull(region.answers.answer(new Question.ShowLayout()).coding());
+    assertNull(region.answers.answer(new LayoutRequest.Show()).coding());
     assertEquals(0, moved(ask(region, false, null)));
     assertEquals(Map.of(), region.rows.scopes());
     assertTrue(ask(region, true, null).changed());
@@ -57,14 +56,15 @@ final class LayoutAnswersTest {
   void planOfAnAddedNodeChangesNothing() {
     var region = FakeRegion.of(1, "a1", "a2", "a3", "a4", "a5", "a6");
     var rows = region.rows;
-    var added = List.of(new Question.Layout.NewNode("a", 10 * TB, 1));
-    var plan = region.answers.answer(new Question.Layout(false, null, List.of(), added));
+    var added = List.of(new LayoutRequest.NewNode("a", 10 * TB, 1));
+    var plan = region.answers.answer(new LayoutRequest.Change(false, null, List.of(), added));
     assertEquals((1.5 + 0.3) / 7, moved(plan), 0.02);
     assertEquals(70.0 / 1.5, plan.scopes().getFirst().usableBytes() / (double) TB, 2);
     assertEquals("new", plan.nodes().getLast().state());
     assertEquals(moved(plan), plan.nodes().getLast().inBytes() / (double) TB, 0.02);
     assertRefused(
-        "by joining", region.answers.answer(new Question.Layout(true, null, List.of(), added)));
+        "by joining",
+        region.answers.answer(new LayoutRequest.Change(true, null, List.of(), added)));
     assertSame(rows, region.rows);
   }
 
@@ -77,7 +77,7 @@ final class LayoutAnswersTest {
     assertRefused("expected off, auto", ask(region, true, "six"));
     assertRefused(
         "no node left",
-        region.answers.answer(new Question.Layout(false, null, List.of("a1"), List.of())));
+        region.answers.answer(new LayoutRequest.Change(false, null, List.of("a1"), List.of())));
     assertRefused("no node has the id x", maintain(region, "x", 5));
     region.members.keySet().forEach(id -> region.measure(id, 10 * TB, 8 * TB, 3));
     assertRefused("would have room for", ask(region, true, "off"));
@@ -140,7 +140,8 @@ final class LayoutAnswersTest {
     var alone = new FakeRegion(true, true).add("a1", 4, TB).settle();
     assertTrue(objection(alone, NodeCapacity.even(6 * TB, 3), 2).contains(words));
     assertRefused(
-        words, alone.answersWith(2).answer(new Question.Layout(true, "3+1", List.of(), List.of())));
+        words,
+        alone.answersWith(2).answer(new LayoutRequest.Change(true, "3+1", List.of(), List.of())));
     var zone = FakeRegion.of(1, "a1", "a2", "a3");
     assertTrue(zone.answersWith(2).objectionToLeaving("a3").orElseThrow().contains(words));
   }

@@ -1,7 +1,6 @@
 package coffer.node.runtime.clock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.worker.Workers;
@@ -150,23 +149,11 @@ final class NodeClockTest {
   void operatorCanConfirmClock() throws IOException {
     now = now.plus(EIGHT_DAYS);
     assertPaused();
-    Files.createFile(folder.resolve(Confirmation.NAME));
-    clock.tick();
-    assertFalse(Files.exists(folder.resolve(Confirmation.NAME)));
+    assertEquals(now.toEpochMilli(), clock.confirm().toEpochMilli());
     assertAgreed();
     restartAfter(Duration.ZERO, true);
     assertAgreed();
     assertEquals(1, clock.reading().confirmations());
-  }
-
-  @Test
-  void pendingConfirmationIsDiscarded() throws IOException {
-    clock.close();
-    assertFalse(Confirmation.ask(folder, Duration.ofMillis(1)));
-    Files.createFile(folder.resolve(Confirmation.NAME));
-    now = now.plus(EIGHT_DAYS);
-    start();
-    assertPaused();
   }
 
   @Test

@@ -305,17 +305,6 @@ final class QuarantineTest {
     return blob;
   }
 
-  @Test
-  void requestFromBeforeTheStartResumesNothing() throws IOException {
-    write(258);
-    sweep();
-    stop();
-    var request = Files.createFile(KeptQuarantine.resumeRequest(folder).file());
-    start();
-    assertFalse(Files.exists(request));
-    assertTrue(state().paused());
-  }
-
   @ParameterizedTest
   @CsvSource({
     "10, 10, false",

@@ -1,4 +1,4 @@
-package coffer.node.cluster.check;
+package coffer.node.admin.storage;
 
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;
@@ -8,13 +8,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to {@link Question.Drive}.
+ * The answer of the {@link DriveRoutes}.
  *
+ * @param node as the status names it
  * @param drives all of the node's, after the change
  * @param subject the drive that was changed; a removed one as it was before
- * @param refusal why nothing was changed
  */
-public record DriveAnswer(List<Drive> drives, @Nullable Drive subject, @Nullable String refusal) {
+public record DriveAnswer(String node, List<Drive> drives, @Nullable Drive subject) {
   /**
    * A drive in the JSON of {@code coffer drive list}; see {@link DriveStatus}.
    *

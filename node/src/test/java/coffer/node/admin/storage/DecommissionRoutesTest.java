@@ -1,32 +1,37 @@
-package coffer.node.start;
+package coffer.node.admin.storage;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.admin.AdminException;
+import coffer.node.admin.storage.DecommissionRoutes.Progress;
 import coffer.node.cluster.status.BlobCounts;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.DiskRoom;
 import coffer.node.cluster.status.LayoutStatus;
-import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class DecommissioningTest {
+class DecommissionRoutesTest {
   @Test
   void lastNodeOfZoneCannotLeave() {
     var members = List.of(member("a", "zone1-az1"), member("b", "zone1-az1"), member("c", "zone2"));
-    assertDoesNotThrow(() -> Decommissioning.requireOthersInZone("a", members));
+    assertDoesNotThrow(() -> DecommissionRoutes.requireOthersInZone(members.get(0), members));
     var refused =
-        assertThrows(StartException.class, () -> Decommissioning.requireOthersInZone("c", members));
+        assertThrows(
+            AdminException.class,
+            () -> DecommissionRoutes.requireOthersInZone(members.get(2), members));
     assertTrue(String.valueOf(refused.getMessage()).contains("only node of zone zone2"));
     var leaving = List.of(members.get(0).in(Member.State.LEAVING), members.get(1));
-    assertThrows(StartException.class, () -> Decommissioning.requireOthersInZone("b", leaving));
+    assertThrows(
+        AdminException.class,
+        () -> DecommissionRoutes.requireOthersInZone(members.get(1), leaving));
   }
 
   @Test
@@ -44,10 +49,25 @@ class DecommissioningTest {
     assertEquals(
         new Remainder(false, 0, 0, 3),
         laidOut(false, false, new BlobCounts(0L, 2L, 1L, 0L, 0L), 9));
+    var stranded = new Progress(false, 0, 0, 3, List.of());
     var refused =
-        assertThrows(StartException.class, () -> Decommissioning.requireNoLoss(3, "a", false));
+        assertThrows(
+            AdminException.class, () -> DecommissionRoutes.requireReady(stranded, "a", false));
     assertTrue(String.valueOf(refused.getMessage()).contains("3 blobs cannot be read"));
-    assertDoesNotThrow(() -> Decommissioning.requireNoLoss(3, "a", true));
+    assertDoesNotThrow(() -> DecommissionRoutes.requireReady(stranded, "a", true));
+  }
+
+  @Test
+  void consentToALossDoesNotHurryTheFinish() {
+    for (var early :
+        List.of(
+            new Progress(false, 1, 0, 0, List.of()),
+            new Progress(false, 0, 0, 0, List.of("another node is slow")))) {
+      var refused =
+          assertThrows(
+              AdminException.class, () -> DecommissionRoutes.requireReady(early, "a", true));
+      assertEquals(DecommissionRoutes.NOT_READY, refused.code());
+    }
   }
 
   @Test

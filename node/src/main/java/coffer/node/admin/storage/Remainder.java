@@ -1,4 +1,4 @@
-package coffer.node.start;
+package coffer.node.admin.storage;
 
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.ConditionKind;
