@@ -309,6 +309,12 @@ public final class Gateway {
       return responses.respond(
           "SQS", request, () -> sqs.handle(request), of -> SqsEndpoint.refusal(request, of));
     }
+    if (MinioPaths.isAdminCall(request)) {
+      return responses.respond(
+          NO_OPERATION,
+          request,
+          () -> CompletableFuture.failedFuture(MinioPaths.adminRefusal(request)));
+    }
     if (MinioPaths.isProbe(request)) {
       return MinioPaths.probe(
           dependencies.buckets(), () -> forBuckets(request), () -> forServices(request));

@@ -51,7 +51,7 @@ final class MinioPaths {
           Map.entry("info", "coffer status"));
 
   private static final Set<S3Error> NOT_FOR_A_BUCKET =
-      Set.of(S3Error.NoSuchBucket, S3Error.MethodNotAllowed);
+      Set.of(S3Error.NoSuchBucket, S3Error.MethodNotAllowed, S3Error.NotImplemented);
 
   private MinioPaths() {}
 
@@ -100,7 +100,7 @@ final class MinioPaths {
     }
     var path = request.rawPath().substring(ROOT.length());
     if (path.startsWith("admin/")) {
-      return refusal("MinIO's admin API (mc admin). Use " + replacement(path) + ".");
+      return adminRefusal(request);
     }
     if (path.startsWith("kms/")) {
       return refusal("MinIO's KMS API. Use the API of AWS KMS at this endpoint.");
@@ -110,12 +110,21 @@ final class MinioPaths {
         : refused;
   }
 
-  private static String replacement(String path) {
-    return COMMANDS.stream()
-        .filter(command -> Pattern.compile(command.getKey()).matcher(path).find())
-        .map(Map.Entry::getValue)
-        .findFirst()
-        .orElse("the commands that coffer --help lists");
+  /** Whether MinIO's admin client asks. A bucket would store its changes, and report success. */
+  static boolean isAdminCall(S3Request request) {
+    return isBelowRoot(request)
+        && request.rawPath().startsWith(ROOT + "admin/")
+        && request.headers().first("user-agent").orElse("").contains("madmin-go/");
+  }
+
+  static S3Exception adminRefusal(S3Request request) {
+    var instead =
+        COMMANDS.stream()
+            .filter(command -> Pattern.compile(command.getKey()).matcher(request.rawPath()).find())
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse("the commands that coffer --help lists");
+    return refusal("MinIO's admin API (mc admin). Use " + instead + ".");
   }
 
   /** With a bucket as virtual host, the same path is a key. */

@@ -526,6 +526,14 @@ final class GatewayTest {
   }
 
   @Test
+  void bucketNamedMinioStoresNoCallOfTheAdminClient() {
+    assertEquals(200, send(ROOT, "PUT", "/minio").status());
+    var client = Map.of("user-agent", "MinIO (linux; amd64) madmin-go/3.0.70 mc/DEVELOPMENT");
+    var refusal = send(ROOT_S3, "PUT", "/minio/admin/v3/add-user", client, bytes("bob"));
+    assertTrue(text(refusal).contains("aws iam"), text(refusal));
+  }
+
+  @Test
   void statusAndMetricsCanRequireAuthentication() {
     monitoring = new Monitoring(true, Optional.of("the-token"), monitoring.store());
     for (var page : List.of("/-/status", "/-/metrics")) {
@@ -559,7 +567,8 @@ final class GatewayTest {
       assertEquals("NotImplemented", code(refusal), method);
       assertTrue(text(refusal).contains("mc admin"), method);
     }
-    assertTrue(text(send(ROOT, "GET", "/minio/admin/v3/info")).contains("coffer status"));
+    assertTrue(
+        text(send(ROOT, "GET", "/minio/admin/v3/info?metrics=false")).contains("coffer status"));
     assertTrue(text(send(ROOT, "GET", "/minio/admin/v3/user-info")).contains("aws iam"));
     assertTrue(text(send(ROOT, "GET", "/minio/v2/metrics/cluster")).contains("/-/metrics"));
     assertEquals("NoSuchBucket", code(send(ROOT, "GET", "/minio/other")));

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ final class OutboundClientTest {
   private static final byte[] AUTHORITY = IssuedPem.AUTHORITY.getBytes(UTF_8);
 
   private final List<HttpServer> servers = new ArrayList<>();
+  private volatile String seen = "";
 
   @AfterEach
   void stop() {
@@ -44,6 +46,8 @@ final class OutboundClientTest {
     server.createContext(
         "/",
         exchange -> {
+          seen =
+              exchange.getRequestURI() + " " + new TreeSet<>(exchange.getRequestHeaders().keySet());
           exchange.getResponseHeaders().add("Location", "/elsewhere");
           exchange.sendResponseHeaders(status, -1);
           exchange.close();
@@ -108,6 +112,14 @@ final class OutboundClientTest {
     } finally {
       System.clearProperty("javax.net.ssl.trustStore");
     }
+  }
+
+  /** Paths are signed, and keys may have dots and empty segments. */
+  @Test
+  void requestIsSentAsItIs() throws IOException {
+    var target = "/b/../a//./x%2F?q=%20";
+    pooled(call(plain(200).url() + target));
+    assertEquals(target + " [Connection, Host, User-agent]", seen);
   }
 
   @Test
