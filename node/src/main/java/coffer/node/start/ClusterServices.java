@@ -113,9 +113,7 @@ final class ClusterServices implements AutoCloseable {
     adopted =
         new AdoptedPieces(settings.data(), disk, healing.copies(), pacing.throttle(Work.REPAIR));
     blobs = ClusterBlobs.of(index, disk, peering.calls(), chunkCalls, healing, settings.upkeep());
-
     catchUp = new IndexCatchUp(index::caughtUp, workers);
-
     health =
         new NodeHealth(
             new NodeHealth.Parts(
@@ -129,7 +127,7 @@ final class ClusterServices implements AutoCloseable {
                 quarantine(),
                 time,
                 pacing,
-                workers),
+                opened.workers()),
             Optional.of(
                 new NodeHealth.Peers(
                     peering.server(), peering.calls(), chunkCalls, peering.cluster()::membersUp)),

@@ -3,19 +3,19 @@ package coffer.node.cluster.census;
 import coffer.kms.stage.Reason;
 import coffer.node.index.GroupRows;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The counting of one group's blobs, on a thread of its own, for as long as it is this node's duty.
- * It works half of the time at most, and a tenth in the long run.
+ * The counting of one group's blobs, for as long as it is this node's duty. It works half of the
+ * time at most, and a tenth in the long run.
  */
 public final class CensusTaker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CensusTaker.class);
@@ -33,11 +33,11 @@ public final class CensusTaker implements AutoCloseable {
   private final NodeCopies nodes;
   private final Consumer<String> unreadable;
   private final CensusPauses pauses;
-  private final Semaphore wake = new Semaphore(0);
+
   private final AtomicLong doubts = new AtomicLong();
   private final AtomicLong restarts = new AtomicLong();
   private final KnownMoves known = new KnownMoves();
-  private final Thread thread;
+  private final Worker worker;
   private volatile Optional<Duty> duty = Optional.empty();
   private volatile Optional<Counted> last = Optional.empty();
 
@@ -57,21 +57,21 @@ public final class CensusTaker implements AutoCloseable {
    * @param pauseIfWhole the least pause after a count that found nothing
    */
   public CensusTaker(
-      GroupRows rows, NodeCopies nodes, Consumer<String> unreadable, Duration pauseIfWhole) {
+      GroupRows rows,
+      NodeCopies nodes,
+      Consumer<String> unreadable,
+      Duration pauseIfWhole,
+      Workers workers) {
     this.rows = rows;
     audit = rows.audit();
     this.nodes = nodes;
     this.unreadable = unreadable;
     pauses = new CensusPauses(pauseIfWhole);
-    thread = Thread.ofPlatform().daemon().name("coffer-census").unstarted(this::run);
+    worker = workers.add("census of " + rows.group(), this::run);
   }
 
   public String group() {
     return rows.group();
-  }
-
-  public void start() {
-    thread.start();
   }
 
   /** The basis of the present duty, if there is one. */
@@ -85,7 +85,7 @@ public final class CensusTaker implements AutoCloseable {
     duty = next;
     if (!next.map(Duty::basis).equals(before.map(Duty::basis))) {
       last = Optional.empty();
-      wake.release();
+      worker.wake();
     }
   }
 
@@ -96,20 +96,20 @@ public final class CensusTaker implements AutoCloseable {
   public synchronized void restart() {
     restarts.incrementAndGet();
     last = Optional.empty();
-    wake.release();
+    worker.wake();
   }
 
   /** Says that a blob is damaged or missing, which ends a count that found no trouble. */
   public void doubt() {
     doubts.incrementAndGet();
-    if (latest().isEmpty()) {
-      wake.release();
+    if (duty.isPresent() && latest().isEmpty()) {
+      worker.wake();
     }
   }
 
   /** Counts again without a pause; the last count holds until then. */
   public void hurry() {
-    wake.release();
+    worker.wake();
   }
 
   /** The last count; empty while nothing is known. */
@@ -122,19 +122,9 @@ public final class CensusTaker implements AutoCloseable {
     return census.estimated() || census.incomplete() > census.in(Holding.State.MOVING);
   }
 
-  private void run() {
-    try {
-      while (true) {
-        wake.drainPermits();
-        var order = duty;
-        var pause = order.isPresent() ? countOnce(order.get()) : Duration.ofDays(1);
-        if (!wake.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
-          LOG.debug("counting the blobs of {} again", group());
-        }
-      }
-    } catch (InterruptedException closing) {
-      Thread.currentThread().interrupt();
-    }
+  private Duration run() throws InterruptedException {
+    var order = duty;
+    return order.isPresent() ? countOnce(order.get()) : Worker.IDLE;
   }
 
   /** Returns the pause before the next count. */
@@ -146,6 +136,7 @@ public final class CensusTaker implements AutoCloseable {
     try {
       census = count(order, listener);
     } catch (RuntimeException failed) {
+      Worker.recordFailure(failed);
       LOG.warn("cannot count the blobs of {}: {}", group(), Reason.of(failed));
       last = Optional.empty();
       return rows.damage() == GroupRows.Damage.LASTING ? AFTER_DAMAGE : CensusPauses.MIN;
@@ -206,11 +197,7 @@ public final class CensusTaker implements AutoCloseable {
   /** Stops counting; waits briefly for the current page. */
   @Override
   public void close() {
-    thread.interrupt();
-    try {
-      thread.join(CLOSING.toMillis());
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    worker.close();
+    worker.awaitEnd(CLOSING);
   }
 }

@@ -52,8 +52,9 @@ final class BackgroundWork implements AutoCloseable {
   /** Starts the scrubs, with the least pause between two passes; tests shorten it. */
   void start(Duration usual) {
     var pause = Duration.ofMillis(Long.getLong("coffer.scrub.pause.ms", usual.toMillis()));
-    blobs.start(pause);
-    rows.start(parts.settings().data(), pause, parts.pacing(), parts.time().dates());
+    blobs.start(pause, parts.workers());
+    rows.start(
+        parts.settings().data(), pause, parts.pacing(), parts.time().dates(), parts.workers());
   }
 
   /** The start of the last whole pass over the blobs. */

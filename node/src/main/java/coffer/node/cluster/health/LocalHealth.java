@@ -70,16 +70,16 @@ final class LocalHealth implements AutoCloseable {
     reads = new ReadFindings(parts.copies(), nodes, index.view());
     takers =
         groups.stream()
-            .map(rows -> new CensusTaker(rows, nodes, reads::withoutCopy, recount))
+            .map(rows -> new CensusTaker(rows, nodes, reads::withoutCopy, recount, parts.workers()))
             .toList();
     disk.onServiceChange(() -> takers.forEach(CensusTaker::restart));
     work = new BackgroundWork(parts, groups);
     source = new ClusterStatusSource(members, index, disk, parts.time(), settings.rootKey());
   }
 
-  /** Starts counting and scrubbing, with the least pause between two scrubs. */
+  /** Starts scrubbing, with the least pause between two scrubs. */
   void start(Duration scrubPause) {
-    takers.forEach(CensusTaker::start);
+
     work.start(scrubPause);
   }
 

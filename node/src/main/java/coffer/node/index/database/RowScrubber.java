@@ -61,6 +61,7 @@ public final class RowScrubber implements AutoCloseable {
   private final Sources sources;
   private final Duration scrubPause;
 
+  private final Workers workers;
   private final Worker mending;
   private int attempts;
   private long notBefore = System.nanoTime();
@@ -85,6 +86,7 @@ public final class RowScrubber implements AutoCloseable {
     this.sources = sources;
     this.scrubPause = scrubPause;
 
+    this.workers = workers;
     mending = workers.add("replacing damaged rows of " + group, this::mend);
   }
 
@@ -94,7 +96,8 @@ public final class RowScrubber implements AutoCloseable {
     var setup = new Scrubber.Setup("rows", Optional.empty(), FIRST, scrubPause);
     var pacing = new Pacing(PaceLimits.USUAL);
     scrub =
-        Optional.of(Scrubber.start(setup, new ScrubbedRows(rows), pacing, InstantSource.system()));
+        Optional.of(
+            Scrubber.start(setup, new ScrubbedRows(rows), pacing, InstantSource.system(), workers));
   }
 
   /**

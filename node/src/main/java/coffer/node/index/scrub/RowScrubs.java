@@ -8,6 +8,7 @@ import coffer.node.index.database.ScrubbedRows;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.scrub.ScrubProgress;
 import coffer.node.runtime.scrub.Scrubber;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -36,7 +37,8 @@ public final class RowScrubs implements AutoCloseable {
    * @param data the data folder, for the positions
    * @param standalonePause the least rest between two passes of any other index
    */
-  public void start(Path data, Duration standalonePause, Pacing pacing, InstantSource clock) {
+  public void start(
+      Path data, Duration standalonePause, Pacing pacing, InstantSource clock, Workers workers) {
     var pauses = index.scrubbers().stream().map(RowScrubber::handOverScrub).toList();
     var first = pauses.isEmpty() ? STANDALONE_FIRST : Duration.ZERO;
     var pause = pauses.isEmpty() ? standalonePause : pauses.getFirst();
@@ -47,7 +49,7 @@ public final class RowScrubs implements AutoCloseable {
                   var name = group.group().replace('/', '-');
                   var setup = new Scrubber.Setup(name, Optional.of(data), first, pause);
                   var rows = new ScrubbedRows(rowsOf(group), group.audit()::next);
-                  return Scrubber.start(setup, rows, pacing, clock);
+                  return Scrubber.start(setup, rows, pacing, clock, workers);
                 })
             .toList();
   }

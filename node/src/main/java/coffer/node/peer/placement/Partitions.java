@@ -35,4 +35,9 @@ public final class Partitions {
   public static long low(String blobId) {
     return HexFormat.fromHexDigitsToLong(blobId, 16, 32);
   }
+
+  /** How far a pass over all partitions has come, in words. */
+  public static String position(int partition) {
+    return "partition " + partition + " of " + COUNT;
+  }
 }

@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.runtime.pace.Work;
+import coffer.worker.Worker;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -64,6 +65,7 @@ final class ScrubPasses {
     try {
       return Duration.ofMillis(Math.min(WAIT_MS_MAX, work()));
     } catch (RuntimeException failed) {
+      Worker.recordFailure(failed);
       if (attempts <= 1) {
         LOG.warn("the scrub of {} failed and will be retried: {}", setup.name(), Reason.of(failed));
       }

@@ -2,14 +2,18 @@ package coffer.node.runtime.scrub;
 
 import coffer.kms.stage.Reason;
 import coffer.node.runtime.pace.Pacing;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A scrub on a thread of its own. */
+/** The worker of a scrub. */
 public final class Scrubber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
 
@@ -19,7 +23,8 @@ public final class Scrubber implements AutoCloseable {
   private final Setup setup;
   private final Scrubbed items;
   private final ScrubPasses passes;
-  private final Thread thread;
+  private final Worker worker;
+  private boolean measured;
 
   /**
    * @param name of what is scrubbed; the position is kept in the file {@code scrub-NAME}
@@ -29,17 +34,19 @@ public final class Scrubber implements AutoCloseable {
    */
   public record Setup(String name, Optional<Path> folder, Duration first, Duration pause) {}
 
-  private Scrubber(Setup setup, Scrubbed items, Pacing pacing, InstantSource clock) {
+  private Scrubber(
+      Setup setup, Scrubbed items, Pacing pacing, InstantSource clock, Workers workers) {
     this.setup = setup;
     this.items = items;
     passes = new ScrubPasses(setup, items, pacing, clock, System::nanoTime);
-    thread = Thread.ofPlatform().daemon().name("coffer-scrub-" + setup.name()).unstarted(this::run);
+    worker = workers.add("scrub of " + setup.name(), this::step).atStop(passes::save);
   }
 
   /** Reads the saved position, and goes on from there in the background. */
-  public static Scrubber start(Setup setup, Scrubbed items, Pacing pacing, InstantSource clock) {
-    var scrubber = new Scrubber(setup, items, pacing, clock);
-    scrubber.thread.start();
+  public static Scrubber start(
+      Setup setup, Scrubbed items, Pacing pacing, InstantSource clock, Workers workers) {
+    var scrubber = new Scrubber(setup, items, pacing, clock, workers);
+    scrubber.worker.wake();
     return scrubber;
   }
 
@@ -48,21 +55,15 @@ public final class Scrubber implements AutoCloseable {
     return passes.progress();
   }
 
-  private void run() {
-    try {
-      measure();
-      Thread.sleep(Math.min(setup.first().toMillis(), setup.pause().toMillis()));
-      while (true) {
-        Thread.sleep(passes.step());
-      }
-    } catch (InterruptedException closing) {
-      // Not interrupted again, since that would close the file.
-      passes.save();
-    }
+  private Duration step() throws InterruptedException {
+    var pause = measured ? passes.step() : measure();
+    progress().pass().ifPresent(pass -> Worker.recordPosition(pass.percent() + "% of a pass"));
+    return pause;
   }
 
-  /** The progress of a pass that goes on is known from the start. */
-  private void measure() {
+  /** Has the progress of a pass that goes on known from the start; returns the first pause. */
+  private Duration measure() {
+    measured = true;
     try {
       if (progress().pass().isPresent()) {
         items.size().ifPresent(passes::planFor);
@@ -70,16 +71,13 @@ public final class Scrubber implements AutoCloseable {
     } catch (RuntimeException failed) {
       LOG.debug("cannot measure {} yet: {}", setup.name(), Reason.of(failed));
     }
+    return Collections.min(List.of(setup.first(), setup.pause()));
   }
 
   /** Stops, and saves the position. Blocks. */
   @Override
   public void close() {
-    thread.interrupt();
-    try {
-      thread.join(STOP_MAX);
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-    }
+    worker.close();
+    worker.awaitEnd(STOP_MAX);
   }
 }

@@ -137,7 +137,7 @@ final class Rebalancer implements AutoCloseable {
       try {
         for (int partition = 0; partition < Partitions.COUNT; partition++) {
           if (digests.get(partition).count() > 0) {
-            Worker.recordPosition("partition " + partition + " of " + Partitions.COUNT);
+            Worker.recordPosition(Partitions.position(partition));
             visit(partition, moves, movers, places);
           }
         }

@@ -8,6 +8,7 @@ import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.Count;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.worker.Worker;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -137,6 +138,7 @@ public final class Quarantine {
     skipped.clear();
     var review = new Review(list);
     for (int partition = 0; partition < Partitions.COUNT; partition++) {
+      Worker.recordPosition(Partitions.position(partition));
       var all = found.unnamed(partition);
       blobs += all.size();
       var unnamed = closed(all);

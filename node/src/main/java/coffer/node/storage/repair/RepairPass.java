@@ -5,6 +5,7 @@ import coffer.node.peer.partition.Differences;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.Count;
 import coffer.node.storage.repair.Tasks.Task;
+import coffer.worker.Worker;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -115,6 +116,7 @@ final class RepairPass {
   private boolean walk(BooleanSupplier outdated) throws InterruptedException {
     var page = new ArrayList<BlobPieces>();
     for (int partition = 0; partition < Partitions.COUNT; partition++) {
+      Worker.recordPosition(Partitions.position(partition));
       var differences = parts.comparison().in(found, partition, routine);
       if (differences.stream().anyMatch(one -> one.kind() == Difference.Kind.SURPLUS)) {
         parts.deletions().noticed(partition);

@@ -7,6 +7,7 @@ import coffer.node.runtime.scrub.ScrubProgress;
 import coffer.node.runtime.scrub.Scrubbed;
 import coffer.node.runtime.scrub.Scrubber;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,9 +49,9 @@ public final class Scrub implements AutoCloseable {
    *
    * @param pause the least rest between two passes
    */
-  public void start(Duration pause) {
+  public void start(Duration pause, Workers workers) {
     var setup = new Scrubber.Setup("blobs", data, FIRST, pause);
-    running = Optional.of(Scrubber.start(setup, blobs, pacing, clock));
+    running = Optional.of(Scrubber.start(setup, blobs, pacing, clock, workers));
   }
 
   /** The start of the last completed pass. */

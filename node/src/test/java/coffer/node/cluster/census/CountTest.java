@@ -45,7 +45,7 @@ final class CountTest extends CountedCluster {
     var rotten = blobs.getFirst();
     at(targets(rotten).getFirst()).damaged.add(rotten);
     try (var taker = taker()) {
-      taker.start();
+
       while (taker.latest().isEmpty()) {
         Thread.sleep(10);
       }

@@ -21,6 +21,7 @@ import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -228,7 +229,9 @@ abstract class CountedCluster {
 
   /** A taker on the first node, whose duty is to count with all nodes. */
   CensusTaker taker() {
-    var taker = new CensusTaker(at(members.getFirst()).group, new Calls(), _ -> {}, Duration.ZERO);
+    var taker =
+        new CensusTaker(
+            at(members.getFirst()).group, new Calls(), _ -> {}, Duration.ZERO, new Workers());
     var basis = Census.Basis.of(map, REGION, _ -> true, _ -> 0);
     taker.assign(Optional.of(new CensusTaker.Duty(map, basis)));
     return taker;
