@@ -237,7 +237,7 @@ TASKS = {
     "node/start/NodeJobs:expiry-of-jobs": {DELETES: Excepted("Lifecycle")},
     "node/index/outbox/ReplicatedOutboxes":
         {METADATA: REPORTS, WRITES: Proven("sqs:SendMessage", "test_policy_admits_a_foreign_bucket_and_shuts_it_out_again")},
-    """http/event/webhook/ConnectionPool http/event/webhook/Courier:* http/event/webhook/Webhooks
+    """outbound/OutboundClient http/event/webhook/Courier:* http/event/webhook/Webhooks
        node/start/event/NodeTargets:review-of-webhooks""": {METADATA: REPORTS},
     "node/object/lifecycle/Housekeeping:lifecycle node/start/NodeEvents:bounds-of-outboxes": {DELETES: Excepted("Lifecycle")},
     "node/start/KeyServices:key-rotation-and-deletion": {WRITES: Excepted("Lifecycle"), DELETES: Excepted("Lifecycle")},

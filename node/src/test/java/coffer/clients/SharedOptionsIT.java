@@ -79,6 +79,7 @@ final class SharedOptionsIT {
           DataFolder.clusterIdOf(server.data()), json("status " + way).get("cluster").asText());
       assertTrue(json("status --ready " + way).get("ready").asBoolean());
       assertEquals("acme", json("account " + way + " show acme").get("name").asText());
+      assertTrue(json("status --workers " + way).findValuesAsText("name").contains("lifecycle"));
       assertTrue(json("target list " + way).has("targets"));
       assertTrue(json("session list " + way).has("buckets"));
     }

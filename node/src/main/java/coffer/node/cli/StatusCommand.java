@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.node.admin.WorkerRoutes;
 import coffer.node.cli.option.StoreOptions;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.StatusPage;
@@ -36,10 +37,17 @@ final class StatusCommand implements Runnable {
       description = "prints no status; exits with 1 unless this node can serve a bucket")
   private boolean ready;
 
+  @Option(names = "--workers", description = "lists the node's background tasks instead")
+  private boolean workers;
+
   @Mixin private StoreOptions store = new StoreOptions();
 
   @Override
   public void run() {
+    if (workers) {
+      listWorkers();
+      return;
+    }
     if (ready) {
       if (check) {
         throw new StartException("--ready excludes --check");
@@ -60,6 +68,16 @@ final class StatusCommand implements Runnable {
               .map(Condition::name)
               .collect(Collectors.joining(", "));
       throw new StartException("not healthy" + (names.isEmpty() ? "" : ": " + names));
+    }
+  }
+
+  private void listWorkers() {
+    if (check || ready) {
+      throw new StartException("--workers excludes --check and --ready");
+    }
+    try (var admin = store.admin()) {
+      var listing = admin.call(WorkerRoutes.LIST);
+      store.print(listing, () -> WorkerText.of(listing));
     }
   }
 

@@ -3,10 +3,10 @@ package coffer.node.cli.account;
 import java.util.List;
 
 /** A table for a terminal, with each column as wide as its longest cell. Pure. */
-final class Columns {
+public final class Columns {
   private Columns() {}
 
-  static String of(List<List<String>> rows) {
+  public static String of(List<List<String>> rows) {
     var format = new StringBuilder();
     for (int column = 0; column < rows.getFirst().size() - 1; column++) {
       int at = column;
