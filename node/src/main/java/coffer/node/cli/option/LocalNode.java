@@ -8,7 +8,6 @@ import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
-import coffer.node.peer.tls.EndpointTls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -74,7 +73,7 @@ record LocalNode(FolderOptions folder, NodeSettings settings) {
               variables.put("AWS_SECRET_ACCESS_KEY", root.secret());
               variables.remove("AWS_SESSION_TOKEN");
             });
-    return at(other.orElse(endpoint.url()), variables).signed(EndpointTls.OWN_NAME);
+    return at(other.orElse(endpoint.url()), variables).signedWithinCluster();
   }
 
   private static void requireEarlierRelease(AdminException failed) {

@@ -8,14 +8,17 @@ import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
+import coffer.node.peer.tls.EndpointTls;
 import coffer.node.peer.tls.TlsContexts;
 import coffer.outbound.OutboundClient;
 import java.net.URI;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
@@ -25,7 +28,7 @@ import javax.net.ssl.SSLContext;
  * precedence over a variable, and a variable over a profile that no option names.
  *
  * @param environment the variables of the process
- * @param folder its certificate authority is trusted too
+ * @param folder gives the certificate authority of its cluster
  */
 record Server(
     Optional<String> url,
@@ -73,36 +76,43 @@ record Server(
 
   /** Signs only for a node that asks for it, so that no credentials are needed otherwise. */
   ClusterStatus status() {
-    return StatusPage.askIfOpen(endpoint(), trust())
+    var trust = trust(folder::authority);
+    return StatusPage.askIfOpen(endpoint(), trust)
         .orElseGet(
             () -> {
-              try (var admin = AdminClient.of(signed())) {
+              try (var admin = AdminClient.of(signed(trust))) {
                 return admin.call(StatusRoutes.STATUS);
               }
             });
   }
 
   boolean isReady() {
-    return StatusPage.isReady(endpoint(), trust());
+    return StatusPage.isReady(endpoint(), trust(folder::authority));
   }
 
-  /**
-   * @param names to ask the server for, in place of its host
-   */
-  SignedClient signed(SNIServerName... names) {
-    // Before the search for credentials, which may take seconds.
-    var trust = trust();
+  /** Reads no data folder unless one is named: the caller may be a tenant on a node's machine. */
+  SignedClient signed() {
+    return signed(trust(() -> folder.isGiven() ? folder.authority() : Optional.empty()));
+  }
+
+  /** For a node of the folder's cluster, whose own certificate fits any address. */
+  SignedClient signedWithinCluster() {
+    return signed(trust(folder::authority), EndpointTls.OWN_NAME);
+  }
+
+  private SignedClient signed(Optional<SSLContext> trust, SNIServerName... names) {
     return SignedClient.of(
         S3Access.ofProcess(variables()), () -> OutboundClient.pooled(trust, names));
   }
 
-  private Optional<SSLContext> trust() {
+  /** Fails for a missing endpoint, and so before any search for credentials. */
+  private Optional<SSLContext> trust(Supplier<Optional<X509Certificate>> ofCluster) {
     if (!hasTls()) {
       return Optional.empty();
     }
     var bundle = S3Access.anonymous(variables()).authorities();
-    return folder
-        .authority()
+    return ofCluster
+        .get()
         .map(
             cluster ->
                 bundle.isEmpty()
@@ -121,7 +131,7 @@ record Server(
       if (own.endpoint().isPresent()) {
         ENDPOINTS.forEach(variables::remove);
         variables.put("AWS_REGION", own.region());
-        own.authorities().ifPresent(bundle -> variables.remove(CA_BUNDLE));
+        own.authorities().ifPresent(_ -> variables.remove(CA_BUNDLE));
       }
     }
     if (url.isPresent()) {
