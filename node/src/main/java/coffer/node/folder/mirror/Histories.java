@@ -5,6 +5,7 @@ import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
+import coffer.node.storage.drive.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ public final class Histories {
         found.add(
             each.drive()
                 .ask(() -> Sighting.of(path, each.file(), settings.rootKey()))
-                .within(Patience.USUAL.start()));
+                .within(Patience.USUAL.spinUp()));
       } catch (IOException failed) {
         found.add(Sighting.absent(path, each.file(), Reason.of(failed)));
       }
@@ -146,7 +147,7 @@ public final class Histories {
               () ->
                   Files.isDirectory(Part.CHUNKS.in(drive))
                       && Files.notExists(MirrorPaths.roster(drive)))
-          .within(patience.start());
+          .within(patience.spinUp());
     } catch (IOException hangs) {
       return false;
     }

@@ -13,6 +13,7 @@ import coffer.node.index.log.standalone.LogExtent;
 import coffer.node.peer.tls.TlsException;
 import coffer.node.storage.drive.DriveGuard;
 import coffer.node.storage.drive.DriveIdentity;
+import coffer.node.storage.drive.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

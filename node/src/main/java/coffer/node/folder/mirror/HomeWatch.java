@@ -3,6 +3,7 @@ package coffer.node.folder.mirror;
 import coffer.kms.stage.Reason;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.index.log.DiskFull;
+import coffer.node.storage.drive.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -94,7 +95,8 @@ final class HomeWatch {
   /** After a {@link #failure}: whether calls to the drive do not return. */
   boolean hangs() {
     return seat.drive().isBusy()
-        || groups.stream().anyMatch(group -> group.log().stalled().compareTo(patience.drive()) > 0);
+        || groups.stream()
+            .anyMatch(group -> group.log().stalled().compareTo(patience.answer()) > 0);
   }
 
   private KeyFiles look() throws IOException {

@@ -1,6 +1,7 @@
 package coffer.node.folder.mirror;
 
 import coffer.node.config.NodeSettings;
+import coffer.node.storage.drive.Patience;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;

@@ -5,6 +5,7 @@ import coffer.node.config.ClusterSettings;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.storage.drive.Patience;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ record LockedDrives(
         (each, answer) -> {
           try {
             answer
-                .within(patience.start())
+                .within(patience.spinUp())
                 .ifPresentOrElse(sightings::add, () -> inUse.add(each.drive()));
             locked.add(each);
           } catch (IOException unusable) {
@@ -111,7 +112,7 @@ record LockedDrives(
     var origin = search.origin();
     for (var path : origin.unmarked()) {
       try {
-        new DriveThread(path).ask(() -> origin.fork().writeTo(path)).within(patience.start());
+        new DriveThread(path).ask(() -> origin.fork().writeTo(path)).within(patience.spinUp());
       } catch (IOException failed) {
         throw new StartException("cannot mark " + path + " as a copy: " + Reason.of(failed));
       }
@@ -149,7 +150,7 @@ record LockedDrives(
 
   /** Runs a short task on a drive. Blocks. */
   <T> T on(Sighting drive, Callable<T> task) throws IOException {
-    return seatOf(drive).drive().ask(task).within(patience.start());
+    return seatOf(drive).drive().ask(task).within(patience.spinUp());
   }
 
   @Override

@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.index.checkpoint.TableCopy;
 import coffer.node.index.log.standalone.LogMirror;
+import coffer.node.storage.drive.Patience;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -85,7 +86,7 @@ final class Mirror {
                 group ->
                     new Group(
                         group,
-                        new LogMirror(group.log(), folder.log(), patience.drive(), this::lost)))
+                        new LogMirror(group.log(), folder.log(), patience.answer(), this::lost)))
             .toList();
     boolean resumes = rosters.isCurrent(seat);
     worker = workers.add("mirror in " + folder.path(), () -> run(resumes));
@@ -137,7 +138,7 @@ final class Mirror {
     try {
       if (built) {
         maintain();
-        return patience.tick();
+        return patience.look();
       } else if (resumes) {
         resume();
       } else {

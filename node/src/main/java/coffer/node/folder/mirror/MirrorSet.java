@@ -5,6 +5,7 @@ import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.folder.mirror.MirrorPlan.Stage;
 import coffer.node.folder.mirror.Rosters.Seat;
 import coffer.node.storage.drive.DriveGuard;
+import coffer.node.storage.drive.Patience;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ final class MirrorSet {
     this.home = home;
     this.patience = patience;
     this.onChange = onChange;
-    setbacks = new Setbacks(patience.tick());
+    setbacks = new Setbacks(patience.look());
   }
 
   HomeWatch home() {
@@ -154,7 +155,7 @@ final class MirrorSet {
     }
     for (var look : looks.entrySet()) {
       try {
-        look.getValue().within(patience.drive());
+        look.getValue().within(patience.answer());
       } catch (IOException failed) {
         drop(look.getKey(), Reason.of(failed));
       }
@@ -275,7 +276,7 @@ final class MirrorSet {
   List<Seat> stop() {
     home.groups().forEach(group -> group.log().fence());
     mirrors.values().forEach(Mirror::stop);
-    await(() -> mirrors.values().stream().allMatch(Mirror::isStopped), patience.drive());
+    await(() -> mirrors.values().stream().allMatch(Mirror::isStopped), patience.answer());
     // One that has failed is better than none.
     var heirs = sound().isEmpty() ? mirrors.values() : sound();
     return heirs.stream()

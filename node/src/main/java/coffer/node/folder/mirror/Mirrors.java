@@ -6,6 +6,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.index.checkpoint.MirroredGroup;
+import coffer.node.storage.drive.Patience;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -79,7 +80,7 @@ public final class Mirrors implements AutoCloseable {
     worker =
         workers
             .add("mirrors of the index", this::run)
-            .retrying(new Backoff(patience.tick(), patience.tick()));
+            .retrying(new Backoff(patience.look(), patience.look()));
   }
 
   /**
@@ -146,7 +147,7 @@ public final class Mirrors implements AutoCloseable {
       settled.countDown();
       return Worker.DONE;
     }
-    return patience.tick();
+    return patience.look();
   }
 
   private void look() {
@@ -265,7 +266,7 @@ public final class Mirrors implements AutoCloseable {
   @Override
   public void close() {
     worker.stop();
-    worker.awaitEnd(patience.start());
+    worker.awaitEnd(patience.spinUp());
     try {
       if (set.isPresent() && !left && home.guard.isFrozen()) {
         freeze(set.get());

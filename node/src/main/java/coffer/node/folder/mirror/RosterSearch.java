@@ -7,6 +7,7 @@ import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.storage.drive.KnownDrives;
+import coffer.node.storage.drive.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,7 +175,7 @@ final class RosterSearch {
     answers.forEach(
         (drive, answer) -> {
           try {
-            answer.within(patience.start()).ifPresent(value -> found.put(drive, value));
+            answer.within(patience.spinUp()).ifPresent(value -> found.put(drive, value));
           } catch (IOException failed) {
             unreadable.put(drive.path(), Reason.of(failed));
           }
@@ -207,8 +208,8 @@ final class RosterSearch {
       if (drive.isBusy()) {
         return Optional.empty();
       }
-      var folder = drive.ask(() -> DataFolder.openUnlocked(data)).within(patience.start());
-      isMember = drive.ask(folder::place).within(patience.start()).isPresent();
+      var folder = drive.ask(() -> DataFolder.openUnlocked(data)).within(patience.spinUp());
+      isMember = drive.ask(folder::place).within(patience.spinUp()).isPresent();
       return Optional.of(new Roster.Owner(folder.clusterId(), folder.nodeId()));
     } catch (IOException none) {
       return Optional.empty();

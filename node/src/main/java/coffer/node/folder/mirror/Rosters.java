@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.folder.part.Part;
 import coffer.node.storage.drive.DriveGuard;
+import coffer.node.storage.drive.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +150,7 @@ final class Rosters implements AutoCloseable {
     }
     var known = roster.orElseThrow();
     var seat =
-        drive.ask(() -> admitted(drive, isDataFolder, known, guard)).within(patience.drive());
+        drive.ask(() -> admitted(drive, isDataFolder, known, guard)).within(patience.answer());
     synchronized (this) {
       seats.put(seat.id(), seat);
       write(roster.orElseThrow().current());
@@ -326,7 +327,7 @@ final class Rosters implements AutoCloseable {
     for (var answer : answers.entrySet()) {
       boolean isHome = answer.getKey().id().equals(home);
       try {
-        answer.getValue().within(isHome ? patience.home() : patience.drive());
+        answer.getValue().within(isHome ? patience.home() : patience.answer());
       } catch (IOException failed) {
         if (isHome) {
           throw failed;
@@ -339,7 +340,7 @@ final class Rosters implements AutoCloseable {
         try {
           answer
               .getValue()
-              .within(2 * late.size() > answers.size() ? patience.home() : patience.drive());
+              .within(2 * late.size() > answers.size() ? patience.home() : patience.answer());
           late.remove(answer.getKey());
         } catch (IOException failed) {
           LOG.warn(
@@ -360,7 +361,7 @@ final class Rosters implements AutoCloseable {
     threads.values().forEach(drive -> answers.add(drive.unlock()));
     for (var answer : answers) {
       try {
-        answer.within(patience.drive());
+        answer.within(patience.answer());
       } catch (IOException hangs) {
         // The lock ends with the process.
       }

@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Count;
+import coffer.node.storage.drive.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

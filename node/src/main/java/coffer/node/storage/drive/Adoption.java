@@ -36,7 +36,7 @@ public record Adoption(List<Path> drives, String store) {
     var owners = new LinkedHashMap<Path, String>();
     for (var drive : drives) {
       try {
-        on(drive, Patience.USUAL.start(), () -> owner(drive))
+        on(drive, Patience.USUAL.answer(), () -> owner(drive))
             .ifPresent(node -> owners.put(drive, node));
       } catch (DriveException unreadable) {
         LOG.debug("{}", Reason.of(unreadable));

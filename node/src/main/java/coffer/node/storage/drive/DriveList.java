@@ -122,7 +122,7 @@ final class DriveList {
       openData(getsMore);
     }
     set.data().watch.start(false);
-    DriveSet.isDoneBy(set.data().watch.tried, deadline(set.patience.start()));
+    DriveSet.isDoneBy(set.data().watch.tried, deadline(set.patience.answer()));
   }
 
   private void startSeveral(Map<Path, Recognition.Seen> seen) {
@@ -137,7 +137,7 @@ final class DriveList {
       }
       drive.watch.start(drive.folder.isData() && !setup.standalone());
     }
-    awaitTried(awaited, set.patience.start());
+    awaitTried(awaited, set.patience.answer());
     for (var drive : awaited) {
       if (!drive.watch.tried.isDone() && drive.open() == null) {
         drive.takeOut(State.HUNG, "its store has not opened yet");
@@ -246,7 +246,7 @@ final class DriveList {
               () -> new Recognition.Seen(folder.realPath(), setup.inspect(folder)),
               new SerialExecutor()));
     }
-    long deadline = deadline(set.patience.start());
+    long deadline = deadline(set.patience.answer());
     var hung = Finding.fault(State.HUNG, "its folder does not answer");
     var seen = new LinkedHashMap<Path, Recognition.Seen>();
     looks.forEach(
@@ -288,7 +288,7 @@ final class DriveList {
     boolean hung = drive.state() == State.HUNG;
     var closed = drive.watch.stop();
     if (!hung) {
-      DriveSet.isDoneBy(closed, deadline(set.patience.start()));
+      DriveSet.isDoneBy(closed, deadline(set.patience.answer()));
     }
   }
 

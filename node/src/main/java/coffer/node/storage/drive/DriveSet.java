@@ -246,7 +246,7 @@ final class DriveSet {
         closing.put(drive, stopped);
       }
     }
-    long deadline = System.nanoTime() + 2 * patience.start().toNanos();
+    long deadline = System.nanoTime() + 2 * patience.answer().toNanos();
     closing.forEach(
         (drive, stopped) -> {
           if (!several) {

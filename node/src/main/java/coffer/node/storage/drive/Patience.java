@@ -5,24 +5,32 @@ import coffer.node.runtime.clock.Intervals;
 import java.time.Duration;
 
 /**
- * The times by which drives are watched.
+ * The times by which drives are watched, for their blobs and for the mirrors of the index alike.
  *
  * @param look between two looks at a drive's identity and free space
  * @param probe between two trial writes
  * @param stall without an answer, after which lookups go on without the drive
+ * @param answer how long a start, a command, a mirror or a roster waits for a drive
  * @param hung without an answer, after which it is taken out of service
- * @param start how long a start or a command waits for a folder to be read
+ * @param home the same for the folder that the node runs from, whose loss costs a restart
  */
-record Patience(Duration look, Duration probe, Duration stall, Duration hung, Duration start) {
+public record Patience(
+    Duration look, Duration probe, Duration stall, Duration answer, Duration hung, Duration home) {
 
-  /** A system property shortens the wait for a hung drive in tests. */
-  static final Patience USUAL =
+  /** System properties shorten the waits for a hung drive in tests. */
+  public static final Patience USUAL =
       new Patience(
           Intervals.seconds(1),
           Duration.ofSeconds(15),
           Duration.ofSeconds(2),
+          Duration.ofSeconds(5),
           Duration.ofMillis(Long.getLong("coffer.drive.hung.ms", 30_000)),
-          Duration.ofSeconds(5));
+          Duration.ofMillis(Long.getLong("coffer.home.hung.ms", 30_000)));
+
+  /** For the search for rosters, before which a drive may have to spin up. */
+  public Duration spinUp() {
+    return answer.multipliedBy(3);
+  }
 
   /** Between two checks of the calls in progress. */
   Duration tick() {

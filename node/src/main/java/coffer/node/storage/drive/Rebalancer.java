@@ -251,6 +251,6 @@ final class Rebalancer implements AutoCloseable {
 
   /** Waits a moment after {@link #close}, so that no change of the list meets the next start. */
   void awaitEnd() {
-    worker.awaitEnd(set.patience.start());
+    worker.awaitEnd(set.patience.answer());
   }
 }

@@ -13,6 +13,7 @@ import coffer.node.index.log.standalone.StandaloneLogs;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.Folders;
+import coffer.node.storage.drive.Patience;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,8 +31,15 @@ import java.util.function.BooleanSupplier;
 
 /** Keys, log and index of a node with its mirrors, without actors and blobs. */
 final class MirroredStore implements AutoCloseable {
+  private static final Patience USUAL = Patience.USUAL;
   private static final Patience PATIENCE =
-      new Patience(Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ofMillis(30));
+      new Patience(
+          Duration.ofMillis(30),
+          USUAL.probe(),
+          USUAL.stall(),
+          USUAL.answer(),
+          USUAL.hung(),
+          USUAL.home());
 
   final Home home;
   final Mirrors mirrors;

@@ -52,7 +52,7 @@ abstract class DrivesFixture {
 
   @TempDir Path root;
   final FaultyHardware hardware = new FaultyHardware();
-  Patience patience = new Patience(LOOK, LOOK, Duration.ofSeconds(4), NEVER, NEVER);
+  Patience patience = new Patience(LOOK, LOOK, Duration.ofSeconds(4), NEVER, NEVER, NEVER);
   Throttle throttle = Throttle.NONE;
   DriveGuard guard = DriveGuard.NONE;
   boolean standalone = true;
@@ -64,7 +64,7 @@ abstract class DrivesFixture {
 
   /** Ticks fast, for tests in which pauses and hangs must end. */
   void impatient(Duration hung) {
-    patience = new Patience(LOOK, LOOK, Duration.ofMillis(600), hung, Duration.ofSeconds(2));
+    patience = new Patience(LOOK, LOOK, Duration.ofMillis(600), Duration.ofSeconds(2), hung, NEVER);
   }
 
   @AfterEach
