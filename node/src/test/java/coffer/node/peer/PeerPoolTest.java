@@ -14,12 +14,13 @@ final class PeerPoolTest {
   @Test
   void retiredPoolClosesReturnedConnections() throws Exception {
     pool.enter(0);
-    var connection = pool.take().connection();
+    var connection = pool.take(System.nanoTime()).connection();
+    pool.handshakeEnded(false);
     pool.retire();
     pool.giveBack(connection);
     pool.leave();
     assertFalse(pool.busy());
-    assertFalse(pool.take().connected());
+    assertFalse(pool.take(System.nanoTime()).connected());
   }
 
   @Test
