@@ -5,7 +5,7 @@ import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public final class Histories {
    * @return whether the operator has to choose
    */
   public static boolean show(NodeSettings settings, Consumer<String> tell) {
-    var search = RosterSearch.run(settings, Patience.USUAL);
+    var search = RosterSearch.run(settings, DriveTimeouts.USUAL);
     var found = new ArrayList<Sighting>();
     for (var each : search.isMember() ? List.<RosterSearch.Found>of() : search.drives()) {
       var path = each.drive().path();
@@ -38,7 +38,7 @@ public final class Histories {
         found.add(
             each.drive()
                 .ask(() -> Sighting.of(path, each.file(), settings.rootKey()))
-                .within(Patience.USUAL.spinUp()));
+                .within(DriveTimeouts.USUAL.spinUp()));
       } catch (IOException failed) {
         found.add(Sighting.absent(path, each.file(), Reason.of(failed)));
       }
@@ -53,7 +53,7 @@ public final class Histories {
    */
   public static void keep(
       NodeSettings settings, Path drive, Consumer<String> tell, Runnable consent) {
-    try (var drives = LockedDrives.of(settings, Set.of(), Patience.USUAL)) {
+    try (var drives = LockedDrives.of(settings, Set.of(), DriveTimeouts.USUAL)) {
       if (!describe(drives.sightings(), settings, tell)) {
         throw new StartException("these drives have only one history; nothing was changed");
       }
@@ -116,7 +116,7 @@ public final class Histories {
     if (histories.size() > 1) {
       return true;
     }
-    var rival = recordedRival(found, Patience.USUAL);
+    var rival = recordedRival(found, DriveTimeouts.USUAL);
     rival.ifPresent(
         path -> tell.accept("history 2 was on " + path + ": mount that drive to see it"));
     return rival.isPresent();
@@ -136,18 +136,18 @@ public final class Histories {
   }
 
   /** The drive that froze the node, unless an operator has given it up by deleting its roster. */
-  static Optional<Path> recordedRival(List<Sighting> found, Patience patience) {
-    return Choice.newest(found).lineage().rival().filter(drive -> !lacksRoster(drive, patience));
+  static Optional<Path> recordedRival(List<Sighting> found, DriveTimeouts timeouts) {
+    return Choice.newest(found).lineage().rival().filter(drive -> !lacksRoster(drive, timeouts));
   }
 
-  private static boolean lacksRoster(Path drive, Patience patience) {
+  private static boolean lacksRoster(Path drive, DriveTimeouts timeouts) {
     try {
       return new DriveThread(drive)
           .ask(
               () ->
                   Files.isDirectory(Part.CHUNKS.in(drive))
                       && Files.notExists(MirrorPaths.roster(drive)))
-          .within(patience.spinUp());
+          .within(timeouts.spinUp());
     } catch (IOException hangs) {
       return false;
     }

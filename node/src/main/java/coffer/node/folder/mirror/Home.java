@@ -13,7 +13,7 @@ import coffer.node.index.log.standalone.LogExtent;
 import coffer.node.peer.tls.TlsException;
 import coffer.node.storage.drive.DriveGuard;
 import coffer.node.storage.drive.DriveIdentity;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -51,11 +51,11 @@ public final class Home implements AutoCloseable {
    * @throws StartException when no folder is known to have all acknowledged writes
    */
   public static Home choose(NodeSettings settings, Set<Path> failed) {
-    return choose(settings, failed, Patience.USUAL);
+    return choose(settings, failed, DriveTimeouts.USUAL);
   }
 
-  static Home choose(NodeSettings given, Set<Path> failed, Patience patience) {
-    var drives = LockedDrives.of(given, failed, patience);
+  static Home choose(NodeSettings given, Set<Path> failed, DriveTimeouts timeouts) {
+    var drives = LockedDrives.of(given, failed, timeouts);
     try {
       var settings = drives.search().placed(given);
       var run = drives.choice().map(choice -> runOf(choice, settings));
@@ -124,7 +124,7 @@ public final class Home implements AutoCloseable {
   public static NodeSettings find(NodeSettings settings) {
     RosterSearch.Result found;
     try {
-      found = RosterSearch.run(settings, Patience.USUAL);
+      found = RosterSearch.run(settings, DriveTimeouts.USUAL);
     } catch (StartException unclear) {
       // Such as for a user who may not read the drives; the command says what it misses.
       return settings;
@@ -233,7 +233,7 @@ public final class Home implements AutoCloseable {
     for (var seat : drives.rosters().seats()) {
       try {
         if (!seat.isDataFolder()) {
-          seat.drive().ask(seat.folder()::remove).within(drives.patience().home());
+          seat.drive().ask(seat.folder()::remove).within(drives.timeouts().home());
         }
       } catch (IOException failed) {
         LOG.warn("cannot remove the mirror on {}: {}", seat.path(), Reason.of(failed));

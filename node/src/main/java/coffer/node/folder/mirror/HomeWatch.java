@@ -3,7 +3,7 @@ package coffer.node.folder.mirror;
 import coffer.kms.stage.Reason;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.index.log.DiskFull;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ final class HomeWatch {
   private final Rosters.Seat seat;
   private final List<MirroredGroup> groups;
   private final boolean checkChanges;
-  private final Patience patience;
+  private final DriveTimeouts timeouts;
   private final AtomicBoolean doubted = new AtomicBoolean();
   private volatile KeyFiles keys;
   private volatile @Nullable String damage;
@@ -37,15 +37,16 @@ final class HomeWatch {
    *
    * @param checkChanges see {@link KeyFiles#reread}
    */
-  HomeWatch(Rosters.Seat seat, List<MirroredGroup> groups, boolean checkChanges, Patience patience)
+  HomeWatch(
+      Rosters.Seat seat, List<MirroredGroup> groups, boolean checkChanges, DriveTimeouts timeouts)
       throws IOException {
     this.seat = seat;
     this.groups = List.copyOf(groups);
     this.checkChanges = checkChanges;
-    this.patience = patience;
-    keys = seat.drive().ask(() -> KeyFiles.in(seat.folder().path())).within(patience.home());
+    this.timeouts = timeouts;
+    keys = seat.drive().ask(() -> KeyFiles.in(seat.folder().path())).within(timeouts.home());
     for (var group : groups) {
-      seat.drive().ask(group::dropLeftovers).within(patience.home());
+      seat.drive().ask(group::dropLeftovers).within(timeouts.home());
     }
   }
 
@@ -74,7 +75,7 @@ final class HomeWatch {
       if (!log.writable() && !log.stoppedByFullDisk()) {
         return Optional.of("its log can no longer be written");
       }
-      if (log.stalled().compareTo(patience.home()) > 0) {
+      if (log.stalled().compareTo(timeouts.home()) > 0) {
         return Optional.of("a write has hung for " + log.stalled().toSeconds() + " s");
       }
     }
@@ -82,7 +83,7 @@ final class HomeWatch {
       return Optional.of("it does not answer");
     }
     try {
-      keys = seat.drive().ask(this::look).within(patience.home());
+      keys = seat.drive().ask(this::look).within(timeouts.home());
       hung = false;
     } catch (IOException failed) {
       hung = true;
@@ -96,7 +97,7 @@ final class HomeWatch {
   boolean hangs() {
     return seat.drive().isBusy()
         || groups.stream()
-            .anyMatch(group -> group.log().stalled().compareTo(patience.answer()) > 0);
+            .anyMatch(group -> group.log().stalled().compareTo(timeouts.answer()) > 0);
   }
 
   private KeyFiles look() throws IOException {

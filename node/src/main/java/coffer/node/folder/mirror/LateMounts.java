@@ -1,7 +1,7 @@
 package coffer.node.folder.mirror;
 
 import coffer.node.config.NodeSettings;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
@@ -27,7 +27,7 @@ public final class LateMounts {
     long deadline = System.nanoTime() + limit.toNanos();
     var told = "";
     while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {
-      var awaited = awaited(RosterSearch.run(settings, Patience.USUAL));
+      var awaited = awaited(RosterSearch.run(settings, DriveTimeouts.USUAL));
       if (awaited.isEmpty()) {
         return;
       }

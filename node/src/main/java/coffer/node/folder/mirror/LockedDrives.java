@@ -5,7 +5,7 @@ import coffer.node.config.ClusterSettings;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * @param sightings none if the node has no choice: it has never had a roster, or is in a cluster
  */
 record LockedDrives(
-    Rosters rosters, List<Sighting> sightings, Patience patience, RosterSearch.Result search)
+    Rosters rosters, List<Sighting> sightings, DriveTimeouts timeouts, RosterSearch.Result search)
     implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LockedDrives.class);
 
@@ -34,18 +34,18 @@ record LockedDrives(
    * @param failed folders that count as damaged
    * @throws StartException when another process uses a drive
    */
-  static LockedDrives of(NodeSettings settings, Set<Path> failed, Patience patience) {
+  static LockedDrives of(NodeSettings settings, Set<Path> failed, DriveTimeouts timeouts) {
     if (MirrorPaths.isMirror(settings.data())) {
       throw new StartException(
           "%s is a mirror: give the node's usual data folder and drives, and it finds the latest by itself"
               .formatted(settings.data()));
     }
-    var search = RosterSearch.run(settings, patience);
+    var search = RosterSearch.run(settings, timeouts);
     var found = search.drives();
     if (search.isMember() || settings.cluster().flatMap(ClusterSettings::join).isPresent()) {
       var own = search.isMember() ? found : List.<RosterSearch.Found>of();
       return new LockedDrives(
-          new Rosters(own, Optional.empty(), patience), List.of(), patience, search);
+          new Rosters(own, Optional.empty(), timeouts), List.of(), timeouts, search);
     }
     var answers = new LinkedHashMap<RosterSearch.Found, DriveThread.Answer<Optional<Sighting>>>();
     found.forEach(each -> answers.put(each, each.drive().ask(() -> look(each, settings, failed))));
@@ -56,7 +56,7 @@ record LockedDrives(
         (each, answer) -> {
           try {
             answer
-                .within(patience.spinUp())
+                .within(timeouts.spinUp())
                 .ifPresentOrElse(sightings::add, () -> inUse.add(each.drive()));
             locked.add(each);
           } catch (IOException unusable) {
@@ -70,7 +70,7 @@ record LockedDrives(
             .map(each -> each.file().roster())
             .max(Comparator.comparingLong(Roster::epoch));
     var drives =
-        new LockedDrives(new Rosters(locked, newest, patience), sightings, patience, search);
+        new LockedDrives(new Rosters(locked, newest, timeouts), sightings, timeouts, search);
     if (!inUse.isEmpty()) {
       drives.close();
       throw inUse.getFirst().inUse();
@@ -98,7 +98,7 @@ record LockedDrives(
       return Optional.empty();
     }
     var choice = Choice.of(sightings);
-    var rival = Histories.recordedRival(sightings, patience);
+    var rival = Histories.recordedRival(sightings, timeouts);
     return Optional.of(
         choice instanceof Choice.Split || rival.isEmpty()
             ? choice
@@ -112,7 +112,7 @@ record LockedDrives(
     var origin = search.origin();
     for (var path : origin.unmarked()) {
       try {
-        new DriveThread(path).ask(() -> origin.fork().writeTo(path)).within(patience.spinUp());
+        new DriveThread(path).ask(() -> origin.fork().writeTo(path)).within(timeouts.spinUp());
       } catch (IOException failed) {
         throw new StartException("cannot mark " + path + " as a copy: " + Reason.of(failed));
       }
@@ -150,7 +150,7 @@ record LockedDrives(
 
   /** Runs a short task on a drive. Blocks. */
   <T> T on(Sighting drive, Callable<T> task) throws IOException {
-    return seatOf(drive).drive().ask(task).within(patience.spinUp());
+    return seatOf(drive).drive().ask(task).within(timeouts.spinUp());
   }
 
   @Override

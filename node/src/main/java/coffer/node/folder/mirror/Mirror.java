@@ -4,7 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.index.checkpoint.TableCopy;
 import coffer.node.index.log.standalone.LogMirror;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class Mirror {
   private final Rosters.Seat seat;
   private final MirrorFolder folder;
   private final HomeWatch home;
-  private final Patience patience;
+  private final DriveTimeouts timeouts;
   private final Runnable onChange;
   private final List<Group> groups;
   private final Worker worker;
@@ -71,13 +71,13 @@ final class Mirror {
       Rosters rosters,
       Rosters.Seat seat,
       HomeWatch home,
-      Patience patience,
+      DriveTimeouts timeouts,
       Workers workers,
       Runnable onChange) {
     this.rosters = rosters;
     this.seat = seat;
     this.home = home;
-    this.patience = patience;
+    this.timeouts = timeouts;
     this.onChange = onChange;
     folder = seat.folder();
     groups =
@@ -86,7 +86,7 @@ final class Mirror {
                 group ->
                     new Group(
                         group,
-                        new LogMirror(group.log(), folder.log(), patience.answer(), this::lost)))
+                        new LogMirror(group.log(), folder.log(), timeouts.answer(), this::lost)))
             .toList();
     boolean resumes = rosters.isCurrent(seat);
     worker = workers.add("mirror in " + folder.path(), () -> run(resumes));
@@ -138,7 +138,7 @@ final class Mirror {
     try {
       if (built) {
         maintain();
-        return patience.look();
+        return timeouts.look();
       } else if (resumes) {
         resume();
       } else {

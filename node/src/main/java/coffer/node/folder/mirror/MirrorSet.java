@@ -5,7 +5,7 @@ import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.folder.mirror.MirrorPlan.Stage;
 import coffer.node.folder.mirror.Rosters.Seat;
 import coffer.node.storage.drive.DriveGuard;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class MirrorSet {
   private final Rosters rosters;
   private final DriveGuard guard;
   private final HomeWatch home;
-  private final Patience patience;
+  private final DriveTimeouts timeouts;
   private final Workers workers;
   private final Runnable onChange;
   private final Setbacks setbacks;
@@ -54,16 +54,16 @@ final class MirrorSet {
       Rosters rosters,
       DriveGuard guard,
       HomeWatch home,
-      Patience patience,
+      DriveTimeouts timeouts,
       Workers workers,
       Runnable onChange) {
     this.workers = workers;
     this.guard = guard;
     this.rosters = rosters;
     this.home = home;
-    this.patience = patience;
+    this.timeouts = timeouts;
     this.onChange = onChange;
-    setbacks = new Setbacks(patience.look());
+    setbacks = new Setbacks(timeouts.look());
   }
 
   HomeWatch home() {
@@ -77,7 +77,7 @@ final class MirrorSet {
   /** Continues the mirrors that are current; call before clients are served. */
   void resume() throws IOException {
     others().stream().filter(rosters::isCurrent).forEach(this::start);
-    await(() -> !isBuilding(), patience.home());
+    await(() -> !isBuilding(), timeouts.home());
     for (var mirror : List.copyOf(mirrors.values())) {
       if (!mirror.isReady()) {
         drop(mirror.seat(), mirror.failure().orElse("it does not answer"));
@@ -86,7 +86,7 @@ final class MirrorSet {
   }
 
   private void start(Seat seat) {
-    var mirror = new Mirror(rosters, seat, home, patience, workers, onChange);
+    var mirror = new Mirror(rosters, seat, home, timeouts, workers, onChange);
     mirrors.put(seat.path(), mirror);
     clean.remove(seat.path());
     mirror.start();
@@ -155,7 +155,7 @@ final class MirrorSet {
     }
     for (var look : looks.entrySet()) {
       try {
-        look.getValue().within(patience.answer());
+        look.getValue().within(timeouts.answer());
       } catch (IOException failed) {
         drop(look.getKey(), Reason.of(failed));
       }
@@ -238,7 +238,7 @@ final class MirrorSet {
     }
     try {
       if (!clean.contains(seat.path())) {
-        seat.drive().ask(seat.folder()::remove).within(patience.home());
+        seat.drive().ask(seat.folder()::remove).within(timeouts.home());
         clean.add(seat.path());
       }
     } catch (IOException failed) {
@@ -276,7 +276,7 @@ final class MirrorSet {
   List<Seat> stop() {
     home.groups().forEach(group -> group.log().fence());
     mirrors.values().forEach(Mirror::stop);
-    await(() -> mirrors.values().stream().allMatch(Mirror::isStopped), patience.answer());
+    await(() -> mirrors.values().stream().allMatch(Mirror::isStopped), timeouts.answer());
     // One that has failed is better than none.
     var heirs = sound().isEmpty() ? mirrors.values() : sound();
     return heirs.stream()

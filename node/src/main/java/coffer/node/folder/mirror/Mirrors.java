@@ -6,7 +6,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.index.checkpoint.MirroredGroup;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class Mirrors implements AutoCloseable {
 
   private final Home home;
   private final Rosters rosters;
-  private final Patience patience;
+  private final DriveTimeouts timeouts;
   private final Source source;
   private final Workers workers;
   private final Worker worker;
@@ -75,12 +75,12 @@ public final class Mirrors implements AutoCloseable {
     this.home = home;
     this.source = source;
     rosters = home.drives().rosters();
-    patience = home.drives().patience();
+    timeouts = home.drives().timeouts();
     this.workers = workers;
     worker =
         workers
             .add("mirrors of the index", this::run)
-            .retrying(new Backoff(patience.look(), patience.look()));
+            .retrying(new Backoff(timeouts.look(), timeouts.look()));
   }
 
   /**
@@ -125,8 +125,8 @@ public final class Mirrors implements AutoCloseable {
             source.groups.stream()
                 .mapToLong(group -> Math.max(0, group.rows().applied().index()))
                 .sum());
-    var watch = new HomeWatch(rosters.home(), source.groups, source.unbound, patience);
-    var opened = new MirrorSet(rosters, home.guard, watch, patience, workers, this::wake);
+    var watch = new HomeWatch(rosters.home(), source.groups, source.unbound, timeouts);
+    var opened = new MirrorSet(rosters, home.guard, watch, timeouts, workers, this::wake);
     set = Optional.of(opened);
     return opened;
   }
@@ -147,7 +147,7 @@ public final class Mirrors implements AutoCloseable {
       settled.countDown();
       return Worker.DONE;
     }
-    return patience.look();
+    return timeouts.look();
   }
 
   private void look() {
@@ -266,7 +266,7 @@ public final class Mirrors implements AutoCloseable {
   @Override
   public void close() {
     worker.stop();
-    worker.awaitEnd(patience.spinUp());
+    worker.awaitEnd(timeouts.spinUp());
     try {
       if (set.isPresent() && !left && home.guard.isFrozen()) {
         freeze(set.get());

@@ -6,8 +6,8 @@ import coffer.node.config.DriveFolders;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.storage.drive.DriveTimeouts;
 import coffer.node.storage.drive.KnownDrives;
-import coffer.node.storage.drive.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ final class RosterSearch {
   }
 
   private final NodeSettings settings;
-  private final Patience patience;
+  private final DriveTimeouts timeouts;
   private final Map<Path, DriveThread> threads = new HashMap<>();
   private final Set<Path> asked = new HashSet<>();
   private final List<Found> all = new ArrayList<>();
@@ -63,9 +63,9 @@ final class RosterSearch {
   private final Set<Path> listed = new HashSet<>();
   private boolean isMember;
 
-  private RosterSearch(NodeSettings settings, Patience patience) {
+  private RosterSearch(NodeSettings settings, DriveTimeouts timeouts) {
     this.settings = settings;
-    this.patience = patience;
+    this.timeouts = timeouts;
   }
 
   /**
@@ -73,7 +73,7 @@ final class RosterSearch {
    *
    * @throws StartException when it is unclear whose drives these are
    */
-  static Result run(NodeSettings settings, Patience patience) {
+  static Result run(NodeSettings settings, DriveTimeouts timeouts) {
     var data = settings.data().normalize();
     return settings.drives().isEmpty()
             && Stream.of(
@@ -82,7 +82,7 @@ final class RosterSearch {
                     data.resolve(Fork.FILE))
                 .noneMatch(Files::exists)
         ? new Result(List.of(), false, Origin.of(List.of(data), List.of()))
-        : new RosterSearch(settings, patience).run();
+        : new RosterSearch(settings, timeouts).run();
   }
 
   private Result run() {
@@ -175,7 +175,7 @@ final class RosterSearch {
     answers.forEach(
         (drive, answer) -> {
           try {
-            answer.within(patience.spinUp()).ifPresent(value -> found.put(drive, value));
+            answer.within(timeouts.spinUp()).ifPresent(value -> found.put(drive, value));
           } catch (IOException failed) {
             unreadable.put(drive.path(), Reason.of(failed));
           }
@@ -208,8 +208,8 @@ final class RosterSearch {
       if (drive.isBusy()) {
         return Optional.empty();
       }
-      var folder = drive.ask(() -> DataFolder.openUnlocked(data)).within(patience.spinUp());
-      isMember = drive.ask(folder::place).within(patience.spinUp()).isPresent();
+      var folder = drive.ask(() -> DataFolder.openUnlocked(data)).within(timeouts.spinUp());
+      isMember = drive.ask(folder::place).within(timeouts.spinUp()).isPresent();
       return Optional.of(new Roster.Owner(folder.clusterId(), folder.nodeId()));
     } catch (IOException none) {
       return Optional.empty();

@@ -4,7 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.folder.part.Part;
 import coffer.node.storage.drive.DriveGuard;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ final class Rosters implements AutoCloseable {
     }
   }
 
-  private final Patience patience;
+  private final DriveTimeouts timeouts;
   private final Map<Path, DriveThread> threads = new ConcurrentHashMap<>();
   private final Map<String, Seat> seats = new LinkedHashMap<>();
   private volatile List<Seat> seated = List.of();
@@ -60,8 +60,8 @@ final class Rosters implements AutoCloseable {
   /**
    * @param newest empty for a node that has never had a roster
    */
-  Rosters(Collection<RosterSearch.Found> found, Optional<Roster> newest, Patience patience) {
-    this.patience = patience;
+  Rosters(Collection<RosterSearch.Found> found, Optional<Roster> newest, DriveTimeouts timeouts) {
+    this.timeouts = timeouts;
     roster = newest;
     for (var each : found) {
       threads.put(each.drive().path(), each.drive());
@@ -115,7 +115,7 @@ final class Rosters implements AutoCloseable {
             Set.of(seat.id()),
             Map.of(seat.id(), data),
             Lineage.NONE.startedAt(0));
-    seat.drive().ask(() -> locked(seat, first)).within(patience.home());
+    seat.drive().ask(() -> locked(seat, first)).within(timeouts.home());
     seats.put(seat.id(), seat);
     seated = List.copyOf(seats.values());
     roster = Optional.of(first);
@@ -150,7 +150,7 @@ final class Rosters implements AutoCloseable {
     }
     var known = roster.orElseThrow();
     var seat =
-        drive.ask(() -> admitted(drive, isDataFolder, known, guard)).within(patience.answer());
+        drive.ask(() -> admitted(drive, isDataFolder, known, guard)).within(timeouts.answer());
     synchronized (this) {
       seats.put(seat.id(), seat);
       write(roster.orElseThrow().current());
@@ -327,7 +327,7 @@ final class Rosters implements AutoCloseable {
     for (var answer : answers.entrySet()) {
       boolean isHome = answer.getKey().id().equals(home);
       try {
-        answer.getValue().within(isHome ? patience.home() : patience.answer());
+        answer.getValue().within(isHome ? timeouts.home() : timeouts.answer());
       } catch (IOException failed) {
         if (isHome) {
           throw failed;
@@ -340,7 +340,7 @@ final class Rosters implements AutoCloseable {
         try {
           answer
               .getValue()
-              .within(2 * late.size() > answers.size() ? patience.home() : patience.answer());
+              .within(2 * late.size() > answers.size() ? timeouts.home() : timeouts.answer());
           late.remove(answer.getKey());
         } catch (IOException failed) {
           LOG.warn(
@@ -361,7 +361,7 @@ final class Rosters implements AutoCloseable {
     threads.values().forEach(drive -> answers.add(drive.unlock()));
     for (var answer : answers) {
       try {
-        answer.within(patience.answer());
+        answer.within(timeouts.answer());
       } catch (IOException hangs) {
         // The lock ends with the process.
       }

@@ -4,7 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Count;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -103,7 +103,7 @@ public final class StoppedMirrors {
    */
   public static Optional<NodeSettings> recover(
       NodeSettings settings, Consumer<String> tell, Runnable consent) {
-    try (var drives = LockedDrives.of(settings, Set.of(), Patience.USUAL)) {
+    try (var drives = LockedDrives.of(settings, Set.of(), DriveTimeouts.USUAL)) {
       var choice = drives.choice();
       if (!(choice.orElse(null) instanceof Choice.Outdated(var reason))) {
         return Optional.of(

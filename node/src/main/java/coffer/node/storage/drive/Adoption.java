@@ -36,7 +36,7 @@ public record Adoption(List<Path> drives, String store) {
     var owners = new LinkedHashMap<Path, String>();
     for (var drive : drives) {
       try {
-        on(drive, Patience.USUAL.answer(), () -> owner(drive))
+        on(drive, DriveTimeouts.USUAL.answer(), () -> owner(drive))
             .ifPresent(node -> owners.put(drive, node));
       } catch (DriveException unreadable) {
         LOG.debug("{}", Reason.of(unreadable));
@@ -64,10 +64,10 @@ public record Adoption(List<Path> drives, String store) {
     var byId = new HashMap<String, Path>();
     for (var drive : drives) {
       var folder = new DriveFolder(drive, false);
-      var real = on(drive, Patience.USUAL.hung(), folder::realPath);
+      var real = on(drive, DriveTimeouts.USUAL.hung(), folder::realPath);
       reals.forEach((other, its) -> Recognition.requireApart(drive, real, other, its));
       reals.put(drive, real);
-      var finding = on(drive, Patience.USUAL.hung(), () -> tried(folder, node));
+      var finding = on(drive, DriveTimeouts.USUAL.hung(), () -> tried(folder, node));
       if (!finding.isAdoptable()) {
         throw Recognition.refusal(drive, finding);
       }
@@ -100,7 +100,7 @@ public record Adoption(List<Path> drives, String store) {
   public static void transfer(Path drive, String node) {
     on(
         drive,
-        Patience.USUAL.hung(),
+        DriveTimeouts.USUAL.hung(),
         () -> {
           try (var _ = new DriveFolder(drive, false).lock()) {
             var before = DriveIdentity.in(drive).orElseThrow(() -> new IOException("it has gone"));
@@ -110,11 +110,11 @@ public record Adoption(List<Path> drives, String store) {
         });
   }
 
-  private static <T> T on(Path drive, Duration patience, Callable<T> work) {
+  private static <T> T on(Path drive, Duration limit, Callable<T> work) {
     var task = new FutureTask<>(work);
     Thread.ofPlatform().name("coffer-adoption").daemon().start(task);
     try {
-      return task.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException failed) {
       throw Recognition.refusal(drive, Finding.fault(State.FAILING, Reason.of(failed)));
     } catch (TimeoutException hung) {

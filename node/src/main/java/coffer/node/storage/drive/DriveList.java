@@ -122,7 +122,7 @@ final class DriveList {
       openData(getsMore);
     }
     set.data().watch.start(false);
-    DriveSet.isDoneBy(set.data().watch.tried, deadline(set.patience.answer()));
+    DriveSet.isDoneBy(set.data().watch.tried, deadline(set.timeouts.answer()));
   }
 
   private void startSeveral(Map<Path, Recognition.Seen> seen) {
@@ -137,7 +137,7 @@ final class DriveList {
       }
       drive.watch.start(drive.folder.isData() && !setup.standalone());
     }
-    awaitTried(awaited, set.patience.answer());
+    awaitTried(awaited, set.timeouts.answer());
     for (var drive : awaited) {
       if (!drive.watch.tried.isDone() && drive.open() == null) {
         drive.takeOut(State.HUNG, "its store has not opened yet");
@@ -159,7 +159,7 @@ final class DriveList {
       var next =
           CompletableFuture.anyOf(
               waiting.stream().map(watch -> watch.tried).toArray(CompletableFuture<?>[]::new));
-      if (!DriveSet.isDoneBy(next, deadline(patient ? set.patience.hung() : trialWrite))
+      if (!DriveSet.isDoneBy(next, deadline(patient ? set.timeouts.hung() : trialWrite))
           && (patient || waiting.stream().noneMatch(DriveWatch::hasWritten))) {
         return;
       }
@@ -246,7 +246,7 @@ final class DriveList {
               () -> new Recognition.Seen(folder.realPath(), setup.inspect(folder)),
               new SerialExecutor()));
     }
-    long deadline = deadline(set.patience.answer());
+    long deadline = deadline(set.timeouts.answer());
     var hung = Finding.fault(State.HUNG, "its folder does not answer");
     var seen = new LinkedHashMap<Path, Recognition.Seen>();
     looks.forEach(
@@ -271,7 +271,7 @@ final class DriveList {
       set.becomeSeveral();
     }
     drives.forEach(drive -> drive.watch.start(true));
-    awaitTried(drives, set.patience.hung());
+    awaitTried(drives, set.timeouts.hung());
     for (var drive : drives) {
       boolean tried = drive.watch.tried.isDone();
       if (drive.open() == null) {
@@ -288,7 +288,7 @@ final class DriveList {
     boolean hung = drive.state() == State.HUNG;
     var closed = drive.watch.stop();
     if (!hung) {
-      DriveSet.isDoneBy(closed, deadline(set.patience.answer()));
+      DriveSet.isDoneBy(closed, deadline(set.timeouts.answer()));
     }
   }
 
@@ -341,7 +341,7 @@ final class DriveList {
     }
   }
 
-  private static long deadline(Duration patience) {
-    return System.nanoTime() + patience.toNanos();
+  private static long deadline(Duration limit) {
+    return System.nanoTime() + limit.toNanos();
   }
 }

@@ -30,7 +30,7 @@ final class DriveSet {
   private static final Logger LOG = LoggerFactory.getLogger(DriveSet.class);
 
   final DriveSetup setup;
-  final Patience patience;
+  final DriveTimeouts timeouts;
   final Hardware hardware;
   final Claims claims;
   final Searches searches = new Searches();
@@ -51,9 +51,9 @@ final class DriveSet {
   private volatile long time;
   private final Worker clock;
 
-  DriveSet(DriveSetup setup, Patience patience, Hardware hardware) {
+  DriveSet(DriveSetup setup, DriveTimeouts timeouts, Hardware hardware) {
     this.setup = setup;
-    this.patience = patience;
+    this.timeouts = timeouts;
     this.hardware = hardware;
     claims = new Claims(setup.clock().millis());
     choice = new DriveChoice<>(List.of(), setup.standalone());
@@ -61,7 +61,7 @@ final class DriveSet {
         setup
             .workers()
             .add("checking the drives for hangs", this::tick)
-            .retrying(new Backoff(patience.tick(), patience.tick()));
+            .retrying(new Backoff(timeouts.tick(), timeouts.tick()));
   }
 
   /** The data folder first. */
@@ -117,7 +117,7 @@ final class DriveSet {
       // The writes so far took no claims.
       claims.forgetUntil(setup.clock().millis());
       several = true;
-      clock.wakeIn(patience.tick());
+      clock.wakeIn(timeouts.tick());
     }
   }
 
@@ -130,9 +130,9 @@ final class DriveSet {
   }
 
   private Duration tick() {
-    time = time() + patience.tick().toNanos();
+    time = time() + timeouts.tick().toNanos();
     drives.forEach(drive -> drive.watch.check());
-    return patience.tick();
+    return timeouts.tick();
   }
 
   DriveIdentity identity(String id) {
@@ -246,7 +246,7 @@ final class DriveSet {
         closing.put(drive, stopped);
       }
     }
-    long deadline = System.nanoTime() + 2 * patience.answer().toNanos();
+    long deadline = System.nanoTime() + 2 * timeouts.answer().toNanos();
     closing.forEach(
         (drive, stopped) -> {
           if (!several) {

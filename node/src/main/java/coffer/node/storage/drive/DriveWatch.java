@@ -64,7 +64,7 @@ final class DriveWatch {
    */
   void start(boolean adopts) {
     this.adopts = adopts;
-    var look = set.patience.look();
+    var look = set.timeouts.look();
     var made = set.setup.workers().add("watch of drive " + drive.known().id(), this::run);
     worker = Optional.of(made.retrying(new Backoff(look, look)));
     made.wake();
@@ -96,7 +96,7 @@ final class DriveWatch {
   }
 
   private void pause() {
-    retryAt = set.time() + set.patience.pauseAfter(faults.incrementAndGet()).toNanos();
+    retryAt = set.time() + set.timeouts.pauseAfter(faults.incrementAndGet()).toNanos();
   }
 
   /** Takes the drive out of service if it hangs. Runs on another thread. */
@@ -104,7 +104,7 @@ final class DriveWatch {
     long since = lookingSince;
     long lookNanos = since == IDLE ? 0 : set.time() - since;
     var open = drive.open();
-    var hung = set.patience.hung();
+    var hung = set.timeouts.hung();
     if (open == null ? lookNanos > hung.toNanos() : open.check(lookNanos)) {
       drive.takeOut(State.HUNG, "it has not answered for " + Count.of(hung.toSeconds(), "second"));
     }
@@ -135,7 +135,7 @@ final class DriveWatch {
     lookingSince = IDLE;
     adopts = false;
     tried.complete(null);
-    return set.patience.look();
+    return set.timeouts.look();
   }
 
   private void failed(Exception failure) {
@@ -209,7 +209,7 @@ final class DriveWatch {
 
   private void probeIfDue(Path store) throws IOException {
     if (set.time() >= probeAt) {
-      probeAt = set.time() + set.patience.probe().toNanos();
+      probeAt = set.time() + set.timeouts.probe().toNanos();
       try {
         set.hardware.probe(drive.folder.path(), store);
       } catch (IOException failed) {

@@ -70,7 +70,7 @@ public final class Drives implements LocalBlobs, AutoCloseable {
    * @throws ChunkStoreException if the store of a node that knows no further drive does not open
    */
   public static Drives open(DriveSetup setup, boolean deferred, Runnable check) {
-    return open(new DriveSet(setup, Patience.USUAL, new Hardware()), deferred, check);
+    return open(new DriveSet(setup, DriveTimeouts.USUAL, new Hardware()), deferred, check);
   }
 
   static Drives open(DriveSet set, boolean deferred, Runnable check) {

@@ -226,7 +226,7 @@ final class OpenDrive {
    */
   boolean check(long lookNanos) {
     long now = set.time();
-    long stall = set.patience.stall().toNanos();
+    long stall = set.timeouts.stall().toNanos();
     long longest = lookNanos;
     int backlog = 0;
     var overdue = new ArrayList<Call>();
@@ -240,7 +240,7 @@ final class OpenDrive {
     }
     long silent = now - answeredAt;
     slow = longest > stall;
-    prompt = longest <= set.patience.tick().toNanos() && silent <= stall;
+    prompt = longest <= set.timeouts.tick().toNanos() && silent <= stall;
     lagging = (slow || backlog >= BACKLOG_CALLS) && hasPromptOthers();
     if (lagging) {
       calls.stream()
@@ -254,7 +254,7 @@ final class OpenDrive {
     } else if (!overdue.isEmpty() && silent > stall) {
       drive.watch.probeSoon();
     }
-    long hung = set.patience.hung().toNanos();
+    long hung = set.timeouts.hung().toNanos();
     return lookNanos > hung || Math.min(longest, silent) > hung || longest > BUSY_PATIENCE * hung;
   }
 

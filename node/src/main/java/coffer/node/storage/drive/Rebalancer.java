@@ -63,7 +63,7 @@ final class Rebalancer implements AutoCloseable {
   void wake() {
     changed.set(true);
     if (set.isSeveral()) {
-      worker.wakeIn(set.patience.look());
+      worker.wakeIn(set.timeouts.look());
     }
   }
 
@@ -81,14 +81,14 @@ final class Rebalancer implements AutoCloseable {
       long now = System.nanoTime();
       dueAt = idlePasses == 0 ? now : now + pauseNanos(now - since);
     }
-    return set.patience.look();
+    return set.timeouts.look();
   }
 
   private long pauseNanos(long passNanos) {
     boolean drains = set.all().stream().anyMatch(drive -> drive.state() == State.DRAINING);
     int most = drains ? DRAIN_PAUSES : PAUSES;
     return Math.max(
-        set.patience.pauseAfter(Math.min(idlePasses, most)).toNanos(), most * passNanos);
+        set.timeouts.pauseAfter(Math.min(idlePasses, most)).toNanos(), most * passNanos);
   }
 
   private boolean isNeeded() {
@@ -251,6 +251,6 @@ final class Rebalancer implements AutoCloseable {
 
   /** Waits a moment after {@link #close}, so that no change of the list meets the next start. */
   void awaitEnd() {
-    worker.awaitEnd(set.patience.answer());
+    worker.awaitEnd(set.timeouts.answer());
   }
 }

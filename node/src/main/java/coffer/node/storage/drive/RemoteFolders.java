@@ -49,7 +49,7 @@ public final class RemoteFolders {
         CompletableFuture.supplyAsync(() -> objection(folder), new SerialExecutor())
             .whenComplete((_, _) -> looks.release());
     var objection =
-        DriveSet.isDoneBy(look, System.nanoTime() + Patience.USUAL.start().toNanos())
+        DriveSet.isDoneBy(look, System.nanoTime() + DriveTimeouts.USUAL.answer().toNanos())
             ? look.join()
             : Optional.of("it does not answer");
     if (objection.isPresent()) {

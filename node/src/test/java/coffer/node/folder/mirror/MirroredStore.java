@@ -13,7 +13,7 @@ import coffer.node.index.log.standalone.StandaloneLogs;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.Folders;
-import coffer.node.storage.drive.Patience;
+import coffer.node.storage.drive.DriveTimeouts;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,9 +31,9 @@ import java.util.function.BooleanSupplier;
 
 /** Keys, log and index of a node with its mirrors, without actors and blobs. */
 final class MirroredStore implements AutoCloseable {
-  private static final Patience USUAL = Patience.USUAL;
-  private static final Patience PATIENCE =
-      new Patience(
+  private static final DriveTimeouts USUAL = DriveTimeouts.USUAL;
+  private static final DriveTimeouts TIMEOUTS =
+      new DriveTimeouts(
           Duration.ofMillis(30),
           USUAL.probe(),
           USUAL.stall(),
@@ -73,7 +73,7 @@ final class MirroredStore implements AutoCloseable {
   /** Drives whose folders do not exist are out of service. */
   MirroredStore(NodeSettings settings) {
     this.settings = settings;
-    home = Home.choose(settings, Set.of(), PATIENCE);
+    home = Home.choose(settings, Set.of(), TIMEOUTS);
     folder = DataFolder.open(path(), settings.zone());
     RootKeys.open(settings.rootKey(), path()).close();
     home.begin(true);

@@ -52,7 +52,8 @@ abstract class DrivesFixture {
 
   @TempDir Path root;
   final FaultyHardware hardware = new FaultyHardware();
-  Patience patience = new Patience(LOOK, LOOK, Duration.ofSeconds(4), NEVER, NEVER, NEVER);
+  DriveTimeouts timeouts =
+      new DriveTimeouts(LOOK, LOOK, Duration.ofSeconds(4), NEVER, NEVER, NEVER);
   Throttle throttle = Throttle.NONE;
   DriveGuard guard = DriveGuard.NONE;
   boolean standalone = true;
@@ -64,7 +65,8 @@ abstract class DrivesFixture {
 
   /** Ticks fast, for tests in which pauses and hangs must end. */
   void impatient(Duration hung) {
-    patience = new Patience(LOOK, LOOK, Duration.ofMillis(600), Duration.ofSeconds(2), hung, NEVER);
+    timeouts =
+        new DriveTimeouts(LOOK, LOOK, Duration.ofMillis(600), Duration.ofSeconds(2), hung, NEVER);
   }
 
   @AfterEach
@@ -112,7 +114,7 @@ abstract class DrivesFixture {
     if (opened != null) {
       opened.close();
     }
-    set = new DriveSet(setup, patience, hardware);
+    set = new DriveSet(setup, timeouts, hardware);
     opened = Drives.open(set, deferred, () -> {});
     return opened;
   }

@@ -14,12 +14,12 @@ import java.time.Duration;
  * @param hung without an answer, after which it is taken out of service
  * @param home the same for the folder that the node runs from, whose loss costs a restart
  */
-public record Patience(
+public record DriveTimeouts(
     Duration look, Duration probe, Duration stall, Duration answer, Duration hung, Duration home) {
 
   /** System properties shorten the waits for a hung drive in tests. */
-  public static final Patience USUAL =
-      new Patience(
+  public static final DriveTimeouts USUAL =
+      new DriveTimeouts(
           Intervals.seconds(1),
           Duration.ofSeconds(15),
           Duration.ofSeconds(2),
