@@ -125,7 +125,8 @@ final class SharedOptionsIT {
         json(
             "target add webhook a --url " + hook + " --auth token --secret-file " + secret + store);
     assertTrue(added.toString().contains(hook), added::toString);
-    assertEquals(0, json("target remove webhook a" + store).get("dropped").asInt());
+    assertEquals(
+        0, json("target remove " + added.get("arn").asText() + store).get("dropped").asInt());
   }
 
   @Test

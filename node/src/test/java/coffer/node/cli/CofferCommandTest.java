@@ -49,8 +49,8 @@ final class CofferCommandTest {
         "account show a b         | coffer account show does not take b: try --help",
         "account quota a          | coffer account quota needs --bytes or --objects",
         "quota set a --bytes 1,5G | --bytes needs a size, for example 50MiB, not 1,5G",
-        "target show site         | coffer target show needs NAME",
-        "target show queue a      | a target is a webhook or a site, not a queue",
+        "target show site         | name the target as webhook NAME, as site NAME, or by its ARN",
+        "target show queue a      | name the target as webhook NAME, as site NAME, or by its ARN",
         "backup check --to a      | coffer backup needs list, verify or prune, not check",
         "root-key status --from a | coffer root-key status does not take --from",
         "root-key rotate --url=a  | coffer root-key rotate does not take --url: it runs only on the"

@@ -64,7 +64,7 @@ public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.W
       description = "the node concerned, by any name that coffer status shows")
   private @Nullable String node;
 
-  @Option(names = "--json", description = "prints JSON")
+  @Option(names = "--json", description = "prints JSON instead of text")
   private boolean json;
 
   private Route usual = Route.FOLDER;

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,29 +34,45 @@ public final class TargetCommand {
   private static final String WHICH_URL =
       "Here --url is the target's; --store-url names the store.";
 
-  /** The kind and the name of one target. */
+  /** One target, by its kind and name or by its ARN. */
   static final class Named {
+    private static final Pattern ARN = Pattern.compile("arn:coffer:(webhook|site):::(.+)");
+
     @Parameters(
         index = "0",
         paramLabel = "KIND",
         completionCandidates = Kinds.class,
-        description = "webhook or site")
-    private String kind = "";
+        description = "webhook or site; or the target's ARN, without NAME")
+    private String first = "";
 
-    @Parameters(index = "1", paramLabel = "NAME", description = "the name of the target")
-    private String name = "";
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "NAME",
+        description = "the name of the target")
+    private @Nullable String second;
+
+    private record Id(String kind, String name) {}
+
+    private Id id() {
+      var arn = ARN.matcher(first);
+      if (second == null && arn.matches()) {
+        return new Id(arn.group(1), arn.group(2));
+      }
+      if (second == null || !Kinds.ALL.contains(first)) {
+        throw new StartException("name the target as webhook NAME, as site NAME, or by its ARN");
+      }
+      return new Id(first, second);
+    }
 
     boolean isSite() {
-      return kind.equals("site");
+      return id().kind().equals("site");
     }
 
     XmlElement call(SharedOptions store, String operation, Map<String, String> settings) {
-      if (!Kinds.ALL.contains(kind)) {
-        throw new StartException("a target is a webhook or a site, not a " + kind);
-      }
       var parameters = new HashMap<>(settings);
-      parameters.put("Kind", kind);
-      parameters.put("Name", name);
+      parameters.put("Kind", id().kind());
+      parameters.put("Name", id().name());
       try (var client = store.awsFirst().admin()) {
         return client.iam(operation, parameters);
       }
@@ -63,7 +80,7 @@ public final class TargetCommand {
 
     @Override
     public String toString() {
-      return kind + " " + name;
+      return id().kind() + " " + id().name();
     }
   }
 
