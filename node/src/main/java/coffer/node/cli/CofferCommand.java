@@ -49,6 +49,7 @@ public final class CofferCommand {
           "init",
           "token",
           "status",
+          "trace",
           "check",
           "drive",
           "layout",
@@ -127,6 +128,7 @@ public final class CofferCommand {
       case "init" -> Optional.of(new InitCommand());
       case "token" -> Optional.of(new TokenCommand());
       case "status" -> Optional.of(new StatusCommand());
+      case "trace" -> Optional.of(new TraceCommand());
       case "drive" -> Optional.of(new DriveCommand());
       case "check" -> Optional.of(new CheckCommand());
       case "layout" -> Optional.of(new LayoutCommand());

@@ -14,6 +14,8 @@ public final class Quantities {
   /** No sign, no exponent, and a fraction only with a unit. */
   private static final Pattern SIZE = Pattern.compile("[0-9]+|[0-9][0-9,.]{0,30} *[A-Za-z]+");
 
+  private static final Pattern LATENCY = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,3})?) *(m?s)");
+
   private Quantities() {}
 
   /** A size above 0: {@code 50MiB}, {@code 1.5 TiB}, {@code 7.68TB}; for bytes, a number alone. */
@@ -59,6 +61,16 @@ public final class Quantities {
   /** {@code 30s}, {@code 2min}. */
   public static Duration duration(String option, String text) {
     return duration(option, text, "a duration in s or min, for example 30s");
+  }
+
+  /** {@code 250ms}, {@code 1.5s}, {@code 2min}; rounded to milliseconds. */
+  public static Duration latency(String option, String text) {
+    var parts = LATENCY.matcher(text.strip());
+    if (!parts.matches()) {
+      return duration(option, text, "a duration in ms, s or min, for example 250ms");
+    }
+    int unit = parts.group(2).equals("s") ? 1000 : 1;
+    return Duration.ofMillis(Math.round(Double.parseDouble(parts.group(1)) * unit));
   }
 
   private static Duration duration(String option, String text, String expected) {
