@@ -27,8 +27,10 @@ import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
 
 /** The way through the socket in a data folder. */
 record SocketTransport(Path data) implements AdminTransport {
-  private static final Duration ANSWER_MAX = Duration.ofMinutes(10);
-  private static final Duration LINE_MAX = Duration.ofMinutes(1);
+  static final Duration SILENCE_MAX = Duration.ofMinutes(1);
+
+  /** A change may wait for drives or a quorum, and its answer has no heartbeats. */
+  private static final Duration CHANGE_MAX = Duration.ofMinutes(10);
 
   @Override
   public AdminReader open(AdminRoute<?, ?> route, Map<String, String> query, byte[] body) {
@@ -52,7 +54,8 @@ record SocketTransport(Path data) implements AdminTransport {
       var out = Channels.newOutputStream(socket);
       out.write(head.getBytes(StandardCharsets.US_ASCII));
       out.write(body);
-      var in = new TimedInput(socket, route.is(AdminRoute.Trait.STREAM) ? LINE_MAX : ANSWER_MAX);
+      boolean prompt = route.is(AdminRoute.Trait.STREAM) || route.method().equals("GET");
+      var in = new TimedInput(socket, prompt ? SILENCE_MAX : CHANGE_MAX);
       var buffer = new SessionInputBufferImpl(AdminSocket.BUFFER_BYTES);
       var answer = new DefaultHttpResponseParser(AdminSocket.LIMITS).parse(buffer, in);
       if (answer == null) {

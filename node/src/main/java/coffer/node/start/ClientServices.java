@@ -16,7 +16,6 @@ import coffer.kms.envelope.DataKeys;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
-import coffer.node.admin.Answers;
 import coffer.node.admin.CredentialRoutes;
 import coffer.node.admin.EndpointRoutes;
 import coffer.node.admin.StatusRoutes;
@@ -146,7 +145,6 @@ final class ClientServices {
     WorkerRoutes.addTo(admin, base.workers());
     var trace = NodeTrace.addTo(admin, base, folder.nodeId());
     StorageRoutes.addTo(admin, settings, base, health, quarantine);
-    base.commands().answerWith(new Answers(health::status, keys::rotateRootCredentials));
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(base.workers().group());
       int port =

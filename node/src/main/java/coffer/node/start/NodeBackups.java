@@ -35,21 +35,18 @@ final class NodeBackups {
       RootKey rootKey,
       Optional<RootCredentials> kept,
       Optional<BackupService.Others> others) {
-    var service =
-        BackupService.start(
-            new BackupService.Dependencies(
-                folder.path(),
-                folder.clusterId(),
-                folder.nodeId(),
-                settings.zone(),
-                base.index(),
-                base.blobs(),
-                base.disk(),
-                rootKey,
-                kept.map(RootCredentials::credentials),
-                others),
-            base.hold());
-    service.share(base.commands()::serve);
-    return service;
+    return BackupService.start(
+        new BackupService.Dependencies(
+            folder.path(),
+            folder.clusterId(),
+            folder.nodeId(),
+            settings.zone(),
+            base.index(),
+            base.blobs(),
+            base.disk(),
+            rootKey,
+            kept.map(RootCredentials::credentials),
+            others),
+        base.hold());
   }
 }

@@ -1,6 +1,5 @@
 package coffer.node.start;
 
-import coffer.node.admin.FolderCommands;
 import coffer.node.backup.service.GarbageHold;
 import coffer.node.bucket.ShardedBuckets.BucketActors;
 import coffer.node.cluster.layout.Layouts;
@@ -24,7 +23,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param repair empty for a node of a cluster
  * @param hold keeps garbage for backups
  * @param time the trusted time for expiry, and the clock for timestamps
- * @param commands answers {@code check} and {@code doctor} at the folder's socket
  */
 record NodeComponents(
     ActorSystem<?> system,
@@ -38,35 +36,4 @@ record NodeComponents(
     Layouts layouts,
     GarbageHold hold,
     NodeClock time,
-    Workers workers,
-    FolderCommands commands) {
-
-  NodeComponents(
-      ActorSystem<?> system,
-      BucketActors buckets,
-      IndexNode index,
-      Drives disk,
-      LayoutBlobStore blobs,
-      Optional<ClusterAuthority> authority,
-      Optional<ClusterServices> others,
-      Optional<StandaloneHealing> repair,
-      Layouts layouts,
-      GarbageHold hold,
-      NodeClock time,
-      Workers workers) {
-    this(
-        system,
-        buckets,
-        index,
-        disk,
-        blobs,
-        authority,
-        others,
-        repair,
-        layouts,
-        hold,
-        time,
-        workers,
-        new FolderCommands());
-  }
-}
+    Workers workers) {}

@@ -19,8 +19,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
@@ -70,7 +68,6 @@ public final class BackupService implements PeerHandler, AutoCloseable {
   private final Optional<ServerSocketChannel> socket;
 
   private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
-  private volatile Guest guest = (in, out) -> {};
   private final ExecutorService threads =
       new ThreadPoolExecutor(
           0,
@@ -97,12 +94,6 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       RootKey rootKey,
       Optional<Credentials> credentials,
       Optional<Others> others) {}
-
-  /** The server of connections that begin with -1 in place of a length. */
-  @FunctionalInterface
-  public interface Guest {
-    void serve(InputStream in, OutputStream out) throws IOException;
-  }
 
   /** The other nodes of the cluster. */
   public record Others(Members members, PeerCalls calls) {}
@@ -136,11 +127,6 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     return service;
   }
 
-  /** Hands the connections of other commands over. */
-  public void share(Guest guest) {
-    this.guest = guest;
-  }
-
   private void accept(ServerSocketChannel bound) {
     while (bound.isOpen()) {
       try {
@@ -171,10 +157,6 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       var reads = calls.chunkReads();
       while (true) {
         int length = in.readInt();
-        if (length == -1) {
-          guest.serve(in, out);
-          return;
-        }
         if (length < 0 || length > CALL_BYTES_MAX) {
           throw new IOException("a call of " + length + " bytes");
         }

@@ -40,7 +40,7 @@ public final class JsonLines {
   }
 
   /** Passes events on up to the end, which is left out. */
-  public static void relay(InputStream answer, CheckEvent.Sink sink) throws IOException {
+  static void relay(InputStream answer, CheckEvent.Sink sink) throws IOException {
     var in = new BufferedInputStream(answer);
     for (var event = read(in, CheckEvent.class);
         !(event instanceof CheckEvent.End);

@@ -10,15 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** What one node asks another for an operator, in the JSON that release 0.3.0 reads. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "question")
 @JsonSubTypes({
-  @JsonSubTypes.Type(value = Question.Status.class, name = "status"),
   @JsonSubTypes.Type(value = Question.Check.class, name = "check"),
-  @JsonSubTypes.Type(value = Question.Pace.class, name = "pace"),
-  @JsonSubTypes.Type(value = Question.RotateRootCredentials.class, name = "rotate-root-credentials")
+  @JsonSubTypes.Type(value = Question.Pace.class, name = "pace")
 })
 public sealed interface Question {
-  /** Answered by the JSON of {@code /-/status}. */
-  record Status() implements Question {}
-
   /**
    * Answered by {@link CheckEvent}s.
    *
@@ -58,7 +53,4 @@ public sealed interface Question {
                   Optional.ofNullable(scrubPeriodSeconds).map(Duration::ofSeconds)));
     }
   }
-
-  /** Answered by a {@link coffer.node.cluster.credentials.Rotation}. */
-  record RotateRootCredentials() implements Question {}
 }

@@ -1,14 +1,7 @@
 package coffer.node.cluster.credentials;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 
 /** The outcome of a rotation of the root credentials. It never has the secret. */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "rotation")
-@JsonSubTypes({
-  @JsonSubTypes.Type(value = Rotation.Done.class, name = "done"),
-  @JsonSubTypes.Type(value = Rotation.Failed.class, name = "failed")
-})
 public sealed interface Rotation {
   /** The answer of a node that was given its root credentials. */
   Rotation OF_ENVIRONMENT =
