@@ -17,6 +17,7 @@ public final class AgentJar {
           "NodeAgent$Transformer",
           "NodeHooks",
           "DriveHooks",
+          "DriveHooks$Delay",
           "TargetHooks",
           "NodeAgent$1",
           "NodeHooks$Conditions",

@@ -26,14 +26,35 @@ final class DriveFaultsIT {
     assertTrue(MonitoringPage.STATUS.read(lab.endpoint()).contains("\"STRICT_MODE\""));
   }
 
+  @Test
+  void firstScreenOfTheTraceNamesASlowDrive(Lab lab) throws Exception {
+    var client = client(lab);
+    client.s3("PUT", "/drives", "");
+    lab.inject("drive-slow z1n1d3 300ms");
+    try (var trace = new RunningTrace(lab, "--min-duration", "250ms")) {
+      // Each object has a piece on most drives.
+      for (int number = 0; number < 6; number++) {
+        assertEquals(200, client.s3("PUT", "/drives/slow", BODY).status());
+        assertTrue(BODY.equals(client.s3("GET", "/drives/slow", "").body()));
+      }
+      assertTrue(trace.await("slowest: drive ", "/z1n1d3/") <= RunningTrace.SCREEN_LINES);
+    }
+    try (var later = new RunningTrace(lab)) {
+      later.await("Slow in the last minute: drive ", "/z1n1d3/");
+    }
+  }
+
+  private static RootClient client(Lab lab) {
+    var root = lab.credentials();
+    return new RootClient(
+        List.of(lab.endpoint()),
+        new ClusterUnderTest.Credentials(root.accessKeyId(), root.secretAccessKey()));
+  }
+
   @ParameterizedTest
   @CsvSource({"drive-gone, empty", "drive-full, full", "drive-lost, empty"})
   void nodeReportsTheDriveAndServes(String fault, String state, Lab lab) throws Exception {
-    var root = lab.credentials();
-    var client =
-        new RootClient(
-            List.of(lab.endpoint()),
-            new ClusterUnderTest.Credentials(root.accessKeyId(), root.secretAccessKey()));
+    var client = client(lab);
     client.s3("PUT", "/drives", "");
     assertEquals(200, client.s3("PUT", "/drives/" + fault, BODY).status());
 

@@ -12,9 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** {@code coffer trace} in a process, connected to the first zone of a lab. */
 final class RunningTrace implements AutoCloseable {
+  static final int SCREEN_LINES = 24;
+
   private final Process process;
   private final BufferedReader output;
   private final List<String> lines = new ArrayList<>();
@@ -35,14 +38,14 @@ final class RunningTrace implements AutoCloseable {
     await("Tracing ");
   }
 
-  /** Reads up to a line with the text, and returns its number, from 1. */
-  int await(String text) throws IOException {
+  /** Reads up to a line with all the texts, and returns its number, from 1. */
+  int await(String... texts) throws IOException {
     String line;
     do {
       line = output.readLine();
-      assertNotNull(line, () -> "no line with " + text + " in:\n" + text());
+      assertNotNull(line, () -> "no line with " + List.of(texts) + " in:\n" + text());
       lines.add(line);
-    } while (!line.contains(text));
+    } while (!Stream.of(texts).allMatch(line::contains));
     return lines.size();
   }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @CofferLab
 @Timeout(300)
 final class TraceIT {
-  private static final int SCREEN_LINES = 24;
+
   private static final String BODY = "x".repeat(100_000);
 
   private static RootClient client(Lab lab, int zone) {
@@ -49,11 +49,18 @@ final class TraceIT {
     lab.inject("drive-slow z3n1d1 500ms");
     try (var trace = new RunningTrace(lab, "--bucket", "traced", "--min-duration", "450ms")) {
       assertEquals(200, client.s3("PUT", "/traced/a", BODY).status());
-      assertTrue(trace.await("slowest: " + drive + " write") <= SCREEN_LINES, trace.text());
-      trace.await("drive data on " + node(lab, 1) + " write");
+      assertTrue(
+          trace.await("slowest: " + drive + " write") <= RunningTrace.SCREEN_LINES, trace.text());
+      // A second request shows that the lines of the first are complete.
+      client.s3("PUT", "/traced/b", BODY);
+      trace.await("traced/b");
+      assertTrue(trace.text().contains("drive data on " + node(lab, 1) + " write"), trace.text());
       for (var step : List.of(node(lab, 1) + " ", "queue ", "auth ", "kms ", "index ", "peer ")) {
         assertTrue(trace.text().contains(step), trace.text());
       }
+      assertEquals(BODY, client(lab, 2).s3("GET", "/traced/warm", "").body());
+      trace.await("GetObject traced/warm");
+      trace.await("slowest: " + drive + " read");
     }
     for (int more = 0; more < 5; more++) {
       client.s3("PUT", "/traced/" + more, BODY);

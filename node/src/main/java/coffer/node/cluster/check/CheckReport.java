@@ -3,6 +3,7 @@ package coffer.node.cluster.check;
 import coffer.node.cluster.check.CheckEvent.Unreadable;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.runtime.Count;
+import coffer.node.runtime.TerminalText;
 import coffer.node.runtime.pace.Heartbeat;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -63,12 +64,13 @@ public final class CheckReport implements CheckEvent.Sink {
       }
       case CheckEvent.Gap(var reason) -> {
         if (gaps.size() < GAPS_MAX) {
-          gaps.add(escaped(reason));
+          gaps.add(TerminalText.escaped(reason));
         }
       }
       case CheckEvent.DamagedMirror(var folder, var reason) -> {
         mirrors.add(folder);
-        notes.println(escaped("coffer: the mirror " + folder + " is being rebuilt: " + reason));
+        notes.println(
+            TerminalText.escaped("coffer: the mirror " + folder + " is being rebuilt: " + reason));
       }
       case CheckEvent.Progress more -> {
         buckets += more.buckets();
@@ -88,7 +90,7 @@ public final class CheckReport implements CheckEvent.Sink {
    */
   public Optional<String> finish() {
     if (question.bucket() != null && buckets == 0 && gaps.isEmpty()) {
-      gaps.add("there is no bucket " + escaped(question.bucket()));
+      gaps.add("there is no bucket " + TerminalText.escaped(question.bucket()));
     }
     if (json) {
       out.print(unreadable == 0 ? "{\"unreadable\":[" : "\n");
@@ -147,30 +149,14 @@ public final class CheckReport implements CheckEvent.Sink {
   private static String text(Unreadable object) {
     var version =
         object.uploadId() != null
-            ? "upload " + escaped(object.uploadId())
+            ? "upload " + TerminalText.escaped(object.uploadId())
             : Objects.requireNonNullElse(object.versionId(), "unknown");
-    return String.join("\t", object.bucket(), escaped(object.key()), version, state(object)) + "\n";
+    return String.join(
+            "\t", object.bucket(), TerminalText.escaped(object.key()), version, state(object))
+        + "\n";
   }
 
   private static String state(Unreadable object) {
     return object.cause().name().toLowerCase(Locale.ROOT);
-  }
-
-  /** Keys are anybody's text: nothing in them may end a line, or command a terminal. */
-  private static String escaped(String text) {
-    var shown = new StringBuilder();
-    text.codePoints()
-        .forEach(
-            point -> {
-              switch (Character.getType(point)) {
-                case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR ->
-                    shown.append("\\u{").append(Integer.toHexString(point)).append('}');
-                default -> shown.append(point == '\\' ? "\\" : "").appendCodePoint(point);
-              }
-            });
-    return shown.toString();
   }
 }
