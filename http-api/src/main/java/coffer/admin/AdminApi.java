@@ -88,7 +88,8 @@ public final class AdminApi implements AutoCloseable {
     PEER
   }
 
-  private record Quota(Channel channel, boolean stream) {}
+  /** What any tenant may call counts apart, or a flood of it would shut the operator out. */
+  private record Quota(Channel channel, boolean stream, boolean unrestricted) {}
 
   private record Operation<I>(AdminRoute<I, ?> route, StreamHandler<I, byte[]> handler) {}
 
@@ -294,7 +295,9 @@ public final class AdminApi implements AutoCloseable {
       boolean stream = route.is(Trait.STREAM);
       int max = stream ? STREAMS_MAX : CALLS_MAX;
       var permit =
-          permits.computeIfAbsent(new Quota(arrival.channel(), stream), _ -> new Semaphore(max));
+          permits.computeIfAbsent(
+              new Quota(arrival.channel(), stream, route.is(Trait.UNRESTRICTED)),
+              _ -> new Semaphore(max));
       if (!permit.tryAcquire()) {
         throw new AdminException(
             503,

@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -208,6 +210,24 @@ final class AdminApiTest {
     assertEquals(
         "afalse[]",
         text(one.fromPort(request("POST", "change", "{'drive':'d'}"), AdminApi.Permissions.ALL)));
+  }
+
+  @Test
+  void callsThatNeedNoPermissionCannotFillThePort() {
+    var gate = new CompletableFuture<String>();
+    one.add(
+        AdminRoute.get("open", "GetOpen", AdminRoute.None.class, String.class)
+            .with(AdminRoute.Trait.UNRESTRICTED),
+        (_, _) -> gate.join());
+    var answers =
+        Stream.generate(() -> one.fromPort(request("GET", "open", ""), Optional::of))
+            .limit(AdminApi.CALLS_MAX + 1)
+            .toList();
+    assertEquals("SlowDown", refusal(answers.getLast()).code());
+    assertEquals(
+        "afalse[]",
+        text(one.fromPort(request("POST", "change", "{'drive':'d'}"), AdminApi.Permissions.ALL)));
+    gate.complete("open");
   }
 
   @Test
