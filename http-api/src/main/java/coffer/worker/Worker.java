@@ -204,7 +204,9 @@ public final class Worker implements AutoCloseable {
     running = false;
     errors = failedInRun == runsBegun ? errors : 0;
     position = positionOfRun == runsBegun ? position : null;
-    stopped |= pause.equals(DONE);
+    if (pause.equals(DONE)) {
+      stopped = true;
+    }
     wakeIn(pause);
     notifyAll();
   }

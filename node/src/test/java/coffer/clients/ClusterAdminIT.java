@@ -38,6 +38,9 @@ final class ClusterAdminIT {
       assertEquals(StartedServer.ACCESS_KEY, made.at("/userIdentity/accessKeyId").asText());
       assertEquals(asked.path("requestID"), made.path("requestID"));
 
+      var workers = Coffer.run("status", "--workers", "--data=" + data, "--node=" + id);
+      assertTrue(workers.contains("\nscrub of blobs ") && workers.endsWith("exit 0"), workers);
+
       JoinedNodes.stop(others);
       assertEquals(3, socket.call(StatusRoutes.STATUS).nodes().size());
       var down = AdminCalls.refusal(() -> socket.on(id).call(StatusRoutes.STATUS));
