@@ -46,6 +46,14 @@ public final class StorageFailures {
     return new StoreException(Failure.INTERNAL, LOST);
   }
 
+  /** The error for data that a drive or node may have which cannot be asked now. */
+  public static StoreException outOfReach() {
+    return new StoreException(
+        Failure.UNAVAILABLE,
+        "The data of this object cannot be read now: too many of the drives or nodes that hold it"
+            + " are out of service.");
+  }
+
   /** Whether the failure is that of {@link #lost}. */
   public static boolean isLost(Throwable failed) {
     return failed instanceof StoreException && LOST.equals(failed.getMessage());

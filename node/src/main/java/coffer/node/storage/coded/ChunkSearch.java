@@ -125,7 +125,7 @@ final class ChunkSearch {
 
   private StoreException unavailable() {
     boolean busy = ReplicaFailures.error(unreached).failure() == Failure.BUSY;
-    return new StoreException(busy ? Failure.BUSY : Failure.UNAVAILABLE);
+    return busy ? new StoreException(Failure.BUSY) : StorageFailures.outOfReach();
   }
 
   private void located() {

@@ -198,7 +198,9 @@ final class PieceReaderTest {
     var blob = written(LENGTH);
     IntStream.range(0, 4).forEach(shard -> remove(cluster.shard(blob, shard)));
     cluster.node(8).down = true;
-    assertEquals(Failure.UNAVAILABLE, refusal(download(blob)).failure());
+    var refused = refusal(download(blob));
+    assertEquals(Failure.UNAVAILABLE, refused.failure());
+    assertEquals(StorageFailures.outOfReach().getMessage(), refused.getMessage());
 
     cluster.node(8).down = false;
     remove(cluster.shard(blob, 8));
