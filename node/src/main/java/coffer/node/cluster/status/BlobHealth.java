@@ -206,9 +206,14 @@ final class BlobHealth {
             .filter(node -> missingOn(node) > 0)
             .toList();
     if (!stuck.isEmpty()) {
+      var absent = DriveConditions.outOfService(stuck, reports);
       return condition.advising(
-          "Repair cannot finish on %s: no drive with room is left for some pieces. Bring back, replace or add drives, or free space."
-              .formatted(Reports.names(stuck)));
+          "Repair cannot finish on %s: no drive with room is left for some pieces. %s"
+              .formatted(
+                  Reports.names(stuck),
+                  absent.isEmpty()
+                      ? "Add drives, or free space."
+                      : "Bring back or replace " + Reports.few(absent) + "."));
     }
     return sum(Census::onSilentNodes) == 0
         ? condition

@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.index.record.NodeCapacity;
+import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.planner.Outlook;
@@ -43,8 +44,8 @@ public final class DriveCapacity {
   }
 
   /**
-   * The bytes of large objects that still fit into a scope, in the form that its layout gives them;
-   * empty if a node has not told.
+   * The bytes of large objects that still fit into a scope, in the form in which they would be
+   * written now; empty if a node has not told.
    */
   static Optional<Long> freeBytes(Scope scope, Reports reports) {
     var nodes = new ArrayList<Topology.Node>();
@@ -67,8 +68,10 @@ public final class DriveCapacity {
           .min(Long::compare)
           .map(least -> least * nodes.size() / Math.min(Placement.COPIES, nodes.size()));
     }
+    var shards = layout.get().shards().filter(new SlotMargins(scope, reports)::takes);
+    var written = new Layout(layout.get().version(), layout.get().copies(), shards);
     // The planner takes a full drive to have one byte.
-    long free = Outlook.of(layout.get(), new Topology(nodes)).usableBytes();
+    long free = Outlook.of(written, new Topology(nodes)).usableBytes();
     return Optional.of(free < BlobStore.CHUNK_BYTES ? 0 : free);
   }
 }

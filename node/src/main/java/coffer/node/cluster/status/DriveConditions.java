@@ -64,6 +64,12 @@ final class DriveConditions {
         .flatMap(part -> part);
   }
 
+  /** The names of those drives of these nodes that are out of service. */
+  static List<String> outOfService(List<Member> nodes, Reports reports) {
+    var all = nodes.stream().flatMap(node -> drives(node, reports)).toList();
+    return which(all, DriveReport::outOfService).map(Placed::name).toList();
+  }
+
   /** A drive that is being drained does not count: that is the remedy. */
   private static boolean sharesFileSystem(Placed one, Reports reports) {
     return one.drive().stays()

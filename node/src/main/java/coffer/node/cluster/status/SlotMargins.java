@@ -37,9 +37,21 @@ final class SlotMargins {
 
   /** Without the slots whose nodes or drives are away. */
   Margin reachable() {
+    return within(stayingDrives());
+  }
+
+  /**
+   * Whether enough slots are within reach for all new large blobs to be written as these shards.
+   */
+  boolean takes(Layout.Shards shards) {
+    var drives = stayingDrives();
+    return shards.table().spreads().stream()
+        .allMatch(spread -> isQuorum(spread.within(drives), spread.slots(), shards.code()));
+  }
+
+  private ToIntFunction<String> stayingDrives() {
     var drives = new HashMap<String, Integer>();
-    return within(
-        node -> drives.computeIfAbsent(node, id -> reports.drives(id, DriveReport::stays)));
+    return node -> drives.computeIfAbsent(node, id -> reports.drives(id, DriveReport::stays));
   }
 
   private Margin within(ToIntFunction<String> drives) {
@@ -58,10 +70,8 @@ final class SlotMargins {
     for (var shards : layout.get().shards().stream().toList()) {
       for (var spread : shards.table().spreads()) {
         var held = spread.within(drives);
-        var left = of(held, shards.code().data());
-        if (held.equals(spread.slots())
-            || isQuorum(left, of(spread.slots(), shards.code().data()))) {
-          margin = margin.and(left);
+        if (isQuorum(held, spread.slots(), shards.code())) {
+          margin = margin.and(of(held, shards.code().data()));
         }
       }
     }
@@ -69,7 +79,12 @@ final class SlotMargins {
   }
 
   /** Without a quorum for shards, new blobs are written as copies. */
-  private static boolean isQuorum(Margin left, Margin all) {
+  private boolean isQuorum(Map<String, Integer> held, Map<String, Integer> slots, Code code) {
+    if (held.equals(slots)) {
+      return true;
+    }
+    var left = of(held, code.data());
+    var all = of(slots, code.data());
     return left.pieces() > 0
         && left.nodes() >= Math.min(1, all.nodes())
         && left.zones() >= Math.min(1, all.zones());

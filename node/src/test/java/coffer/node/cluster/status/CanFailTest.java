@@ -54,6 +54,12 @@ final class CanFailTest {
   }
 
   @Test
+  void withoutAQuorumForShardsTheRoomIsThatForCopies() {
+    ReportingNodes.IDS.forEach(id -> drives(id, State.SERVING, State.MISSING, State.MISSING));
+    assertEquals(59 * TestDrives.GIB, figure().scopes().getFirst().freeBytes());
+  }
+
+  @Test
   void withANodeDownOnlyAFurtherDriveMayStop() {
     cluster.node("c").down = true;
     assertNull(figure().now());
@@ -192,6 +198,9 @@ final class CanFailTest {
     assertTrue(advice().contains("automatically"), advice());
     drives("c", State.SERVING, State.SERVING, State.MISSING);
     assertTrue(advice().startsWith("Repair cannot finish on zc/c"), advice());
+    assertTrue(advice().endsWith("Bring back or replace /mnt/2 on zc/c."), advice());
+    drives("c", State.SERVING, State.SERVING, State.FULL);
+    assertTrue(advice().endsWith("Add drives, or free space."), advice());
   }
 
   @Test
