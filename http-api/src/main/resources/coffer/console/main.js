@@ -149,7 +149,7 @@ class Shell extends PageElement {
           </button>
         </div>
       </header>
-      <health-banner ?linked=${current.name !== 'cluster'}></health-banner>
+      <health-banner ?listed=${current.name === 'cluster'}></health-banner>
       <main id="main" tabindex="-1">${errorBox(this.error)} ${this.view}</main>
       <upload-panel></upload-panel>
       <coffer-notes></coffer-notes>

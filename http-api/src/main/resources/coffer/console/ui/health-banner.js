@@ -8,13 +8,13 @@ import {counted} from './format.js';
 import {icon} from './icons.js';
 import {PageElement} from './view.js';
 
-/** Keeps `health` current while it is on the page. Attribute `linked`: whether to offer the Cluster page. */
+/** Keeps `health` current while it is on the page. Attribute `listed`: whether the page shows the conditions itself. */
 class HealthBanner extends PageElement {
-  static properties = {linked: {type: Boolean}};
+  static properties = {listed: {type: Boolean}};
 
   constructor() {
     super();
-    this.linked = false;
+    this.listed = false;
     followHealth(this);
   }
 
@@ -29,14 +29,14 @@ class HealthBanner extends PageElement {
   }
 
   render() {
-    const found = warning();
+    const found = this.listed && !health.error ? undefined : warning();
     return html`<div role="status" aria-label="Health">
       ${found
         ? html`<div class="notice ${found.style}">
             ${icon('warning')}
             <p>
               <strong>${found.title}</strong> ${found.text}
-              ${this.linked && health.status ? html`<a href="#/cluster">${found.link ?? 'Details'}</a>` : nothing}
+              ${!this.listed && health.status ? html`<a href="#/cluster">${found.link ?? 'Details'}</a>` : nothing}
             </p>
           </div>`
         : nothing}

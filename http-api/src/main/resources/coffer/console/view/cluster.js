@@ -13,7 +13,7 @@ import {backlogPanel} from './cluster/backlogs.js';
 import {addDriveButton, driveButtons} from './cluster/drive-actions.js';
 import {driveList} from './cluster/drives.js';
 import {activityText, conditionsOf, groupTitle, lastCheck, nameOf, nodeName, overloadOf, stateOf} from './cluster/health.js';
-import {latencyPanel} from './cluster/latency.js';
+import {latencyPanel, slowWarning} from './cluster/latency.js';
 import {maintenanceButton, maintenanceOf} from './cluster/maintenance.js';
 import './cluster/plot.js';
 import {redundancyPanel} from './cluster/redundancy.js';
@@ -112,9 +112,9 @@ class ClusterView extends View {
     return html`<div class="title"><h1>Cluster</h1></div>
       ${refusal
         ? emptyState(
-            'The status is closed to you',
-            html`It takes a user of the operator’s account with a policy such as CofferAdminReadOnlyAccess.
-            ${messageOf(refusal)}`,
+            'You may not read the status',
+            'It is for users of the operator’s account with a policy such as CofferAdminReadOnlyAccess.',
+            html`<p class="faint">${messageOf(refusal)}</p>`,
           )
         : html`${this.problem()} ${status ? this.store(status) : nothing} ${this.plots()}`}`;
   }
@@ -134,7 +134,7 @@ class ClusterView extends View {
     return html`${health.good ? this.allWell(status) : nothing} ${this.conditions(of('ERROR'), 'error')}
     ${this.conditions(of('WARNING', 'UNKNOWN'), 'warning')} ${this.conditions(notes.filter(isRisk), 'warning')}
     ${this.conditions(notes.filter((note) => !isRisk(note)), '')}
-    ${redundancyPanel(status)} ${this.blobs(status)}`;
+    ${slowWarning(this.latency, status)} ${redundancyPanel(status)} ${this.blobs(status)}`;
   }
 
   /** @param {Status} status */
@@ -239,7 +239,7 @@ class ClusterView extends View {
             <span class="faint">${bytes(freeBytes)} free of ${bytes(size)}</span>`
         : nothing}
       ${leads.length > 0 ? html`<span class="faint">Leader of: ${leads.join(', ')}</span>` : nothing}
-      ${left > 0 ? html`<span class="faint">${number(left)} ${left === 1 ? 'copy' : 'copies'} missing</span>` : nothing}
+      ${left > 0 ? html`<span class="faint">${number(left)} ${left === 1 ? 'copy or shard' : 'copies or shards'} missing</span>` : nothing}
       ${maintenance ? html`<span>In maintenance until ${dateTime(maintenance.until)}</span>` : nothing}
       ${node.overload ? html`<span class="faint">${overloadOf(node)}</span>` : nothing}
       ${lastCheck(node) ? html`<span class="faint">${lastCheck(node)}</span>` : nothing}
@@ -286,7 +286,7 @@ class ClusterView extends View {
 
   plots() {
     if (isClosed(this.requestsError)) {
-      return html`<p class="faint">There are no charts, since the metrics are closed to you.</p>`;
+      return html`<p class="faint">There are no charts, since the metrics cannot be read from here.</p>`;
     }
     return html`<div class="plots">
       <section class="panel" aria-label="Requests">

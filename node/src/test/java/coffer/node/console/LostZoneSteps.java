@@ -42,6 +42,7 @@ public final class LostZoneSteps {
       steps.seeLostBucket(lost);
       steps.useKeysAndUsers();
       steps.seeCluster();
+      steps.startAndEndMaintenance();
       assertEquals(List.of(), browser.complaints());
     }
   }
@@ -75,6 +76,7 @@ public final class LostZoneSteps {
   private void useKeysAndUsers() {
     var page = browser.page();
     browser.open("keys");
+    browser.field("Health").getByText("The store is not healthy.").waitFor();
     browser.click("Create key");
     page.locator("dialog input[name=name]").fill("without-a-zone");
     page.locator("dialog footer button.primary").click();
@@ -101,7 +103,24 @@ public final class LostZoneSteps {
           page.request().get(browser.url().resolve("/").toString());
           return page.locator(".legend strong").getByText("ms").count() > 0;
         });
+    browser.field("Latency by peer").getByText("max").first().waitFor();
     browser.picture("zone-lost");
-    assertEquals(List.of(), browser.barriers());
+    new Panels(browser).inspect("zone-lost-whole");
+  }
+
+  /** With a zone down already, no other node may stop. */
+  private void startAndEndMaintenance() throws Exception {
+    var panels = new Panels(browser);
+    var node = browser.url().getAuthority();
+    browser.click("Start maintenance of " + node);
+    browser.see("Do not stop it now:");
+    browser.field("Duration").selectOption("1 hour");
+    panels.inspect("maintenance");
+    panels.submit();
+    browser.see("Maintenance is on for " + node);
+    browser.see("In maintenance until");
+    browser.click("End maintenance of " + node);
+    panels.submit();
+    browser.button("Start maintenance of " + node).waitFor();
   }
 }

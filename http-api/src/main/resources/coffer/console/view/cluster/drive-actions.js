@@ -60,7 +60,7 @@ function called({name}) {
 
 /** @param {Subject} subject */
 function named({node, drive}) {
-  return html`<strong>${drive.name === DATA_FOLDER ? called(drive) : verbatim(drive.name)}</strong> on ${nameOf(node)}`;
+  return html`<strong>${drive.name === DATA_FOLDER ? called(drive) : verbatim(drive.name)}</strong>${node.id === 'self' ? '' : ` on ${nameOf(node)}`}`;
 }
 
 /** The other drives of the node that take new data. @param {Subject} subject */
@@ -87,7 +87,7 @@ function drain(subject) {
     title: 'Drain drive',
     content: () =>
       html`<p>
-          The ${bytes(drive.storedBytes)} in ${named(subject)} move to ${counted(others(subject), 'other drive')}. The drive
+          This moves the data in ${named(subject)}, ${bytes(drive.storedBytes)}, to ${counted(others(subject), 'other drive')}. The drive
           takes no new data, and objects stay readable. The drain survives a restart, and you can cancel it.
         </p>
         <p>
@@ -190,7 +190,7 @@ async function confirmChange({title, danger, content, change, done}) {
     content: (refresh) =>
       html`${content(refresh)}
       ${objection
-        ? html`<div role="alert">${warningBox(html`<strong>The node objects:</strong> ${objection}`)}</div>
+        ? html`<div role="alert">${warningBox(html`<strong>The node refuses:</strong> ${objection}`)}</div>
             ${confirmationField('force')}`
         : nothing}`,
     submit: async (data) => {
@@ -202,7 +202,7 @@ async function confirmChange({title, danger, content, change, done}) {
         if (!isForceable(error)) {
           throw error;
         }
-        objection = messageOf(error);
+        objection = `${messageOf(error).replace(/ with --force$/, '')}.`;
         return STAY_OPEN;
       });
     },

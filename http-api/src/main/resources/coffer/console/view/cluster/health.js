@@ -46,13 +46,13 @@ export function conditionsOf({conditions, healthy, nodes}) {
     const summary = 'The store is not healthy, and the node that answered runs an earlier release that does not say why.';
     return healthy ? [] : [{name: 'NODES_OUTDATED', severity: 'UNKNOWN', count: 1, summary, next: 'Upgrade all nodes.'}];
   }
-  return conditions.map((condition) => ({
-    ...condition,
-    summary: nodes.reduce(
-      (text, node) => text.replaceAll(`${node.zone}/${node.id.slice(0, 8)}`, () => nameOf(node)),
-      condition.summary,
-    ),
-  }));
+  const renamed = (/** @type {string} */ sentence) =>
+    nodes.reduce((text, node) => {
+      const place = `${node.zone}/${node.id.slice(0, 8)}`;
+      // A standalone node need not be named after each of its drives.
+      return (node.id === 'self' ? text.replaceAll(` on ${place}`, '') : text).replaceAll(place, () => nameOf(node));
+    }, sentence);
+  return conditions.map((condition) => ({...condition, summary: renamed(condition.summary), next: renamed(condition.next)}));
 }
 
 /** @param {Node} node */

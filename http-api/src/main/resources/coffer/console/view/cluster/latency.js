@@ -2,6 +2,7 @@
 
 import {html, nothing} from 'lit';
 import {messageOf} from '../../ui/error.js';
+import {warningBox} from '../../ui/fields.js';
 import {milliseconds} from '../../ui/format.js';
 import {driveName, nodeName} from './health.js';
 
@@ -25,9 +26,23 @@ export function latencyPanel(latency, status) {
     : nothing;
 }
 
+/** Names what is slow, for the top of the page. @param {Latency | Error | undefined} latency @param {Status} status */
+export function slowWarning(latency, status) {
+  if (!latency || latency instanceof Error) {
+    return nothing;
+  }
+  const {drives, peers} = rowsOf(latency, status);
+  const names = new Set([
+    ...drives.filter(isSlow).map(({name, node}) => (status.nodes.length > 1 ? `${name} on ${node}` : name)),
+    ...peers.filter(isSlow).map(({name}) => name),
+  ]);
+  return names.size === 0
+    ? nothing
+    : warningBox(html`<strong>Far slower than the others: ${[...names].join(', ')}.</strong> The latencies are below.`);
+}
+
 /** @param {Latency} latency @param {Status} status */
-function tables({nodes, seconds}, status) {
-  const several = status.nodes.length > 1;
+function rowsOf({nodes}, status) {
   /** @param {'drives' | 'peers'} kind @param {(name: string) => string} named @returns {Row[]} */
   const rows = (kind, named) =>
     nodes.flatMap((one) =>
@@ -37,8 +52,14 @@ function tables({nodes, seconds}, status) {
         times,
       })),
     );
-  const drives = rows('drives', driveName);
-  const peers = rows('peers', (id) => nodeName(status, id));
+  return {drives: rows('drives', driveName), peers: rows('peers', (id) => nodeName(status, id))};
+}
+
+/** @param {Latency} latency @param {Status} status */
+function tables(latency, status) {
+  const {nodes, seconds} = latency;
+  const {drives, peers} = rowsOf(latency, status);
+  const several = status.nodes.length > 1;
   return html`${table('Drive', drives, DRIVE_WORK, several ? 'on' : '')} ${table('Peer', peers, PEER_WORK, 'from')}
     ${nodes.map(({node, error}) => (error ? html`<p>Unknown for ${nodeName(status, node)}: ${error}.</p>` : nothing))}
     <p class="faint">

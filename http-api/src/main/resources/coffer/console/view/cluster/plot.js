@@ -95,9 +95,10 @@ class LivePlot extends PageElement {
         legend: {show: false},
         scales: {
           x: {
-            range: (_, from, to) => {
-              const end = to || Date.now() / 1000;
-              return [Math.min(from || end, end - SECONDS_MIN), end];
+            // The range that uPlot proposes for a single point is days wide.
+            range: ({data: [times]}) => {
+              const end = times[times.length - 1] ?? Date.now() / 1000;
+              return [Math.min(times[0] ?? end, end - SECONDS_MIN), end];
             },
           },
           y: {range: (_, __, max) => [0, Math.max(max, this.least) * 1.1]},
