@@ -68,9 +68,14 @@ public final class Worker implements AutoCloseable {
     return this;
   }
 
-  /** Sets the level at which failures are logged, where they are no reason for a warning. */
-  public Worker logging(Level failures) {
-    level = failures;
+  /** Sets a fixed pause after failed runs. */
+  public Worker retrying(Duration pause) {
+    return retrying(new Backoff(pause, pause));
+  }
+
+  /** Has failures logged only for debugging, since they are usual or are reported otherwise. */
+  public Worker quietly() {
+    level = Level.DEBUG;
     return this;
   }
 
@@ -102,6 +107,18 @@ public final class Worker implements AutoCloseable {
   public static void recordFailure(Throwable failure) {
     if (CURRENT.isBound()) {
       var _ = CURRENT.get().isNews(failure);
+    }
+  }
+
+  /** Runs a part of the calling worker's run, whose failure must not keep the others from it. */
+  public static void survive(Workers.Task part) {
+    try {
+      part.run();
+    } catch (Exception failure) {
+      CURRENT.get().report(failure);
+      if (failure instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
@@ -188,15 +205,19 @@ public final class Worker implements AutoCloseable {
     try {
       return step.call();
     } catch (Exception | Error failure) {
-      boolean news = isNews(failure);
-      if (failure instanceof Error) {
-        LOG.error("{} failed and will be retried", name, failure);
-      } else if (news && !stopped) {
-        LOG.atLevel(level).log("{} failed and will be retried: {}", name, shown(failure));
-      }
+      report(failure);
       synchronized (this) {
         return backoff.pause(errors - 1);
       }
+    }
+  }
+
+  private void report(Throwable failure) {
+    boolean news = isNews(failure);
+    if (failure instanceof Error) {
+      LOG.error("{} failed and will be retried", name, failure);
+    } else if (news && !stopped) {
+      LOG.atLevel(level).log("{} failed and will be retried: {}", name, shown(failure));
     }
   }
 

@@ -1,6 +1,5 @@
 package coffer.worker;
 
-import coffer.kms.stage.Backoff;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -55,9 +54,7 @@ public final class Workers implements AutoCloseable {
 
   /** Starts a worker with a fixed pause, also after a failure, and a {@link #firstPause}. */
   public Worker every(Duration interval, String name, Task task) {
-    return add(name, () -> then(task, interval))
-        .retrying(new Backoff(interval, interval))
-        .wakeIn(firstPause(interval));
+    return add(name, () -> then(task, interval)).retrying(interval).wakeIn(firstPause(interval));
   }
 
   /** Adds a worker that runs whenever it is woken, and again until a run succeeds. */

@@ -172,7 +172,10 @@ final class WorkersTest {
             () -> {
               if (runs.incrementAndGet() < 3) {
                 Worker.recordPosition("bucket b");
-                Worker.recordFailure(new IOException("a is full"));
+                Worker.survive(
+                    () -> {
+                      throw new IOException("a is full");
+                    });
                 Worker.recordFailure(new IOException("b is full"));
               }
             });

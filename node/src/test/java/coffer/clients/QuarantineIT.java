@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.disk.Disk;
+import coffer.worker.Workers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +100,8 @@ final class QuarantineIT {
 
   private static void withDisk(StartedServer stopped, Consumer<Disk> work) {
     var system = ActorSystem.create(Behaviors.empty(), "quarantine-test");
-    try (var disk = Disk.open(stopped.data().resolve("chunks"), Clock.systemUTC(), system)) {
+    try (var disk =
+        Disk.open(stopped.data().resolve("chunks"), Clock.systemUTC(), system, new Workers())) {
       work.accept(disk);
     } finally {
       system.terminate();

@@ -29,7 +29,7 @@ final class ThreadsTest {
   private static final Map<String, String> SCHEDULERS =
       Map.of(
           "an actor's timer, since only the actor may touch its state",
-          "kms/actor/KmsActor bucket/StandaloneBuckets group/IndexGroupActor disk/Disk",
+          "kms/actor/KmsActor bucket/StandaloneBuckets group/IndexGroupActor",
           "the timeout of one connection, on its event loop",
           "peer/PeerChannel",
           "the flushes of a mirror's log, in order with its writes",

@@ -31,9 +31,7 @@ import org.slf4j.LoggerFactory;
  * matters after a crash or an election.
  */
 public final class JobRunner implements AutoCloseable {
-  /**
-   * The time between two calls of {@link #review} while there are jobs, or after one has changed.
-   */
+  /** The time between two calls of {@link #review} while there are jobs. */
   public static final Duration REVIEW_INTERVAL = Duration.ofMillis(200);
 
   /** How soon an idle node notices that it has come to lead. */

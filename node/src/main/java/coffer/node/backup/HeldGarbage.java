@@ -5,7 +5,6 @@ import coffer.node.backup.service.NodeCall;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
-import org.slf4j.event.Level;
 
 /** The cluster's garbage, kept while a command runs; see {@link GarbageHold}. */
 public final class HeldGarbage implements AutoCloseable {
@@ -36,7 +35,7 @@ public final class HeldGarbage implements AutoCloseable {
       throw refused;
     }
     // After a failure the next renewal is soon enough; requireHeld tells when none was.
-    held.renewing.every(RENEWAL, "renewing the hold", held::renew).logging(Level.DEBUG);
+    held.renewing.every(RENEWAL, "renewing the hold", held::renew).quietly();
     return held;
   }
 

@@ -1,6 +1,5 @@
 package coffer.node.cluster;
 
-import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.Timeouts;
 import coffer.node.bucket.BucketActor;
@@ -108,7 +107,7 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
         _ -> CompletableFuture.completedFuture(new Answer.Whole(state().encode())));
     var worker = workers.add("membership in the zone", new Membership(others, pace)::round);
     membership = Optional.of(worker);
-    worker.retrying(new Backoff(pace.round, pace.round)).wake();
+    worker.retrying(pace.round).wake();
   }
 
   /** The rounds that follow one actor system after the other. For one thread. */

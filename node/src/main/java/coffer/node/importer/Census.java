@@ -6,6 +6,7 @@ import coffer.node.config.StartException;
 import coffer.node.importer.report.Progress;
 import coffer.node.importer.side.Listings;
 import coffer.node.importer.side.SideFailure;
+import coffer.worker.Workers;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -15,22 +16,22 @@ import java.util.function.Supplier;
 final class Census implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
-  private final Thread printer;
-  private final Thread counter;
+  private final Workers workers = new Workers();
 
   /** Counts only if the run is not over soon: that lists the source a second time. */
   Census(List<Supplier<Listing>> buckets, Progress progress, PrintStream out) {
-    counter =
-        Thread.ofPlatform().daemon().name("import-census").start(() -> count(buckets, progress));
-    printer =
-        Thread.ofPlatform().daemon().name("import-progress").start(() -> print(progress, out));
+    workers
+        .once("count of the source", () -> count(buckets, progress))
+        .quietly()
+        .wakeIn(PERIOD.multipliedBy(2));
+    workers.every(
+        PERIOD, "progress", () -> out.println("progress: " + progress.line(System.nanoTime())));
   }
 
   private static void count(List<Supplier<Listing>> buckets, Progress progress) {
     long versions = 0;
     long bytes = 0;
     try {
-      Thread.sleep(PERIOD.multipliedBy(2));
       for (var bucket : buckets) {
         var listing = bucket.get();
         for (var key = listing.next(); key.isPresent(); key = listing.next()) {
@@ -39,25 +40,13 @@ final class Census implements AutoCloseable {
         }
       }
       progress.total(versions, bytes);
-    } catch (InterruptedException | SideFailure | StartException | Listings.Unreadable ended) {
+    } catch (SideFailure | StartException | Listings.Unreadable ended) {
       // The run is over, or meets the same failure and reports it.
-    }
-  }
-
-  private static void print(Progress progress, PrintStream out) {
-    try {
-      while (true) {
-        Thread.sleep(PERIOD);
-        out.println("progress: " + progress.line(System.nanoTime()));
-      }
-    } catch (InterruptedException ended) {
-      // The run is over.
     }
   }
 
   @Override
   public void close() {
-    counter.interrupt();
-    printer.interrupt();
+    workers.interrupt();
   }
 }

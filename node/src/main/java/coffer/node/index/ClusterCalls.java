@@ -218,7 +218,8 @@ final class ClusterCalls {
             return region.carryOut(new IndexCall.NoteLevels(sightings), Optional.empty());
           }
         };
-    new LevelKeeper(members.level(), members, led, restart).start(workers);
+    var keeper = new LevelKeeper(members.level(), members, led, restart);
+    workers.every(Duration.ofSeconds(1), "keeping the feature level", keeper::check);
   }
 
   /** The nodes that may hold a replica of the group, the leader first. */

@@ -1,6 +1,5 @@
 package coffer.node.index;
 
-import coffer.kms.stage.Backoff;
 import coffer.node.index.database.IndexRows;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -8,7 +7,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.slf4j.event.Level;
 
 /**
  * A worker that does once what rows of an older release need, in short steps that leave the rows to
@@ -52,8 +50,7 @@ final class RowMigration implements AutoCloseable {
     this.step = step;
     this.end = end;
     this.room = room;
-    worker =
-        workers.onDemand(name, this::run).retrying(new Backoff(AGAIN, AGAIN)).logging(Level.ERROR);
+    worker = workers.onDemand(name, this::run).retrying(AGAIN);
     repeat();
   }
 

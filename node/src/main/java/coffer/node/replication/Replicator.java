@@ -1,6 +1,5 @@
 package coffer.node.replication;
 
-import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
@@ -38,7 +37,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.Materializer;
-import org.slf4j.event.Level;
 
 /**
  * Keeps a {@link Lane} running for each outbox of a site that has work, while this node leads. A
@@ -94,11 +92,7 @@ public final class Replicator implements AutoCloseable {
 
   public Replicator(Parts parts, Workers workers) {
     this.parts = parts;
-    worker =
-        workers
-            .add("replication", this::run)
-            .retrying(new Backoff(INTERVAL, INTERVAL))
-            .logging(Level.DEBUG);
+    worker = workers.add("replication", this::run).retrying(INTERVAL).quietly();
     registration = parts.outboxes().onAdded(this::entriesAdded);
     worker.wakeIn(INTERVAL);
   }

@@ -1,6 +1,5 @@
 package coffer.node.start;
 
-import coffer.kms.stage.Backoff;
 import coffer.node.index.IndexNode;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -8,7 +7,6 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.event.Level;
 
 /** The worker that keeps this node's member row as the node is configured. */
 final class Announcer {
@@ -22,17 +20,7 @@ final class Announcer {
   Announcer(PeerEndpoint peering, IndexNode index, Workers workers) {
     this.peering = peering;
     this.index = index;
-    worker =
-        workers
-            .add("announcement of this node", this::announce)
-            .retrying(new Backoff(PAUSE, PAUSE))
-            .logging(Level.INFO);
-  }
-
-  void start() {
-    // Rows that catch up may show where a copy of this node has run meanwhile.
-    index.events().onMembers(_ -> review());
-    review();
+    worker = workers.add("announcement of this node", this::announce).retrying(PAUSE).quietly();
   }
 
   /** Has the row compared soon. Never blocks. */

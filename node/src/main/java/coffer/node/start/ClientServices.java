@@ -69,7 +69,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.stream.Materializer;
-import org.slf4j.event.Level;
 
 /**
  * The services for clients: the S3 and KMS gateway with everything behind it, and the periodic
@@ -370,7 +369,7 @@ final class ClientServices {
     housekeeping.every(Intervals.seconds(2), "sweep", sweep::run);
     housekeeping
         .once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts.get()))
-        .logging(Level.DEBUG)
+        .quietly()
         .wakeIn(Intervals.seconds(2));
     housekeeping.every(
         LOCKED_KEYS_INTERVAL,

@@ -2,7 +2,6 @@ package coffer.node.start;
 
 import coffer.audit.AuditSource;
 import coffer.node.backup.service.BackupService;
-import coffer.node.cluster.IndexCatchUp;
 import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.layout.Layouts;
@@ -42,7 +41,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * The background services of a clustered node: blob repair, replicas of the index, membership and
@@ -52,6 +50,7 @@ final class ClusterServices implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterServices.class);
 
   private static final Duration KNOWN_PAUSE = Duration.ofMillis(50);
+  private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(100);
   private static final Duration LAYOUTS_PAUSE = Duration.ofSeconds(2);
   private static final Duration RENEWAL_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.tls.renewal.ms", 600_000));
@@ -75,12 +74,19 @@ final class ClusterServices implements AutoCloseable {
   private final ClusterBlobs blobs;
   private final KeptQuarantine quarantine;
   private final Healing healing;
-  private final IndexCatchUp catchUp;
   private final NodeHealth health;
   private final Announcer announcer;
   private final AdoptedPieces adopted;
   private final Deque<Runnable> parts = new ArrayDeque<>();
   private final Workers workers;
+
+  /**
+   * Completes when the rows are as new as those of the other nodes. A node that was killed may know
+   * too few members until then: later log entries are applied only once a leader announces that
+   * they are committed.
+   */
+  private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+
   private final Executor flushes = new SerialExecutor();
 
   private ClusterServices(
@@ -113,7 +119,6 @@ final class ClusterServices implements AutoCloseable {
     adopted =
         new AdoptedPieces(settings.data(), disk, healing.copies(), pacing.throttle(Work.REPAIR));
     blobs = ClusterBlobs.of(index, disk, peering.calls(), chunkCalls, healing, settings.upkeep());
-    catchUp = new IndexCatchUp(index::caughtUp, workers);
     health =
         new NodeHealth(
             new NodeHealth.Parts(
@@ -157,13 +162,14 @@ final class ClusterServices implements AutoCloseable {
     events.onMembers(_ -> keeping.wake());
     keeping.wake();
     var replicas = index.replicas();
-    new TopologyKeeper(
+    var topology =
+        new TopologyKeeper(
             members,
             peering.calls(),
             peering::isFenced,
             replicas.getFirst().log(),
-            replicas.getLast().log())
-        .start(workers);
+            replicas.getLast().log());
+    workers.every(TopologyKeeper.INTERVAL, "checking the replicas", topology::check).quietly();
     parts.push(quarantine::close);
     parts.push(healing::close);
     parts.push(health::close);
@@ -174,15 +180,19 @@ final class ClusterServices implements AutoCloseable {
     flush.wakeIn(KEYS_FLUSH_PAUSE);
     healing.onOpenBlobs(blobs.handler()::abandonIdle);
     healing.start(workers);
-    catchUp.start();
+    workers
+        .once("catching up with the index", this::catchUp)
+        .retrying(CATCH_UP_PAUSE)
+        .quietly()
+        .wake();
 
     workers.every(LAYOUTS_PAUSE, "asking for the layouts of blobs", blobs.files()::check);
     workers.every(Duration.ofMinutes(1), "abandoning idle blobs", blobs.handler()::expireIdle);
-    announcer.start();
+    // Rows that catch up may show where a copy of this node has run meanwhile.
+    events.onMembers(_ -> announcer.review());
+    announcer.review();
     adopted.start(workers);
-    workers
-        .every(RENEWAL_PAUSE, "renewing this node's certificate", this::renewCertificate)
-        .logging(Level.ERROR);
+    workers.every(RENEWAL_PAUSE, "renewing this node's certificate", this::renewCertificate);
   }
 
   /** Completes when a crash would keep the region's rows as they are applied now. */
@@ -203,7 +213,12 @@ final class ClusterServices implements AutoCloseable {
    * cluster of its own.
    */
   private void joinZone() {
-    catchUp.within(ALONE_AFTER).thenRun(workers.add("joining the zone", this::joinKnownZone)::wake);
+    var joining = workers.add("joining the zone", this::joinKnownZone).wakeIn(ALONE_AFTER);
+    caughtUp.thenRun(joining::wake);
+  }
+
+  private void catchUp() {
+    caughtUp.complete(index.caughtUp().toCompletableFuture().join());
   }
 
   private Duration joinKnownZone() {
@@ -280,7 +295,7 @@ final class ClusterServices implements AutoCloseable {
     long deadline = start + LEADER_MAX.toNanos();
     while (log.leader().isEmpty()
         || !index.known()
-        || (!catchUp.done() || layouts.lacksThisNode())
+        || (!caughtUp.isDone() || layouts.lacksThisNode())
             && System.nanoTime() - start < CURRENT_MAX.toNanos()) {
       if (giveUp.getAsBoolean()) {
         return;

@@ -69,7 +69,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * The services for clients that need no objects: KMS, IAM and STS with identities, metrics, logs
@@ -402,7 +401,7 @@ final class KeyServices {
                     .forEach(
                         (key, wrong) ->
                             LegacyConfigurations.report("the policy of key " + key, wrong)))
-        .logging(Level.DEBUG)
+        .quietly()
         .wakeIn(Intervals.seconds(2));
     stopWith.accept("housekeeping", housekeeping);
   }

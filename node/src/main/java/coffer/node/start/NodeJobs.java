@@ -2,7 +2,6 @@ package coffer.node.start;
 
 import coffer.http.Gateway;
 import coffer.http.batch.JobRunner;
-import coffer.kms.stage.Backoff;
 import coffer.metrics.Metrics;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
@@ -43,10 +42,7 @@ final class NodeJobs {
     runner.register(metrics);
     stopWith.accept("jobs", runner);
     var tasks = base.workers().group();
-    var review =
-        tasks
-            .add("review of jobs", runner::review)
-            .retrying(new Backoff(JobRunner.REVIEW_INTERVAL, Duration.ofSeconds(1)));
+    var review = tasks.add("review of jobs", runner::review).retrying(JobRunner.REVIEW_INTERVAL);
     index.events().onJobs(() -> review.wakeIn(JobRunner.REVIEW_INTERVAL));
     review.wakeIn(JobRunner.REVIEW_INTERVAL);
     tasks.every(

@@ -2,6 +2,7 @@ package coffer.bench.micro;
 
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.disk.Disk;
+import coffer.worker.Workers;
 import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -53,7 +54,9 @@ public class ChunkLanesBenchmark {
   public void setUp() {
     new SplittableRandom(1).nextBytes(chunk);
     parts = new NodeParts();
-    disk = Disk.open(parts.folder().resolve("chunks"), Clock.systemUTC(), parts.system());
+    disk =
+        Disk.open(
+            parts.folder().resolve("chunks"), Clock.systemUTC(), parts.system(), new Workers());
     write();
   }
 

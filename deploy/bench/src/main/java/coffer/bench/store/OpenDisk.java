@@ -1,6 +1,7 @@
 package coffer.bench.store;
 
 import coffer.node.storage.disk.Disk;
+import coffer.worker.Workers;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -13,7 +14,7 @@ record OpenDisk(ActorSystem<Void> system, Disk disk) implements AutoCloseable {
     var local = ConfigFactory.parseString("pekko.actor.provider = local");
     ActorSystem<Void> system =
         ActorSystem.create(Behaviors.empty(), "store", local.withFallback(ConfigFactory.load()));
-    return new OpenDisk(system, Disk.open(chunks, Clock.systemUTC(), system));
+    return new OpenDisk(system, Disk.open(chunks, Clock.systemUTC(), system, new Workers()));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package coffer.http.event.webhook;
 
-import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Targets;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.event.Level;
 
 /**
  * The worker of one webhook, so that a slow one delays no other. It runs a {@link Delivery}
@@ -53,11 +51,7 @@ final class Courier {
     this.client = client;
     this.counts = counts;
     worker =
-        workers
-            .add("delivery to " + id, this::run)
-            .retrying(new Backoff(LOOK, LOOK))
-            .logging(Level.DEBUG)
-            .atStop(this::resign);
+        workers.add("delivery to " + id, this::run).retrying(LOOK).quietly().atStop(this::resign);
     worker.wake();
   }
 

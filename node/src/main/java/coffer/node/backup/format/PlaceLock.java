@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.UUID;
-import org.slf4j.event.Level;
 
 /**
  * A mark that a command works in a place of backups: a file in {@code running/} with its kind and
@@ -76,7 +75,7 @@ public final class PlaceLock implements AutoCloseable {
       lock.requireFree();
       // After a failure the next renewal is soon enough; requireHeld tells when none was.
       var worker = new Workers().every(RENEWAL, "renewing the lock", lock::renew);
-      lock.renewing = Optional.of(worker.logging(Level.DEBUG));
+      lock.renewing = Optional.of(worker.quietly());
       if (!lock.exclusive) {
         Runtime.getRuntime().addShutdownHook(lock.atExit);
       }

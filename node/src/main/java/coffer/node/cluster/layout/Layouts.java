@@ -1,6 +1,5 @@
 package coffer.node.cluster.layout;
 
-import coffer.kms.stage.Backoff;
 import coffer.metrics.Metrics;
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.status.DriveCapacity;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.slf4j.event.Level;
 
 /**
  * A node's part in the layouts of its store: it keeps them while it leads, and answers for them.
@@ -75,11 +73,7 @@ public final class Layouts implements AutoCloseable {
     keeper = new LayoutKeeper(region, planning, parts.outAfter(), clock, System::nanoTime);
     answers = new LayoutAnswers(region, planning, parts.minRedundancy(), clock);
     // Leaders change and disks fill up; the status says so, and the next round tries again.
-    worker =
-        workers
-            .add("keeping the layout", this::round)
-            .retrying(new Backoff(ROUND, ROUND))
-            .logging(Level.DEBUG);
+    worker = workers.add("keeping the layout", this::round).retrying(ROUND).quietly();
   }
 
   /** Starts on a node of a cluster. */

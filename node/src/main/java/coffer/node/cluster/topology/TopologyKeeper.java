@@ -1,6 +1,5 @@
 package coffer.node.cluster.topology;
 
-import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.ReplicatedLog;
@@ -8,7 +7,6 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.worker.Worker;
-import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -22,7 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class TopologyKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(TopologyKeeper.class);
-  private static final Duration INTERVAL = Duration.ofMillis(500);
+
+  /** The time between two calls of {@link #check}. */
+  public static final Duration INTERVAL = Duration.ofMillis(500);
 
   private final Members members;
   private final ReplicaChoice choice;
@@ -46,17 +46,14 @@ public final class TopologyKeeper {
     this.zone = zone;
   }
 
-  public Worker start(Workers workers) {
-    return workers.every(INTERVAL, "checking the replicas", this::check);
-  }
-
-  private void check() {
+  /** One run of a worker. */
+  public void check() {
     var self = members.self();
     if (!members.all().contains(self)) {
       return;
     }
-    check("region", region, answering(members.all()));
-    check("zone", zone, answering(members.ofZone(self.zone())));
+    Worker.survive(() -> check("region", region, answering(members.all())));
+    Worker.survive(() -> check("zone", zone, answering(members.ofZone(self.zone()))));
   }
 
   /** Excludes nodes that are not up yet or never will be, since a group would wait for them. */
@@ -67,18 +64,11 @@ public final class TopologyKeeper {
   }
 
   private void check(String name, ReplicatedLog log, List<Member> candidates) {
-    try {
-      if (!log.leadership().leader()) {
-        return;
-      }
+    if (log.leadership().leader()) {
       var now = log.members();
-      var change = choice.next(members.self(), now, candidates, log.silences());
-      if (change.isPresent()) {
-        change(name, log, now, change.get());
-      }
-    } catch (RuntimeException failed) {
-      Worker.recordFailure(failed);
-      LOG.info("cannot change the replicas of {} yet: {}", name, Reason.of(failed));
+      choice
+          .next(members.self(), now, candidates, log.silences())
+          .ifPresent(wished -> change(name, log, now, wished));
     }
   }
 

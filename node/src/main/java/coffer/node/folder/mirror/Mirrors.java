@@ -1,6 +1,5 @@
 package coffer.node.folder.mirror;
 
-import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
@@ -77,10 +76,7 @@ public final class Mirrors implements AutoCloseable {
     rosters = home.drives().rosters();
     timeouts = home.drives().timeouts();
     this.workers = workers;
-    worker =
-        workers
-            .add("mirrors of the index", this::run)
-            .retrying(new Backoff(timeouts.look(), timeouts.look()));
+    worker = workers.add("mirrors of the index", this::run).retrying(timeouts.look());
   }
 
   /**

@@ -1,13 +1,10 @@
 package coffer.node.folder.part;
 
-import coffer.kms.stage.Reason;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The task that advances the records of a running node's parts: at its start, every few seconds
@@ -15,14 +12,12 @@ import org.slf4j.LoggerFactory;
  * failure stops nothing, since a node with a full disk must still serve reads.
  */
 public final class PartRounds implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PartRounds.class);
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   private final StoreParts parts;
   private final LongSupplier progress;
   private final Worker worker;
   private long recorded = -1;
-  private boolean failing;
   private boolean closed;
 
   private PartRounds(StoreParts parts, LongSupplier progress, Workers workers) {
@@ -42,28 +37,21 @@ public final class PartRounds implements AutoCloseable {
     return rounds;
   }
 
-  synchronized void advanceIfDue() {
+  synchronized void advanceIfDue() throws IOException {
     long now = progress.getAsLong();
-    if (closed || now == recorded) {
-      return;
-    }
-    try {
+    if (!closed && now != recorded) {
       parts.advance();
       recorded = now;
-      failing = false;
-    } catch (IOException failed) {
-      Worker.recordFailure(failed);
-      if (!failing) {
-        LOG.warn("cannot update the records of the data folder's parts: {}", Reason.of(failed));
-      }
-      failing = true;
     }
   }
 
   @Override
-  public synchronized void close() {
+  public synchronized void close() throws IOException {
     worker.stop();
-    advanceIfDue();
-    closed = true;
+    try {
+      advanceIfDue();
+    } finally {
+      closed = true;
+    }
   }
 }

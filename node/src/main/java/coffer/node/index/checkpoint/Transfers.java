@@ -217,12 +217,7 @@ public final class Transfers implements PeerHandler, AutoCloseable {
   }
 
   private static void upkeep(String name, Group group) {
-    try {
-      group.sender.sweep();
-    } catch (IOException | RuntimeException failed) {
-      Worker.recordFailure(failed);
-      LOG.warn("{}: cannot delete what was kept for other nodes: {}", name, Reason.of(failed));
-    }
+    Worker.survive(group.sender::sweep);
     try {
       group.receiver.renew();
     } catch (IOException | RuntimeException failed) {

@@ -11,6 +11,7 @@ import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.rocksdb.DatabaseState;
+import coffer.worker.Worker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -348,9 +349,9 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     }
   }
 
-  /** Turns the collection of garbage in RocksDB's blob files on or off; call it regularly. */
+  /** Turns the collection of garbage in RocksDB's blob files on or off; for a worker. */
   public void reviewGarbage() {
-    database.reviewGarbage();
+    Worker.survive(database::reviewGarbage);
   }
 
   /** The live SST files. */

@@ -130,19 +130,14 @@ public final class RowScrubber implements AutoCloseable {
         .filter(peer -> !peer.id().equals(self));
   }
 
-  private Duration mend() throws InterruptedException {
+  private Duration mend() {
     long rested = System.nanoTime() - notBefore;
     if (!rows.health().damaged()) {
       return Worker.IDLE;
     } else if (rested < 0) {
       return Duration.ofNanos(-rested);
     }
-    try {
-      repair();
-    } catch (IOException | RuntimeException failed) {
-      Worker.recordFailure(failed);
-      LOG.warn("cannot replace the damaged index rows of {} yet: {}", group, Reason.of(failed));
-    }
+    Worker.survive(this::repair);
     attempts = rested > scrubPause.toNanos() ? 0 : attempts;
     var pause = AGAIN.pause(attempts++);
     notBefore = System.nanoTime() + pause.toNanos();

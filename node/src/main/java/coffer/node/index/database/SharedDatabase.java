@@ -91,7 +91,7 @@ final class SharedDatabase implements AutoCloseable {
   }
 
   /** Checks the garbage of the database, unless another thread has exclusive use. */
-  void reviewGarbage() {
+  void reviewGarbage() throws RocksDBException {
     var free = useNow();
     if (free.isPresent()) {
       try (var use = free.get()) {

@@ -2,9 +2,6 @@ package coffer.node.peer.level;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
-import coffer.worker.Worker;
-import coffer.worker.Workers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -51,11 +48,8 @@ public final class LevelKeeper {
     logged = level.levels().cluster();
   }
 
-  public Worker start(Workers workers) {
-    return workers.every(Duration.ofSeconds(1), "keeping the feature level", this::check);
-  }
-
-  void check() {
+  /** One run of a worker. */
+  public void check() {
     var levels = level.levels();
     if (levels.cluster() > logged) {
       logged = levels.cluster();

@@ -61,7 +61,7 @@ public final class NodeClock implements AutoCloseable {
     at = uptime.millis();
     confirmations = stored.confirmations();
     earliest = witnessed - APART_MAX.toMillis();
-    worker = workers.add("trusted clock", this::tick);
+    worker = workers.add("trusted clock", this::tick).retrying(TICK);
   }
 
   /**
@@ -126,16 +126,9 @@ public final class NodeClock implements AutoCloseable {
   }
 
   /** Runs every second: logs changes of trust, and stores the time periodically. */
-  Duration tick() {
-    try {
-      var now = reading();
-      boolean changed = log(now);
-      if (changed || at - storedAt >= STORE_MS) {
-        store();
-      }
-    } catch (IOException | RuntimeException failed) {
-      Worker.recordFailure(failed);
-      LOG.warn("cannot store the trusted clock, retrying: {}", Reason.of(failed));
+  Duration tick() throws IOException {
+    if (log(reading()) || at - storedAt >= STORE_MS) {
+      store();
     }
     return TICK;
   }

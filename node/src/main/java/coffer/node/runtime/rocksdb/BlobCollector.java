@@ -1,14 +1,10 @@
 package coffer.node.runtime.rocksdb;
 
-import coffer.kms.stage.Reason;
-import coffer.worker.Worker;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The switch of RocksDB's garbage collection of blob files. Left on, that rewrites the oldest files
@@ -19,7 +15,6 @@ public final class BlobCollector {
   /** The time between two calls of {@link #check}. */
   public static final Duration PAUSE = Duration.ofSeconds(1);
 
-  private static final Logger LOG = LoggerFactory.getLogger(BlobCollector.class);
   private static final double BEGIN_RATIO = 0.25;
   private static final double END_RATIO = 0.2;
 
@@ -41,26 +36,22 @@ public final class BlobCollector {
   }
 
   /** Turns the collection on or off, as the garbage is now; returns whether it is on. */
-  public synchronized boolean check() {
-    try {
-      long bytes = rocks.getLongProperty("rocksdb.live-blob-file-size");
-      long garbage = rocks.getLongProperty("rocksdb.live-blob-file-garbage-size");
-      boolean due =
-          garbage >= garbageBytesMin && garbage > bytes * (percent > 0 ? END_RATIO : BEGIN_RATIO);
-      int wished = due ? percent(bytes, folder.toFile().getUsableSpace()) : 0;
-      if (wished != percent) {
-        rocks.setOptions(
-            MutableColumnFamilyOptions.builder()
-                .setEnableBlobGarbageCollection(wished > 0)
-                .setBlobGarbageCollectionAgeCutoff(wished / 100.0)
-                .setBlobGarbageCollectionForceThreshold(0)
-                .build());
-        percent = wished;
-      }
-    } catch (RocksDBException failed) {
-      Worker.recordFailure(failed);
-      LOG.warn("cannot collect the garbage of {}: {}", folder, Reason.of(failed));
+  public synchronized boolean check() throws RocksDBException {
+    long bytes = rocks.getLongProperty("rocksdb.live-blob-file-size");
+    long garbage = rocks.getLongProperty("rocksdb.live-blob-file-garbage-size");
+    boolean due =
+        garbage >= garbageBytesMin && garbage > bytes * (percent > 0 ? END_RATIO : BEGIN_RATIO);
+    int wished = due ? percent(bytes, folder.toFile().getUsableSpace()) : 0;
+    if (wished != percent) {
+      rocks.setOptions(
+          MutableColumnFamilyOptions.builder()
+              .setEnableBlobGarbageCollection(wished > 0)
+              .setBlobGarbageCollectionAgeCutoff(wished / 100.0)
+              .setBlobGarbageCollectionForceThreshold(0)
+              .build());
+      percent = wished;
     }
+
     return percent > 0;
   }
 

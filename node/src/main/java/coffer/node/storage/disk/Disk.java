@@ -12,6 +12,8 @@ import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.file.WriteMode;
+import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,13 +28,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.rocksdb.RocksDB;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,38 +67,21 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   private final LongAccumulator earliest = new LongAccumulator(Math::min, Long.MAX_VALUE);
 
   private final LongAccumulator latest = new LongAccumulator(Math::max, Long.MIN_VALUE);
-  private final Cancellable maintenance;
+  private final Worker maintenance;
 
   private volatile boolean readsOnCaller = true;
 
-  private Disk(ChunkStore store, StorageActors actors, ActorSystem<?> system) {
+  private Disk(ChunkStore store, StorageActors actors, Path folder, Workers workers) {
     this.store = store;
     this.actors = actors;
-    maintenance = scheduleMaintenance(system);
+    maintenance = workers.every(MAINTENANCE_INTERVAL, "maintenance of " + folder, this::maintain);
   }
 
-  private Cancellable scheduleMaintenance(ActorSystem<?> system) {
-    var running = new AtomicBoolean();
-    return Adapter.toClassic(system)
-        .scheduler()
-        .scheduleWithFixedDelay(
-            MAINTENANCE_INTERVAL,
-            MAINTENANCE_INTERVAL,
-            () -> {
-              if (running.compareAndSet(false, true)) {
-                actors
-                    .always(actors.maintenance, Executors.callable(store::maintain))
-                    .whenComplete(
-                        (done, failure) -> {
-                          running.set(false);
-                          if (failure != null) {
-                            LOG.warn(
-                                "maintenance of the chunk store failed: {}", Reason.of(failure));
-                          }
-                        });
-              }
-            },
-            system.executionContext());
+  private void maintain() {
+    actors
+        .always(actors.maintenance, Executors.callable(store::maintain))
+        .toCompletableFuture()
+        .join();
   }
 
   /**
@@ -107,17 +89,19 @@ public final class Disk implements LocalBlobs, AutoCloseable {
    *
    * @throws ChunkStoreException when the store cannot be opened or has lost writes
    */
-  public static Disk open(Path folder, Clock clock, ActorSystem<?> system) {
-    return new Disk(ChunkStore.open(folder, clock), StorageActors.onDispatcher(system), system);
+  public static Disk open(Path folder, Clock clock, ActorSystem<?> system, Workers workers) {
+    return new Disk(
+        ChunkStore.open(folder, clock), StorageActors.onDispatcher(system), folder, workers);
   }
 
   /**
    * As {@link #open}, for one of several drives: it has threads of its own, and its part of the
    * memory that a single disk takes.
    */
-  public static Disk openAmong(int drives, Path folder, Clock clock, ActorSystem<?> system) {
+  public static Disk openAmong(
+      int drives, Path folder, Clock clock, ActorSystem<?> system, Workers workers) {
     var store = ChunkStore.openAmong(drives, folder, clock);
-    return new Disk(store, StorageActors.onOwnThreads(system, drives), system);
+    return new Disk(store, StorageActors.onOwnThreads(system, drives), folder, workers);
   }
 
   /** Ends short reads on the caller's thread, for a node that can go on if this disk hangs. */
@@ -326,7 +310,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   /** Waits for work in progress, then closes the store; later calls fail with CLOSED. Blocks. */
   @Override
   public void close() {
-    maintenance.cancel();
+    maintenance.stop();
     store.close();
   }
 }

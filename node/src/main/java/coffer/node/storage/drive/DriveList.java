@@ -218,8 +218,9 @@ final class DriveList {
     Supplier<Disk> opening =
         () ->
             getsMore
-                ? Disk.openAmong(set.sharing(), chunks, setup.clock(), setup.system())
-                : Disk.open(chunks, setup.clock(), setup.system());
+                ? Disk.openAmong(
+                    set.sharing(), chunks, setup.clock(), setup.system(), setup.workers())
+                : Disk.open(chunks, setup.clock(), setup.system(), setup.workers());
     Disk disk;
     try {
       disk = opening.get();

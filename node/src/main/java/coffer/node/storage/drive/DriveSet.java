@@ -1,6 +1,5 @@
 package coffer.node.storage.drive;
 
-import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
@@ -58,10 +57,7 @@ final class DriveSet {
     claims = new Claims(setup.clock().millis());
     choice = new DriveChoice<>(List.of(), setup.standalone());
     clock =
-        setup
-            .workers()
-            .add("checking the drives for hangs", this::tick)
-            .retrying(new Backoff(timeouts.tick(), timeouts.tick()));
+        setup.workers().add("checking the drives for hangs", this::tick).retrying(timeouts.tick());
   }
 
   /** The data folder first. */

@@ -1,6 +1,5 @@
 package coffer.node.storage.drive;
 
-import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.node.runtime.Count;
 import coffer.node.storage.ChunkStoreException;
@@ -66,7 +65,7 @@ final class DriveWatch {
     this.adopts = adopts;
     var look = set.timeouts.look();
     var made = set.setup.workers().add("watch of drive " + drive.known().id(), this::run);
-    worker = Optional.of(made.retrying(new Backoff(look, look)));
+    worker = Optional.of(made.retrying(look));
     made.wake();
   }
 
@@ -257,14 +256,14 @@ final class DriveWatch {
   private Disk openStore(Path store) throws IOException {
     var setup = set.setup;
     try {
-      return Disk.openAmong(set.sharing(), store, setup.clock(), setup.system());
+      return Disk.openAmong(set.sharing(), store, setup.clock(), setup.system(), setup.workers());
     } catch (ChunkStoreException failed) {
       if (setup.standalone()) {
         throw failed;
       }
       Disk.setAside(drive.folder.chunks(), setup.clock(), failed);
       drive.folder.stamp(set.identity(drive.known().id()));
-      return Disk.openAmong(set.sharing(), store, setup.clock(), setup.system());
+      return Disk.openAmong(set.sharing(), store, setup.clock(), setup.system(), setup.workers());
     }
   }
 

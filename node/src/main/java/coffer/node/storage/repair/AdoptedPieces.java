@@ -1,7 +1,6 @@
 package coffer.node.storage.repair;
 
 import coffer.kms.durable.DurableFile;
-import coffer.kms.stage.Backoff;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.worker.Worker;
@@ -47,10 +46,7 @@ public final class AdoptedPieces {
 
   /** Goes on in the background, if anything is left to verify. */
   public void start(Workers workers) {
-    workers
-        .add("verifying adopted drives", this::verify)
-        .retrying(new Backoff(SAVE_PAUSE, SAVE_PAUSE))
-        .wake();
+    workers.add("verifying adopted drives", this::verify).retrying(SAVE_PAUSE).wake();
   }
 
   private Duration verify() throws IOException, InterruptedException {

@@ -28,7 +28,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -62,7 +61,6 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final Departure departure;
   private final AppliedBlobs applied = new AppliedBlobs();
   private final Shortfall shortfall = new Shortfall();
-  private final AtomicBoolean comparing = new AtomicBoolean();
   private final AtomicLong suspected = new AtomicLong();
   private Consumer<String> leftOpen = blobId -> {};
 
@@ -310,15 +308,10 @@ public final class Healing implements DamageReports, AutoCloseable {
 
   private void compare() {
     schedule.mapIs(view.map(), clock.instant());
-    if (!comparing.compareAndSet(false, true)) {
-      return;
-    }
     try {
       comparisons.run();
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
-    } finally {
-      comparing.set(false);
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.runtime.clock;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -63,7 +64,7 @@ final class NodeClockTest {
   private void pass(Duration time) {
     now = now.plus(time);
     uptime += time.toMillis();
-    clock.tick();
+    assertDoesNotThrow(clock::tick);
   }
 
   private void restartAfter(Duration off, boolean machineToo) throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ReadTarget;
+import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ final class DiskTest {
 
   @Test
   void shortChunkIsReadOnCallingThread() throws Exception {
-    try (var disk = Disk.open(folder, Clock.systemUTC(), system)) {
+    try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
       var small = stored(disk, 70_000);
       var large = stored(disk, 900_000);
       var reader = new CompletableFuture<Thread>();
@@ -98,7 +99,7 @@ final class DiskTest {
   /** Blobs that are finished during a sync are completed by another actor. */
   @Test
   void blobsFinishedTogetherAreComplete() {
-    try (var disk = Disk.open(folder, Clock.systemUTC(), system)) {
+    try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
       var blobs = new ArrayList<String>();
       var finished = new ArrayList<CompletableFuture<Void>>();
       for (int number = 0; number < 200; number++) {
@@ -122,7 +123,7 @@ final class DiskTest {
 
   @Test
   void fullQueueRefusesOnlyNewBlobs() {
-    try (var disk = Disk.open(folder, Clock.systemUTC(), system)) {
+    try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
       var large = stored(disk, 900_000);
       var unknown = OptionalLong.empty();
       var chunk = new byte[ChunkLayout.CHUNK_BYTES];
@@ -167,7 +168,7 @@ final class DiskTest {
   @ValueSource(ints = {70_000, 9_000_000})
   void fetchedBlobSurvivesLateWriter(int storedBytes) {
     var length = Math.min(storedBytes, ChunkLayout.CHUNK_BYTES);
-    try (var disk = Disk.open(folder, Clock.systemUTC(), system)) {
+    try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
       var blob = disk.newBlobId(OptionalLong.of(storedBytes), true);
       var fetched = disk.replace(blob, OptionalLong.of(length));
       var early = disk.receive(blob, OptionalLong.of(length));
@@ -190,7 +191,7 @@ final class DiskTest {
 
   @Test
   void blobBeingReceivedIsNotFetched() {
-    try (var disk = Disk.open(folder, Clock.systemUTC(), system)) {
+    try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
       var blob = disk.newBlobId(OptionalLong.of(70_000), true);
       var received = disk.receive(blob, OptionalLong.of(70_000));
       received.append(new byte[70_000], 70_000).toCompletableFuture().join();

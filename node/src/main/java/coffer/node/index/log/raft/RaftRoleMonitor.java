@@ -1,7 +1,6 @@
 package coffer.node.index.log.raft;
 
 import coffer.kms.stage.Backoff;
-import coffer.kms.stage.Reason;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -69,14 +68,7 @@ final class RaftRoleMonitor implements AutoCloseable {
   }
 
   private Duration keepAll() {
-    for (var log : logs) {
-      try {
-        keep(log);
-      } catch (IOException | RuntimeException e) {
-        Worker.recordFailure(e);
-        LOG.warn("cannot check the replica of {}: {}", log.group(), Reason.of(e));
-      }
-    }
+    logs.forEach(log -> Worker.survive(() -> keep(log)));
     return PAUSE;
   }
 
