@@ -44,9 +44,6 @@ final class ConnectionRegistry {
   /** New connections may be about to send: clients open hundreds of connections at once. */
   private static final Duration GRACE = Duration.ofMillis(250);
 
-  /** Among hundreds of TLS handshakes each takes seconds, and closing one only repeats it. */
-  private static final Duration GRACE_WHILE_BUSY = Duration.ofSeconds(10);
-
   /** Authenticated clients that have been idle for less may be about to send the next request. */
   private static final Duration IDLE_MIN = Duration.ofSeconds(5);
 
@@ -323,7 +320,8 @@ final class ConnectionRegistry {
     int others = connections.size() - unauthenticated.size();
     int quota = Math.clamp(connectionsMax - 2L * reserved() - others, 0, connectionsMax / 4);
     int excess = crowded() ? unauthenticated.size() - quota : 0;
-    var grace = excess > 0 && busy.getAsBoolean() ? GRACE_WHILE_BUSY : GRACE;
+    // On a busy node they wait for us, and closing one would only repeat its TLS handshake.
+    var grace = excess > 0 && busy.getAsBoolean() ? SILENCE_MAX : GRACE;
     unauthenticated.sort(Comparator.comparingLong(connection -> connection.since - now));
     for (var connection : unauthenticated) {
       boolean isExcess = excess > 0 && now - connection.since >= grace.toNanos();

@@ -92,7 +92,8 @@ final class Exchange {
             failure -> RequestScope.call(scope, () -> refusal(received.request(), failure)))
         .thenCompose(
             response ->
-                response.status() < 400
+                // A refused connection is closed, which discards its input without decrypting it.
+                response.status() < 400 || connection.isRefused()
                     ? CompletableFuture.completedFuture(response)
                     : entity.drained().thenApply(drained -> response))
         .thenApply(response -> observed.map(one -> one.observed(response)).orElse(response))

@@ -66,7 +66,7 @@ final class ConnectionRegistryTest {
   void newConnectionsGetLongerWhileTheProcessIsBusy() {
     busy = true;
     register(PLACES);
-    after(Duration.ofSeconds(9));
+    after(Duration.ofSeconds(19));
     assertEquals(List.of(), cutOff);
     busy = false;
     after(Duration.ofMillis(100));
