@@ -66,8 +66,8 @@ final class MinioPaths {
   }
 
   /**
-   * Answers with the object if a bucket has the name and lets the caller in, so that a private one
-   * does not fail the probes. They are also answered if the index is slow or has no quorum.
+   * Answers with the object only if a bucket of that name serves one, so that its owner cannot fail
+   * the probes. They are also answered if the index is slow or has no quorum.
    */
   static CompletionStage<S3Response> probe(
       Buckets buckets,
@@ -86,7 +86,7 @@ final class MinioPaths {
                         .get()
                         .thenCompose(
                             read ->
-                                read.status() == 403
+                                read.status() >= 400
                                     ? probe.get()
                                     : CompletableFuture.completedStage(read))
                     : probe.get());

@@ -526,6 +526,21 @@ final class GatewayTest {
   }
 
   @Test
+  void publicBucketNamedMinioFailsNoProbe() {
+    assertEquals(200, send(ROOT, "PUT", "/minio").status());
+    assertEquals(204, send(ROOT, "DELETE", "/minio?publicAccessBlock").status());
+    var open =
+        """
+        {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Principal": "*",
+          "Action": ["s3:GetObject", "s3:ListBucket"],
+          "Resource": ["arn:aws:s3:::minio", "arn:aws:s3:::minio/*"]}]}\
+        """;
+    assertEquals(204, send(ROOT, "PUT", "/minio?policy", Map.of(), bytes(open)).status());
+    assertEquals(404, unsigned("/minio/health/other"));
+    assertEquals(200, unsigned("/minio/health/live"));
+  }
+
+  @Test
   void bucketNamedMinioStoresNoCallOfTheAdminClient() {
     assertEquals(200, send(ROOT, "PUT", "/minio").status());
     var client = Map.of("user-agent", "MinIO (linux; amd64) madmin-go/3.0.70 mc/DEVELOPMENT");
