@@ -57,9 +57,10 @@ public final class AdminAnswer implements AdminReader {
     return asked;
   }
 
+  @SuppressWarnings("ReferenceEquality") // this very request for a part
   private void idle(CompletableFuture<AdminPart> asked) {
     synchronized (this) {
-      if (!asked.equals(waiting)) {
+      if (asked != waiting) {
         return;
       }
       waiting = null;

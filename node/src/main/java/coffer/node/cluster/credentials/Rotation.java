@@ -1,6 +1,5 @@
 package coffer.node.cluster.credentials;
 
-
 /** The outcome of a rotation of the root credentials. It never has the secret. */
 public sealed interface Rotation {
   /** The answer of a node that was given its root credentials. */
