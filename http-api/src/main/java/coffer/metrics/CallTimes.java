@@ -20,10 +20,16 @@ public final class CallTimes {
   private static final int SLOTS = 6;
   private static final long SLOT_NANOS = RECENT.toNanos() / SLOTS;
 
+  private static final long STALL_NANOS = Duration.ofSeconds(1).toNanos();
+
   private final LongSupplier nanoTime;
   private final long[] buckets = new long[BOUNDS.length];
   private final Slot[] slots = new Slot[SLOTS];
   private double seconds;
+  private int running;
+
+  /** When a call last ended, or the first of those that are running began. */
+  private long progress;
 
   /** The calls that ended lately. */
   public record Recent(long calls, long nanos, long longestNanos) {}
@@ -49,9 +55,27 @@ public final class CallTimes {
     Arrays.setAll(slots, _ -> new Slot());
   }
 
+  /** Announces a call, so that {@link #recent} can show that it hangs. Optional. */
+  public synchronized void began() {
+    if (running++ == 0) {
+      progress = nanoTime.getAsLong();
+    }
+  }
+
+  /** Ends a call that tells nothing of the speed. */
+  public synchronized void failed() {
+    over(nanoTime.getAsLong());
+  }
+
+  private void over(long now) {
+    running = Math.max(0, running - 1);
+    progress = now;
+  }
+
   /** Counts a call that began at this time of the clock, and ends now. */
   public synchronized void ended(long begun) {
     long now = nanoTime.getAsLong();
+    over(now);
     long nanos = now - begun;
     int bucket = 0;
     while (nanos / 1e9 > BOUNDS[bucket]) {
@@ -72,7 +96,12 @@ public final class CallTimes {
     slot.longest = Math.max(slot.longest, nanos);
   }
 
+  /** While calls run and none has ended for a second, returns that wait as the only call. */
   public synchronized Recent recent() {
+    long stalled = nanoTime.getAsLong() - progress;
+    if (running > 0 && stalled >= STALL_NANOS) {
+      return new Recent(1, stalled, stalled);
+    }
     long oldest = Math.floorDiv(nanoTime.getAsLong(), SLOT_NANOS) - SLOTS + 1;
     var live = Arrays.stream(slots).filter(slot -> slot.number >= oldest).toList();
     return new Recent(

@@ -14,6 +14,22 @@ final class CallTimesTest {
   private final CallTimes times = new CallTimes(() -> now);
 
   @Test
+  void callsThatHangAreNotHiddenByThoseThatEnded() {
+    times.began();
+    times.ended(now - MS);
+    now += 5_000 * MS;
+    times.began();
+    times.began();
+    assertEquals(new CallTimes.Recent(1, MS, MS), times.recent());
+    now += 8_000 * MS;
+    assertEquals(new CallTimes.Recent(1, 8_000 * MS, 8_000 * MS), times.recent());
+    times.failed();
+    times.failed();
+    now += 8_000 * MS;
+    assertEquals(new CallTimes.Recent(1, MS, MS), times.recent());
+  }
+
+  @Test
   void recentCallsAreForgottenButTheHistogramKeepsThem() {
     times.ended(now - 300 * MS);
     now += 40_000 * MS;

@@ -1,12 +1,17 @@
 package coffer.node.cli;
 
+import coffer.admin.AdminException;
+import coffer.node.admin.AdminClient;
+import coffer.node.admin.StatusRoutes;
 import coffer.node.cli.option.StoreOptions;
+import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.trace.TraceEvent;
 import coffer.node.cluster.trace.TraceFilter;
 import coffer.node.cluster.trace.TraceRoutes;
 import coffer.node.cluster.trace.TraceText;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
+import coffer.node.runtime.TerminalText;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,9 +59,26 @@ final class TraceCommand implements Runnable {
     }
     var filter = filter();
     try (var admin = store.admin()) {
+      if (!store.json()) {
+        printTrouble(admin);
+      }
       // The output fails when the reader of a pipe has left.
       admin.follow(
           TraceRoutes.TRACE, filter, () -> shown < count && !System.out.checkError(), this::print);
+    }
+  }
+
+  /** A drive or node that is out of service gets no calls, and so is in no request's steps. */
+  private static void printTrouble(AdminClient admin) {
+    try {
+      admin.call(StatusRoutes.STATUS).conditions().stream()
+          .filter(condition -> condition.severity() != Condition.Severity.INFO)
+          .map(condition -> TerminalText.escaped(condition.name() + ": " + condition.summary()))
+          .forEach(System.out::println);
+    } catch (AdminException unknown) {
+      if (!unknown.code().equals(AdminException.ACCESS_DENIED)) {
+        throw unknown;
+      }
     }
   }
 

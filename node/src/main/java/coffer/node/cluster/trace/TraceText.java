@@ -98,7 +98,7 @@ public final class TraceText {
   private static List<String> request(TraceEvent.Request request, ZoneId zone) {
     var lines = new ArrayList<String>();
     lines.add(
-        "%s %s %s %d%s %s  %s %s%s"
+        "%s %s %s %d%s %s %s  %s %s%s"
             .formatted(
                 TIME.format(Instant.parse(request.time()).atZone(zone)),
                 shortId(request.node()),
@@ -106,6 +106,7 @@ public final class TraceText {
                 request.status(),
                 request.error() == null ? "" : " " + request.error(),
                 duration(request.ms()),
+                request.client(),
                 request.operation(),
                 Objects.requireNonNullElse(request.bucket(), ""),
                 request.key() == null ? "" : "/" + request.key()));

@@ -38,11 +38,14 @@ public final class DiskTimes {
      */
     <T extends @Nullable Object> CompletionStage<T> timed(
         Span span, long begun, CompletionStage<T> call) {
+      times.began();
       return span.watch(
           call.whenComplete(
               (_, failure) -> {
                 if (failure == null) {
                   times.ended(begun);
+                } else {
+                  times.failed();
                 }
               }));
     }

@@ -99,7 +99,7 @@ final class TracerTest {
       peer.complete("");
       assertEquals(
           List.of(
-              "00:00:00.000 aaaaaaaa ID 200 5.0ms  PutObject photos/k",
+              "00:00:00.000 aaaaaaaa ID 200 5.0ms 127.0.0.1  PutObject photos/k",
               "    slowest: drive /mnt/b on bbbbbbbb write 290ms (overtaken)",
               "    peer bbbbbbbb chunks 300ms (overtaken) | drive /mnt/b on bbbbbbbb write 290ms"
                   + " (overtaken)"),
