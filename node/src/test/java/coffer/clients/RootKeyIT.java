@@ -309,6 +309,9 @@ final class RootKeyIT {
       assertTrue(done("backup", "--to", place, "--data", data).contains(store.fingerprint()));
       var listed = done("backup", "list", "--to", place).lines().toList();
       assertTrue(listed.get(0).startsWith(older) && listed.get(0).contains(before), listed.get(0));
+      var json = done("backup", "list", "--to", place, "--json").lines().toList();
+      assertTrue(
+          json.get(0).matches("\\{\"id\":\"" + older + "\",.*" + before + ".*}"), json.get(0));
       var into = restored.data().toString();
       var refused = Coffer.run("restore", "--from", place, "--data", into, "--root-key", oldKey);
       assertTrue(refused.contains("it needs " + store.fingerprint()), refused);

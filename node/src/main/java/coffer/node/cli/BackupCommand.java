@@ -12,6 +12,7 @@ import coffer.node.backup.format.Manifest;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.Quantities;
@@ -26,6 +27,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -68,7 +70,7 @@ final class BackupCommand implements Runnable {
       description = FolderOptions.NO_EFFECT)
   private List<String> unused = new ArrayList<>();
 
-  /** The option that names where the backups are. */
+  /** The options that all verbs have: where the backups are, and the form of the output. */
   static final class Place {
     @Option(
         names = {"--to", "--from"},
@@ -78,12 +80,39 @@ final class BackupCommand implements Runnable {
                 + " the AWS CLI")
     private @Nullable String place;
 
+    @Option(names = "--json", description = "prints JSON instead of text")
+    private boolean json;
+
+    /** Prints a remark, which must not get between a script and its JSON. */
+    void tell(String text) {
+      (json ? System.err : System.out).println("coffer: " + text);
+    }
+
+    /** Prints a result as one line. */
+    void print(Object value, String text) {
+      System.out.println(json ? StatusPage.json(value) : text);
+    }
+
     void open(Work work) {
       try (var named = Places.of("--to", place)) {
         work.in(named);
       } catch (IOException failed) {
         throw new UncheckedIOException(failed);
       }
+    }
+  }
+
+  /** A backup in JSON. A manifest has sealed keys too. */
+  record Summary(
+      String id, String created, String rootKey, long blobs, long bytes, long unreadable) {
+    static Summary of(Manifest backup) {
+      return new Summary(
+          backup.id(),
+          backup.created(),
+          backup.fingerprint(),
+          backup.blobs(),
+          backup.bytes(),
+          backup.unreadable());
     }
   }
 
@@ -106,12 +135,13 @@ final class BackupCommand implements Runnable {
             named,
             Quantities.rate("--limit", limit),
             Clock.systemUTC(),
-            BackupCommand::tell);
-    System.out.println(
+            place::tell);
+    place.print(
+        Summary.of(Manifest.of(named, made.id())),
         "coffer: backup %s in %s: %s, %s written"
             .formatted(made.id(), named, Count.of(made.blobs(), "new blob"), size(made.bytes())));
-    tell("it needs root key " + made.fingerprint());
-    tell(rootKeyAdvice(settings));
+    place.tell("it needs root key " + made.fingerprint());
+    place.tell(rootKeyAdvice(settings));
     if (!made.missing().isEmpty()) {
       throw new StartException(
           ("the backup is incomplete: no node can read %s. All other objects were backed up."
@@ -173,15 +203,16 @@ final class BackupCommand implements Runnable {
 
     @Override
     public void run() {
-      place.open(ListBackups::list);
+      place.open(this::list);
     }
 
-    private static void list(BackupPlace named) throws IOException {
+    private void list(BackupPlace named) throws IOException {
       var ids = Manifest.ids(named);
       for (var each : ids) {
         try {
           var manifest = Manifest.of(named, each);
-          System.out.println(
+          place.print(
+              Summary.of(manifest),
               "%s  %s  root key %s  %s, %s written%s"
                   .formatted(
                       each,
@@ -193,10 +224,11 @@ final class BackupCommand implements Runnable {
                           ? ""
                           : ", without " + Count.of(manifest.unreadable(), "unreadable blob")));
         } catch (IOException damaged) {
-          System.out.println(each + "  " + Reason.of(damaged));
+          place.print(
+              Map.of("id", each, "error", Reason.of(damaged)), each + "  " + Reason.of(damaged));
         }
       }
-      if (ids.isEmpty()) {
+      if (ids.isEmpty() && !place.json) {
         System.out.println("no backups in " + named);
       }
     }
@@ -235,10 +267,8 @@ final class BackupCommand implements Runnable {
       }
       var keys =
           new VerifyKeys(
-              folder::settings,
-              Optional.ofNullable(rootKey).map(UserPath::of),
-              BackupCommand::tell);
-      var found = Verification.run(named, ids, Clock.systemUTC(), keys::of, BackupCommand::tell);
+              folder::settings, Optional.ofNullable(rootKey).map(UserPath::of), place::tell);
+      var found = Verification.run(named, ids, Clock.systemUTC(), keys::of, place::tell);
       if (!found.problems().isEmpty()) {
         throw new StartException(
             "the backups in "
@@ -246,7 +276,8 @@ final class BackupCommand implements Runnable {
                 + " are damaged: the next backup copies the affected data again if the cluster"
                 + " still has it");
       }
-      System.out.println(
+      place.print(
+          found,
           "coffer: %s verified: %s, %s read"
               .formatted(
                   Count.of(found.backups(), "backup"),
@@ -255,7 +286,7 @@ final class BackupCommand implements Runnable {
       tellKeys(named, ids);
     }
 
-    private static void tellKeys(BackupPlace named, List<String> ids) throws IOException {
+    private void tellKeys(BackupPlace named, List<String> ids) throws IOException {
       var byKey = new LinkedHashMap<String, List<String>>();
       for (var each : ids) {
         byKey
@@ -264,7 +295,7 @@ final class BackupCommand implements Runnable {
       }
       byKey.forEach(
           (key, its) ->
-              tell(
+              place.tell(
                   "root key %s is needed by %s (newest: %s)"
                       .formatted(key, Count.of(its.size(), "backup"), its.getLast())));
     }
@@ -305,8 +336,9 @@ final class BackupCommand implements Runnable {
               count.isPresent() ? Optional.of(count.getAsInt()) : Optional.empty(),
               Optional.ofNullable(olderThan).map(age -> Quantities.age("--older-than", age)),
               Clock.systemUTC());
-      gone.backups().forEach(each -> System.out.println("coffer: deleted backup " + each));
-      System.out.println(
+      gone.backups().forEach(each -> place.tell("deleted backup " + each));
+      place.print(
+          gone,
           "coffer: %s left, %s freed"
               .formatted(Count.of(gone.left(), "backup"), size(gone.bytes())));
     }
@@ -322,10 +354,6 @@ final class BackupCommand implements Runnable {
       }
       return verb;
     }
-  }
-
-  private static void tell(String text) {
-    System.out.println("coffer: " + text);
   }
 
   static String size(long bytes) {

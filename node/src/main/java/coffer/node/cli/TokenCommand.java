@@ -2,10 +2,13 @@ package coffer.node.cli;
 
 import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.OffsetClock;
 import coffer.node.start.ClusterFolder;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The command {@code coffer token}. */
 @LocalOnly("it signs the token with the root key")
@@ -15,8 +18,12 @@ import picocli.CommandLine.Mixin;
 final class TokenCommand implements Runnable {
   @Mixin private FolderOptions folder = new FolderOptions();
 
+  @Option(names = "--json", description = "prints JSON instead of text")
+  private boolean json;
+
   @Override
   public void run() {
-    System.out.println(ClusterFolder.token(folder.settings(), OffsetClock.system()).token());
+    var token = ClusterFolder.token(folder.settings(), OffsetClock.system()).token();
+    System.out.println(json ? StatusPage.json(Map.of("token", token)) : token);
   }
 }
