@@ -136,6 +136,8 @@ final class LayoutIT {
           "stays in the cluster",
           "exit 0");
       assertRefused("was cancelled", () -> admin.call(DecommissionRoutes.FINISH, finish));
+      assertRefused(
+          "is not leaving", () -> admin.call(DecommissionRoutes.CANCEL, new Subject(finish.id())));
     }
     await(
         leaving,

@@ -63,6 +63,9 @@ final class PaceCommand implements Runnable {
 
   @Override
   public void run() {
+    if (all && store.node().isPresent()) {
+      throw new StartException("give either --node or --all");
+    }
     var answer = ask(limits());
     var nodes = answer.nodes();
     store.print(answer, () -> nodes.stream().map(PaceCommand::text).collect(Collectors.joining()));

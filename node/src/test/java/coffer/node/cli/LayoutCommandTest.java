@@ -47,6 +47,7 @@ final class LayoutCommandTest {
           ok-to-stop --wait 1s               | needs node, zone or drive
           ok-to-stop node                    | node needs ID
           ok-to-stop --node a zone z         | an option of coffer ok-to-stop drive
+          pace --all --node 5f0c2a91         | either --node or --all
           decommission cancel                | --node needs the id of a node
           decommission --accept-loss cancel  | cancel does not take --accept-loss
           """)
