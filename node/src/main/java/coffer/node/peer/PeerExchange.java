@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -218,6 +219,9 @@ final class PeerExchange {
     }
     if (cause instanceof PeerException known) {
       return known;
+    }
+    if (late && cause instanceof SSLException) {
+      return late(mayHaveArrived ? Kind.UNKNOWN : Kind.UNREACHED);
     }
     return mayHaveArrived ? unknown(cause) : new PeerException(Kind.UNREACHED, 0, describe(cause));
   }
