@@ -3,6 +3,7 @@ package coffer.node.cli.doctor;
 import coffer.admin.AdminException;
 import coffer.node.admin.FolderStatus;
 import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.ConditionKind;
 import coffer.node.peer.FolderSocket;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +37,10 @@ final class HealthChecks {
   private static Finding finding(Condition condition) {
     var text = condition.name() + ": " + condition.summary() + " " + condition.next();
     return switch (condition.severity()) {
-      case INFO -> Finding.ok(SUBJECT, text);
+      case INFO ->
+          condition.name().equals(ConditionKind.DRIVES_SHARE_FILE_SYSTEM.name())
+              ? Finding.warning(SUBJECT, text)
+              : Finding.ok(SUBJECT, text);
       case UNKNOWN, WARNING -> Finding.warning(SUBJECT, text);
       case ERROR -> Finding.problem(SUBJECT, text);
     };
