@@ -119,9 +119,9 @@ class_path() {
   echo "${jars[*]}"
 }
 
-# The AWS SDK and its HTTP client, for the commands that are clients of a server. A node would open each of their jars at its start.
+# The AWS SDK, for the commands that are clients of a server. A node would open each of its jars at its start.
 is_s3_client() {
-  [[ "$1" == */lib/software.amazon.awssdk.*.jar || "$1" == */lib/org.apache.httpcomponents.*.jar ]]
+  [[ "$1" == */lib/software.amazon.awssdk.*.jar ]]
 }
 
 # Appended to the class path, where the cache allows more jars.
@@ -129,14 +129,6 @@ add_s3_client() {
   local jar
   for jar in "$node_files"/lib/*.jar; do
     ! is_s3_client "$jar" || CLASSPATH+=:$jar
-  done
-}
-
-# What a node needs of them for webhooks and replication.
-add_http_client() {
-  local jar
-  for jar in "$node_files"/lib/org.apache.httpcomponents.*.jar; do
-    CLASSPATH+=:$jar
   done
 }
 
@@ -154,11 +146,7 @@ start_jvm() {
   umask 077
   # Not by -cp: lists of processes stay legible.
   CLASSPATH=$(class_path)
-  if [[ "${1:-}" =~ ^(serve|init|cluster|version)$ ]]; then
-    add_http_client
-  else
-    add_s3_client
-  fi
+  [[ "${1:-}" =~ ^(serve|init|cluster|version)$ ]] || add_s3_client
   export CLASSPATH
   # shellcheck disable=SC2086 # options are words
   exec "$java_home/bin/java" "${jvm_options[@]}" "${prepared[@]}" ${COFFER_JAVA_OPTS:-} coffer.node.Main "$@"

@@ -256,7 +256,8 @@ TASKS = {
        node/replication/SiteTrial node/object/filesystem/FileThreads node/start/event/ForwardedMessages
        node/start/ClientServices:review-of-listeners""": {},
     # These touch nothing of an account.
-    """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:* node/start/NodeSupervisor node/start/StartupFutures
+    """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:*
+       node/start/NodeSupervisor node/start/StartupFutures
        node/start/ClientServices:reloading-the-TLS-certificate node/start/KeyServices:renewal-of-the-certificate-for-clients
        node/start/FolderWatch:watch-of-the-data-folder node/start/NodeEvents:memory-of-queues
        node/start/Node:check-of-the-root-key's-seal""": {},
