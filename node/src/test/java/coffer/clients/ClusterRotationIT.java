@@ -32,6 +32,7 @@ final class ClusterRotationIT {
               status.healthy()
                   && status.groups().stream().allMatch(group -> group.voters().size() == 3));
       rotate(cluster.all());
+      ClusterAdminSteps.anyNodeForwardsAndTheSocketNeedsNoQuorum(cluster);
     }
   }
 

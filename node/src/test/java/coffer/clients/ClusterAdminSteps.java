@@ -7,23 +7,16 @@ import coffer.admin.AdminApi;
 import coffer.admin.AdminException;
 import coffer.admin.AdminNode;
 import coffer.node.admin.StatusRoutes;
-import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Tests of the admin API in a cluster, which then loses its quorum. */
-@StartsCluster
-final class ClusterAdminIT {
-  @TempDir Path data;
+/** Uses the admin API of a healthy cluster of three nodes, and leaves it without a quorum. */
+final class ClusterAdminSteps {
+  private ClusterAdminSteps() {}
 
-  @Test
-  void anyNodeForwardsAndTheSocketNeedsNoQuorum() throws Exception {
-    try (var cluster = new JoinedNodes(data);
-        var port = AdminCalls.port(cluster.first(), AdminCalls.ROOT)) {
-      var others = cluster.join(JoinedNodes.ZONE, JoinedNodes.ZONE);
-      var first = cluster.first();
-      JoinedNodes.await(first, status -> status.healthy() && status.nodes().size() == 3);
+  static void anyNodeForwardsAndTheSocketNeedsNoQuorum(JoinedNodes cluster) throws Exception {
+    var first = cluster.first();
+    var others = cluster.all().subList(1, 3);
+    try (var port = AdminCalls.port(first, AdminCalls.ROOT)) {
       var socket = AdminCalls.socket(first);
       var far = others.getFirst();
       var id = AdminCalls.socket(far).call(AdminApi.NODES).self();
@@ -38,7 +31,7 @@ final class ClusterAdminIT {
       assertEquals(StartedServer.ACCESS_KEY, made.at("/userIdentity/accessKeyId").asText());
       assertEquals(asked.path("requestID"), made.path("requestID"));
 
-      var workers = Coffer.run("status", "--workers", "--data=" + data, "--node=" + id);
+      var workers = Coffer.run("status", "--workers", "--data=" + first.data(), "--node=" + id);
       assertTrue(workers.contains("\nscrub of blobs ") && workers.endsWith("exit 0"), workers);
 
       JoinedNodes.stop(others);
