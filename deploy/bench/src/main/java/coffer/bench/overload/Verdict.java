@@ -10,7 +10,8 @@ import java.util.Set;
  * @param budgetMib the memory budget of a node
  */
 record Verdict(long budgetMib) {
-  private static final Set<String> TRUE_CONDITIONS = Set.of("OVERLOADED", "NODES_SLOW");
+  private static final Set<String> TRUE_CONDITIONS =
+      Set.of("OVERLOADED", "NODES_SLOW", "DRIVES_SHARE_FILE_SYSTEM");
 
   /** A limit of a figure, which may be reached. */
   record Bound(boolean lower, double value) {

@@ -80,6 +80,7 @@ final class VerdictTest {
   void acceptsOnlyConditionsOfABusyStore() {
     assertFalse(Verdict.isFalse("OVERLOADED"));
     assertFalse(Verdict.isFalse("NODES_SLOW"));
+    assertFalse(Verdict.isFalse("DRIVES_SHARE_FILE_SYSTEM"));
     assertTrue(Verdict.isFalse("NODES_DOWN"));
     assertTrue(Verdict.isFalse("BLOBS_MOVING"));
   }
