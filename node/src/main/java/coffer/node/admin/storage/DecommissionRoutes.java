@@ -178,7 +178,7 @@ public record DecommissionRoutes(
   private Outcome cancel(Member node) {
     var id = node.nodeId();
     if (!isLeaving(node)) {
-      throw AdminException.conflict("node %s is not leaving".formatted(StatusPage.place(node)));
+      throw notLeaving(node);
     }
     // It would get slots again, and new objects would lack their pieces there.
     if (status.get().nodes().stream().noneMatch(one -> one.id().equals(id) && one.alive())) {

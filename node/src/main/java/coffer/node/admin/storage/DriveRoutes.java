@@ -175,16 +175,17 @@ public record DriveRoutes(
   }
 
   private DriveAnswer answer(AdminCall call, @Nullable DriveStatus subject) {
+    var all = drives.status();
     return new DriveAnswer(
         call.self().name(),
-        drives.status().stream().map(this::shown).toList(),
-        subject == null ? null : shown(subject));
+        all.stream().map(drive -> shown(drive, all)).toList(),
+        subject == null ? null : shown(subject, all));
   }
 
-  private DriveAnswer.Drive shown(DriveStatus drive) {
+  private DriveAnswer.Drive shown(DriveStatus drive, List<DriveStatus> all) {
     boolean shared =
         !drive.fileSystem().isEmpty()
-            && drives.status().stream()
+            && all.stream()
                 .filter(other -> !other.id().equals(drive.id()) && other.state().inService())
                 .anyMatch(other -> other.fileSystem().equals(drive.fileSystem()));
     return DriveAnswer.Drive.of(
