@@ -1,5 +1,8 @@
 package coffer.http.server;
 
+import com.sun.management.UnixOperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+
 /**
  * The maximum number of concurrent connections, chosen so that stalled clients do not exhaust the
  * heap, which would end the JVM.
@@ -25,5 +28,12 @@ final class ConnectionLimit {
   /** The limit for this JVM. */
   static int ofThisProcess() {
     return of(Runtime.getRuntime().maxMemory());
+  }
+
+  /** The number of further connections that may wait. They need a file descriptor and no heap. */
+  static int queued() {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        ? Math.clamp(unix.getMaxFileDescriptorCount() / 8, 1, CONNECTIONS_MAX)
+        : CONNECTIONS_MAX;
   }
 }

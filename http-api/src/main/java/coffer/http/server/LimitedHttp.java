@@ -92,7 +92,9 @@ final class LimitedHttp extends HttpExt {
   /** Starts listening. */
   Acceptor listen(InetSocketAddress address, ServerSettings settings, ConnectionLayers layers)
       throws IOException {
-    var limits = new Acceptor.Limits(settings.backlog(), settings.maxConnections());
+    var limits =
+        new Acceptor.Limits(
+            settings.backlog(), ConnectionLimit.queued(), settings.maxConnections());
     return Acceptor.bind(selector, address, limits, actors.getDispatcher(), layers);
   }
 }

@@ -13,14 +13,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listening port. It accepts a limited number of connections at a time; more wait in the kernel's
- * backlog. Thread-safe.
+ * A listening port. It serves a limited number of connections at a time; more wait in an {@link
+ * AcceptQueue}, and beyond that in the kernel's backlog. Thread-safe.
  */
 public final class Acceptor {
   private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
@@ -29,16 +28,17 @@ public final class Acceptor {
   private static final int PAUSE_MS = 100;
 
   /**
-   * On a busy node each task waits for milliseconds. One connection for each would leave a health
-   * check in the backlog for many seconds, and all at once would make admitted requests time out.
+   * On a busy node each task waits for milliseconds. One connection for each would leave clients
+   * waiting for many seconds, and all at once would make admitted requests time out.
    */
-  private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
    * @param backlog number of connections that may wait to be accepted
+   * @param queuedMax number of accepted connections that may wait to be served
    * @param connectionsMax number of connections that are served at a time
    */
-  public record Limits(int backlog, int connectionsMax) {}
+  public record Limits(int backlog, int queuedMax, int connectionsMax) {}
 
   /** The server of connections. */
   @FunctionalInterface
@@ -55,20 +55,29 @@ public final class Acceptor {
   private final ServerSocketChannel port;
   private final SelectionKey key;
   private final Handler handler;
-  private final AtomicInteger places;
+  private final Executor threads;
+  private final AcceptQueue queue;
+  private final int queuedMax;
+
+  // Guarded by this.
+  private int places;
+  private boolean serving;
 
   private Acceptor(
       SocketSelector selector,
       ServerSocketChannel port,
-      int connectionsMax,
+      Limits limits,
       Executor threads,
       Handler handler)
       throws IOException {
     this.selector = selector;
     this.port = port;
     this.handler = handler;
-    this.places = new AtomicInteger(connectionsMax);
-    this.key = selector.register(port, ready -> threads.execute(this::accept));
+    this.threads = threads;
+    this.queue = new AcceptQueue(selector);
+    this.queuedMax = limits.queuedMax();
+    this.places = limits.connectionsMax();
+    this.key = selector.register(port, _ -> accept());
   }
 
   /**
@@ -89,7 +98,7 @@ public final class Acceptor {
     var port = ServerSocketChannel.open();
     try {
       port.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, limits.backlog());
-      var acceptor = new Acceptor(selector, port, limits.connectionsMax(), threads, handler);
+      var acceptor = new Acceptor(selector, port, limits, threads, handler);
       acceptor.awaitClient();
       return acceptor;
     } catch (IOException | RuntimeException failed) {
@@ -106,65 +115,91 @@ public final class Acceptor {
     selector.await(key, SelectionKey.OP_ACCEPT);
   }
 
-  /** Accepts connections for a while, and then waits in line with the requests in progress. */
-  private void accept() {
-    long end = System.nanoTime() + BURST_NANOS;
-    var socket = next();
-    while (socket != null) {
-      // The last one is served while another thread may accept again.
-      SocketChannel following = null;
-      if (places.decrementAndGet() > 0) {
-        if (System.nanoTime() - end < 0) {
-          following = next();
-        } else {
-          awaitClient();
-        }
-      }
-      serve(socket).whenComplete((ended, failed) -> leave());
-      socket = following;
-    }
-  }
-
-  /** Takes a connection out of the backlog. If there is none, it waits for the next client. */
-  private @Nullable SocketChannel next() {
+  /** Moves connections from the backlog to the queue, which takes microseconds for each. */
+  private synchronized void accept() {
     try {
-      var socket = port.accept();
-      if (socket == null) {
-        awaitClient();
+      while (queue.size() < queuedMax) {
+        var socket = port.accept();
+        if (socket == null) {
+          awaitClient();
+          break;
+        }
+        enqueue(socket);
       }
-      return socket;
     } catch (ClosedChannelException unbound) {
-      return null;
+      return;
     } catch (IOException failed) {
       LOG.warn("cannot accept a connection: {}", failed.getMessage());
       CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS).execute(this::awaitClient);
-      return null;
     }
+    serveSoon();
   }
 
-  private CompletionStage<?> serve(SocketChannel socket) {
+  private void enqueue(SocketChannel socket) {
     try {
-      socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-      var client = (InetSocketAddress) socket.getRemoteAddress();
-      return handler.serve(client, new SocketStage(selector, socket));
+      queue.add(socket.setOption(StandardSocketOptions.TCP_NODELAY, true));
     } catch (IOException gone) {
       LOG.debug("a connection ended at once: {}", Reason.of(gone));
-    } catch (RuntimeException failed) {
-      LOG.error("cannot serve a connection", failed);
+      selector.close(socket);
     }
-    selector.close(socket);
-    return CompletableFuture.completedFuture(null);
   }
 
-  private void leave() {
-    if (places.getAndIncrement() == 0) {
+  private synchronized void serveSoon() {
+    if (!serving && places > 0 && queue.size() > 0) {
+      serving = true;
+      threads.execute(this::serveBurst);
+    }
+  }
+
+  /** Serves connections for a while, and then waits in line with the requests in progress. */
+  private void serveBurst() {
+    long end = System.nanoTime() + BURST_NANOS;
+    for (var next = next(); next != null; next = next()) {
+      serve(next).whenComplete((_, _) -> leave());
+      if (System.nanoTime() - end >= 0) {
+        // Submitted by this thread, the task could run ahead of those that are waiting.
+        CompletableFuture.delayedExecutor(0, TimeUnit.MILLISECONDS, threads)
+            .execute(this::serveBurst);
+        return;
+      }
+    }
+  }
+
+  /** Gives a place to the next connection; null ends the serving. */
+  private synchronized AcceptQueue.@Nullable Waiting next() {
+    var next = places > 0 ? queue.poll() : null;
+    if (next == null) {
+      serving = false;
+      return null;
+    }
+    places--;
+    if (queue.size() == queuedMax - 1) {
       awaitClient();
     }
+    return next;
   }
 
-  /** Stops listening, and completes when the port is free. Open connections remain. */
-  public CompletionStage<Void> unbind() {
+  private CompletionStage<?> serve(AcceptQueue.Waiting next) {
+    try {
+      return handler.serve(next.client, new SocketStage(selector, next.socket, next.prefix));
+    } catch (RuntimeException failed) {
+      LOG.error("cannot serve a connection", failed);
+      selector.close(next.socket);
+      return CompletableFuture.completedFuture(null);
+    }
+  }
+
+  private synchronized void leave() {
+    places++;
+    serveSoon();
+  }
+
+  /** Stops listening, and completes when the port is free. Connections that are served remain. */
+  public synchronized CompletionStage<Void> unbind() {
     selector.close(port);
+    for (var waiting = queue.poll(); waiting != null; waiting = queue.poll()) {
+      selector.close(waiting.socket);
+    }
     return selector.released();
   }
 }

@@ -53,9 +53,14 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
   private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
   private final SocketSelector selector;
   private final SocketChannel socket;
+  private final ByteString prefix;
   private final ReadSize readSize = new ReadSize();
 
-  SocketStage(SocketSelector selector, SocketChannel socket) {
+  /**
+   * @param prefix what has been read of the socket already
+   */
+  SocketStage(SocketSelector selector, SocketChannel socket, ByteString prefix) {
+    this.prefix = prefix;
     this.selector = selector;
     this.socket = socket;
   }
@@ -79,10 +84,10 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
 
     private @Nullable SelectionKey key;
     private ByteString unwritten = ByteString.emptyByteString();
-    private @Nullable ByteString ahead;
+    private @Nullable ByteString ahead = prefix.isEmpty() ? null : prefix;
 
     /** Whether the socket probably has more, so that trying is cheaper than asking the selector. */
-    private boolean flowing;
+    private boolean flowing = !prefix.isEmpty();
 
     /** Bytes written since the selector was last asked. */
     private int writtenInRow;

@@ -14,12 +14,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -59,15 +59,11 @@ final class SocketStageTest {
   }
 
   private Acceptor bind(int port) throws IOException {
-    return bind(port, SYSTEM.getDispatcher());
-  }
-
-  private Acceptor bind(int port, Executor threads) throws IOException {
     return Acceptor.bind(
         selector,
         new InetSocketAddress(LOOPBACK, port),
-        new Acceptor.Limits(8, 2),
-        threads,
+        new Acceptor.Limits(16, 4, 2),
+        SYSTEM.getDispatcher(),
         (client, socket) -> {
           var connection = new Accepted(socket, new CompletableFuture<>());
           accepted.add(connection);
@@ -256,16 +252,61 @@ final class SocketStageTest {
     }
   }
 
+  /** Takes both places, and returns the connection whose end frees one. */
+  private Accepted fillPlaces() throws Exception {
+    connect().close();
+    connect().close();
+    accepted.take();
+    return accepted.take();
+  }
+
+  /** Sends a text from a loopback address, and waits until the selector has seen it. */
+  private void send(String from, String text) throws Exception {
+    try (var client = new Socket(LOOPBACK, acceptor.port(), InetAddress.ofLiteral(from), 0)) {
+      client.getOutputStream().write(ByteString.fromString(text).toArray());
+    }
+    for (int turn = 0; turn < 3; turn++) {
+      get(selector.released());
+    }
+  }
+
+  private void assertServedInOrder(Accepted before, String... texts) throws Exception {
+    var current = before;
+    for (var text : texts) {
+      current.ended.complete(null);
+      current = accepted.take();
+      var read =
+          Source.<ByteString>never().via(current.socket).runReduce(ByteString::concat, SYSTEM);
+      assertEquals(text, get(read).utf8String());
+    }
+  }
+
   @Test
-  @SuppressWarnings("try")
-  void oneTaskAcceptsAllWhoWait() throws Exception {
-    var tasks = new LinkedBlockingQueue<Runnable>();
-    acceptor = bind(0, tasks::add);
-    try (var first = connect();
-        var second = connect();
-        var third = connect()) {
-      tasks.take().run();
-      assertEquals(2, accepted.size());
+  void healthCheckPassesTheCrowdAndLosesNoByte() throws Exception {
+    var served = fillPlaces();
+    var check = "GET /-/ready HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    for (var text : List.of("PUT /1", "GET /-/console/", "PUT /3", check)) {
+      send("127.0.0.1", text);
+    }
+    assertServedInOrder(served, "PUT /1", check, "GET /-/console/", "PUT /3");
+  }
+
+  @Test
+  void addressesTakeTurnsAndAFullQueueLeavesTheRestInTheBacklog() throws Exception {
+    var served = fillPlaces();
+    for (var text : List.of("a1", "a2", "a3", "b1", "a4", "a5")) {
+      send(text.startsWith("a") ? "127.0.0.1" : "127.0.0.2", text);
+    }
+    assertServedInOrder(served, "a1", "b1", "a2", "a3", "a4", "a5");
+  }
+
+  @Test
+  void unbindingClosesThoseThatWait() throws Exception {
+    fillPlaces();
+    try (var waiting = connect()) {
+      send("127.0.0.1", "later");
+      get(acceptor.unbind());
+      assertEquals(-1, waiting.getInputStream().read());
     }
   }
 
