@@ -298,14 +298,17 @@ final class ConnectionRegistry {
     long now = nanoTime.getAsLong();
     var unauthenticated = new ArrayList<TrackedConnection>();
     var idle = new ArrayList<TrackedConnection>();
+    // On a busy node they may wait for us, and closing one would only repeat its TLS handshake.
+    boolean behind = crowded() && busy.getAsBoolean();
+    long idleNanos = (behind ? SILENCE_MAX : IDLE_MIN).toNanos();
     for (var connection : connections.values()) {
       if (!connection.authenticated && !connection.active) {
         unauthenticated.add(connection);
-      } else if (!connection.active && now - connection.idleSince >= IDLE_MIN.toNanos()) {
+      } else if (!connection.active && now - connection.idleSince >= idleNanos) {
         idle.add(connection);
       }
     }
-    closeUnauthenticated(unauthenticated, now);
+    closeUnauthenticated(unauthenticated, behind ? SILENCE_MAX : GRACE, now);
     idle.sort(Comparator.comparingLong(connection -> connection.idleSince - now));
     for (var connection : idle) {
       if (!crowded()) {
@@ -316,12 +319,11 @@ final class ConnectionRegistry {
     }
   }
 
-  private void closeUnauthenticated(List<TrackedConnection> unauthenticated, long now) {
+  private void closeUnauthenticated(
+      List<TrackedConnection> unauthenticated, Duration grace, long now) {
     int others = connections.size() - unauthenticated.size();
     int quota = Math.clamp(connectionsMax - 2L * reserved() - others, 0, connectionsMax / 4);
     int excess = crowded() ? unauthenticated.size() - quota : 0;
-    // On a busy node they wait for us, and closing one would only repeat its TLS handshake.
-    var grace = excess > 0 && busy.getAsBoolean() ? SILENCE_MAX : GRACE;
     unauthenticated.sort(Comparator.comparingLong(connection -> connection.since - now));
     for (var connection : unauthenticated) {
       boolean isExcess = excess > 0 && now - connection.since >= grace.toNanos();

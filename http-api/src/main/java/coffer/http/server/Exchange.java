@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
@@ -41,6 +42,10 @@ final class Exchange {
   /** A safety net: operations have timeouts of their own. */
   private static final Duration RESPONSE_TIME_MAX = Duration.ofMinutes(5);
 
+  /** Refused uploads are not admitted, and hundreds would take the time of those that are. */
+  static final int DRAINS_MAX = 16;
+
+  private final Semaphore drains = new Semaphore(DRAINS_MAX);
   private final Materializer materializer;
   private final Requests requests;
   private final Duration responseTimeMax;
@@ -95,7 +100,7 @@ final class Exchange {
                 // A refused connection is closed, which discards its input without decrypting it.
                 response.status() < 400 || connection.isRefused()
                     ? CompletableFuture.completedFuture(response)
-                    : entity.drained().thenApply(drained -> response))
+                    : entity.drained(drains).thenApply(drained -> response))
         .thenApply(response -> observed.map(one -> one.observed(response)).orElse(response))
         .thenApply(response -> Responses.toPekko(tracked(response, connection), requestId))
         .thenApply(

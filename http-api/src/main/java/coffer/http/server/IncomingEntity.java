@@ -5,6 +5,7 @@ import coffer.kms.stage.Timeouts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -83,18 +84,26 @@ final class IncomingEntity {
     ended.whenComplete((nothing, failed) -> action.run());
   }
 
-  /** Completes when the rest of the body has been read or the limit is reached. */
-  CompletionStage<Void> drained() {
-    if (ended.isDone() || !opened.get() && request.getHeader("expect").isPresent()) {
+  /**
+   * Completes when the rest of the body has been read or the limit is reached.
+   *
+   * @param drains permits for bodies that no operation has begun to read. Without one, the
+   *     connection ends with the response, and its input is discarded without being decrypted.
+   */
+  CompletionStage<Void> drained(Semaphore drains) {
+    boolean unread = !opened.get();
+    if (ended.isDone()
+        || (unread && (request.getHeader("expect").isPresent() || !drains.tryAcquire()))) {
       return CompletableFuture.completedFuture(null);
     }
-    if (!opened.get()) {
+    var drained = ended.copy();
+    Timeouts.SHARED.unless(drained, DRAIN_TIME_MAX.toNanos(), () -> drained.complete(null));
+    if (unread) {
+      drained.thenRun(drains::release);
       // Reads the first element, then cancels. Mapped to Done, because a sink retains its last
       // element.
       body.bytes().map(first -> Done.getInstance()).runWith(Sink.head(), materializer);
     }
-    var drained = ended.copy();
-    Timeouts.SHARED.unless(drained, DRAIN_TIME_MAX.toNanos(), () -> drained.complete(null));
     return drained;
   }
 }

@@ -74,6 +74,18 @@ final class ConnectionRegistryTest {
   }
 
   @Test
+  void idleConnectionsGetLongerWhileTheProcessIsBusy() {
+    busy = true;
+    var idle = register(PLACES - 10);
+    idle.forEach(place -> place.admit(true));
+    idle.forEach(TrackedConnection::requestCompleted);
+    after(Duration.ofSeconds(19));
+    assertEquals(List.of(), ended);
+    after(Duration.ofSeconds(1));
+    assertEquals(10, ended.size());
+  }
+
+  @Test
   void oldestUnauthenticatedConnectionsAreClosedWhenCrowded() {
     register(PLACES);
     after(Duration.ofMillis(100));

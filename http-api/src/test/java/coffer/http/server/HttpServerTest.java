@@ -21,6 +21,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -250,6 +253,33 @@ class HttpServerTest {
               + "Connection: close\r\n\r\n"
               + body);
       assertRefused(client.readAll());
+    }
+  }
+
+  @Test
+  void onlyAFewRefusedUploadsAreReadAndAllGetTheirError() throws Exception {
+    handler = request -> refuse();
+    var head = "PUT /b/k HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 100000\r\n\r\n";
+    var clients = new ArrayList<RawClient>();
+    try (var readers = Executors.newVirtualThreadPerTaskExecutor()) {
+      var answers = new ExecutorCompletionService<String>(readers);
+      while (clients.size() <= Exchange.DRAINS_MAX) {
+        clients.add(new RawClient(server.port()).send(head));
+        answers.submit(clients.getLast()::readHead);
+      }
+      var early = answers.take().get();
+      assertTrue(early.startsWith("HTTP/1.1 403 ") && early.contains("Connection: close"), early);
+      for (var client : clients) {
+        client.send("x".repeat(100_000));
+      }
+      for (int drained = 0; drained < Exchange.DRAINS_MAX; drained++) {
+        var late = answers.take().get();
+        assertTrue(late.startsWith("HTTP/1.1 403 ") && !late.contains("Connection: close"), late);
+      }
+    } finally {
+      for (var client : clients) {
+        client.close();
+      }
     }
   }
 
