@@ -1,6 +1,7 @@
 # Sourced by prepare, after jvm.sh, with java_home set: makes the ahead-of-time cache.
 
 # train CACHE: runs a lone node and the first two of a cluster for a moment, with some requests where curl is at hand.
+# The two have drives for an erasure code, and the first serves HTTPS, as nodes in production do.
 # The JVM that was the lone one and the cluster's first keeps its classes, linked, and what it has learnt about its
 # methods in the file, and later starts take half the time. Without the file everything works as well. If it fails, it says
 # what the nodes said last.
@@ -15,14 +16,15 @@ train() (
   port=$((20000 + RANDOM % 10000))
 
   (node "${untrained[@]}" init --data "$scratch/1" --cluster-host 127.0.0.1 --cluster-port $port > "$scratch/init") || exit
-  main=coffer.node.Training node -XX:AOTCacheOutput="$cache.new" "${trained[@]}" "$scratch/lone" serve --data "$scratch/1" --port 0 > "$scratch/1.out" &
+  main=coffer.node.Training node -XX:AOTCacheOutput="$cache.new" "${trained[@]}" "$scratch/lone" \
+    serve --data "$scratch/1" --drive "$scratch/1b" --port 0 --tls > "$scratch/1.out" &
   first=$!
   await_ready "$scratch/1.out" $first || exit
   COFFER_JOIN_TOKEN=$(sed -n 's/^token //p' "$scratch/init") \
-    node "${untrained[@]}" serve --data "$scratch/2" --port 0 --cluster-host 127.0.0.1 --cluster-port $((port + 10)) \
+    node "${untrained[@]}" serve --data "$scratch/2" --drive "$scratch/2b" --port 0 --cluster-host 127.0.0.1 --cluster-port $((port + 10)) \
     --join 127.0.0.1:$port --cluster-id "$(sed -n 's/^cluster //p' "$scratch/init")" > "$scratch/2.out" &
   await_ready "$scratch/2.out" $! &&
-    ask "$scratch/1/root-credentials" "$(url "$scratch/1.out")" "$(url "$scratch/2.out")" > "$scratch/answers"
+    { ask "$scratch" "$(url "$scratch/1.out")" "$(url "$scratch/2.out")" > /dev/null || echo "prepare: the training is incomplete: $(grep -m 1 ^curl: "$scratch/errors")" >&3; }
   kill -TERM $first
   wait $first && mv -f "$cache.new" "$cache"
 )
@@ -51,21 +53,48 @@ url() {
   sed -n 's/^coffer ready //p' "$1"
 }
 
-# ask CREDENTIALS URL...: writes and reads small objects in both kinds of bucket.
+# ask FOLDER URL...: sends each node what clients and health checks usually do, and fails if a request does.
 ask() {
-  local url bucket credentials=$1
+  local url bucket folder=$1
   command -v curl > /dev/null || return 0
-  # shellcheck disable=SC1090
-  . "$credentials"
+  # shellcheck disable=SC1091
+  . "$folder/1/root-credentials"
+  export CURL_CA_BUNDLE=$folder/1/tls/ca.pem
+  head -c 4096 /dev/urandom > "$folder/inline"
+  head -c 200000 /dev/urandom > "$folder/packed"
+  head -c 5000000 /dev/urandom > "$folder/coded"
   shift
-  signed -X PUT "$1/training"
-  signed -X PUT --data "$directory" "$1/training--zone1-az1--x-s3"
+  signed -X PUT "$1/training" && signed -X PUT --data "$directory" "$1/training--zone1-az1--x-s3" || return
   for bucket in training training--zone1-az1--x-s3; do
     for url in "$@"; do
-      signed -X PUT --data-binary "@$credentials" "$url/$bucket/key-[1-$requests]"
-      signed "$url/$bucket/key-[1-$requests]"
+      use_objects "$folder/inline" "$url/$bucket/inline-[1-$requests]" || return
     done
   done
+  await_code "$1" || return
+  for url in "$@"; do
+    use_objects "$folder/packed" "$url/training/packed-[1-$((requests / 10))]" &&
+      use_objects "$folder/coded" "$url/training/coded-[1-$((requests / 20))]" --header 'x-amz-server-side-encryption: aws:kms' &&
+      signed "$url/training?list-type=2" &&
+      signed --head "$url/training/inline-[1-10]" &&
+      signed -X DELETE "$url/training/{packed,coded}-1" || return
+  done
+  # Each with a full handshake.
+  request --no-sessionid --header 'Connection: close' "$1/-/{ready,status}?[1-$((requests / 5))]"
+}
+
+# use_objects FILE URLS [OPTION OF THE PUT...]
+use_objects() {
+  signed --upload-file "$1" "${@:2}" && signed "$2"
+}
+
+await_code() {
+  local _
+  for _ in {1..120}; do
+    [[ "$(request "$1/-/status")" != *'"2+2"'* ]] || return 0
+    sleep 0.5
+  done
+  echo "curl: the status names no erasure code" >&2
+  return 1
 }
 
 # For JVMs that need not learn, or whose learning is not kept.
@@ -77,13 +106,17 @@ if [[ "${COFFER_TRAIN:-}" == brief ]]; then
 else
   # So many that the second compiler compiles cipher and digests now, and therefore soon at later starts.
   trained=(-Dcoffer.warming-rounds=50000)
-  requests=1000
+  requests=600
 fi
 
 directory='<CreateBucketConfiguration><Location><Type>AvailabilityZone</Type><Name>zone1-az1</Name></Location><Bucket>
   <Type>Directory</Type><DataRedundancy>SingleAvailabilityZone</DataRedundancy></Bucket></CreateBucketConfiguration>'
 
+request() {
+  curl --no-progress-meter --fail --fail-early --retry 2 --noproxy '*' --parallel --parallel-max 8 --max-time 20 "$@"
+}
+
 signed() {
-  curl --silent --parallel --parallel-max 8 --max-time 20 --user "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" --aws-sigv4 aws:amz:us-east-1:s3 \
+  request --user "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" --aws-sigv4 aws:amz:us-east-1:s3 \
     --header 'x-amz-content-sha256: UNSIGNED-PAYLOAD' "$@"
 }
