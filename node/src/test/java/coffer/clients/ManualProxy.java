@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * nginx or HAProxy on loopback, configured by the text of {@code docs/reference/proxies.md}. Only
+ * nginx or HAProxy on loopback, configured by the text of {@code docs/operate/proxies.md}. Only
  * ports and paths are replaced.
  */
 record ManualProxy(Process process, URI http, URI https) implements AutoCloseable {
-  private static final Path PAGE = Path.of("..", "docs", "reference", "proxies.md");
+  private static final Path PAGE = Path.of("..", "docs", "operate", "proxies.md");
 
   /** What Debian's nginx.conf would be: the frame around the files of conf.d. */
   private static final String NGINX_FRAME =
