@@ -28,6 +28,7 @@ final class AcceptQueue {
   static final class Waiting {
     final SocketChannel socket;
     final InetSocketAddress client;
+    final long since = System.nanoTime();
     ByteString prefix = ByteString.emptyByteString();
 
     private Waiting(SocketChannel socket) throws IOException {

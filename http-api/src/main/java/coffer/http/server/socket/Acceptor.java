@@ -181,7 +181,7 @@ public final class Acceptor {
 
   private CompletionStage<?> serve(AcceptQueue.Waiting next) {
     try {
-      return handler.serve(next.client, new SocketStage(selector, next.socket, next.prefix));
+      return handler.serve(next.client, new SocketStage(selector, next));
     } catch (RuntimeException failed) {
       LOG.error("cannot serve a connection", failed);
       selector.close(next.socket);

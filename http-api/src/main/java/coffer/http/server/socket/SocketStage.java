@@ -1,5 +1,6 @@
 package coffer.http.server.socket;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -43,6 +44,9 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
   /** How long the last write waits for a client that takes none of it. */
   private static final Duration LINGER_MAX = Duration.ofMinutes(2);
 
+  /** After a longer wait, a client that has closed its side is taken to have given up. */
+  static final Duration LATE = Duration.ofMillis(250);
+
   /** The kernel copies from and to memory outside the heap; no connection keeps any. */
   private static final ThreadLocal<ByteBuffer> PASSAGE =
       ThreadLocal.withInitial(
@@ -54,15 +58,14 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
   private final SocketSelector selector;
   private final SocketChannel socket;
   private final ByteString prefix;
+  private final boolean waitedLong;
   private final ReadSize readSize = new ReadSize();
 
-  /**
-   * @param prefix what has been read of the socket already
-   */
-  SocketStage(SocketSelector selector, SocketChannel socket, ByteString prefix) {
-    this.prefix = prefix;
+  SocketStage(SocketSelector selector, AcceptQueue.Waiting accepted) {
     this.selector = selector;
-    this.socket = socket;
+    this.socket = accepted.socket;
+    this.prefix = accepted.prefix;
+    this.waitedLong = System.nanoTime() - accepted.since >= LATE.toNanos();
   }
 
   public ReadSize readSize() {
@@ -97,6 +100,9 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
 
     private boolean closed;
 
+    /** Whether the connection was served {@linkplain #LATE late}, and has got no response yet. */
+    private boolean late = waitedLong;
+
     private Logic() {
       super(shape);
       setHandlers(
@@ -105,6 +111,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
           new AbstractInOutHandler() {
             @Override
             public void onPush() {
+              late = false;
               unwritten = grab(in);
               write();
             }
@@ -175,6 +182,13 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       int count;
       try {
         count = socket.read(passage);
+        if (late && count > 0) {
+          // Its request could overwrite what the client has written since it gave up.
+          if (socket.read(passage) < 0) {
+            throw new EOFException("the client left while it was waiting");
+          }
+          count = passage.position();
+        }
       } catch (IOException failed) {
         broken(failed);
         return;

@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
@@ -49,6 +50,7 @@ final class SocketStageTest {
   private final ExecutorService turns = Executors.newSingleThreadExecutor();
   private final SocketSelector selector = SocketSelector.start(turns);
   private final BlockingQueue<Accepted> accepted = new LinkedBlockingQueue<>();
+  private final List<Socket> clients = new ArrayList<>();
   private Acceptor acceptor;
 
   private record Accepted(SocketStage socket, CompletableFuture<Void> ended) {}
@@ -72,7 +74,10 @@ final class SocketStageTest {
   }
 
   @AfterEach
-  void closeSelector() {
+  void closeSelector() throws IOException {
+    for (var client : clients) {
+      client.close();
+    }
     selector.close();
     turns.close();
   }
@@ -262,9 +267,8 @@ final class SocketStageTest {
 
   /** Sends a text from a loopback address, and waits until the selector has seen it. */
   private void send(String from, String text) throws Exception {
-    try (var client = new Socket(LOOPBACK, acceptor.port(), InetAddress.ofLiteral(from), 0)) {
-      client.getOutputStream().write(ByteString.fromString(text).toArray());
-    }
+    clients.add(new Socket(LOOPBACK, acceptor.port(), InetAddress.ofLiteral(from), 0));
+    clients.getLast().getOutputStream().write(ByteString.fromString(text).toArray());
     for (int turn = 0; turn < 3; turn++) {
       get(selector.released());
     }
@@ -276,7 +280,11 @@ final class SocketStageTest {
       current.ended.complete(null);
       current = accepted.take();
       var read =
-          Source.<ByteString>never().via(current.socket).runReduce(ByteString::concat, SYSTEM);
+          Source.<ByteString>never()
+              .via(current.socket)
+              .scan(ByteString.emptyByteString(), ByteString::concat)
+              .filter(bytes -> bytes.size() >= text.length())
+              .runWith(Sink.head(), SYSTEM);
       assertEquals(text, get(read).utf8String());
     }
   }
@@ -298,6 +306,18 @@ final class SocketStageTest {
       send(text.startsWith("a") ? "127.0.0.1" : "127.0.0.2", text);
     }
     assertServedInOrder(served, "a1", "b1", "a2", "a3", "a4", "a5");
+  }
+
+  @Test
+  void requestOfAClientThatLeftTheQueueIsNotRead() throws Exception {
+    var served = fillPlaces();
+    send("127.0.0.1", "DELETE /bucket/key");
+    clients.getLast().close();
+    assertNull(accepted.poll(SocketStage.LATE.toMillis(), TimeUnit.MILLISECONDS));
+    served.ended.complete(null);
+    var read = serve(Source.never(), Sink.<ByteString>head());
+    var failed = assertThrows(ExecutionException.class, () -> get(read));
+    assertInstanceOf(StreamTcpException.class, failed.getCause());
   }
 
   @Test
