@@ -32,8 +32,8 @@ final class LingeringClose {
   private final SocketSelector selector;
   private final Semaphore places = new Semaphore(SOCKETS_MAX);
 
-  /** Used only within the selector's turns, which follow each other. */
-  private final ByteBuffer discarded = ByteBuffer.allocateDirect(64 << 10);
+  /** Nobody reads its bytes, so threads may share them. */
+  private final ByteBuffer discarded = ByteBuffer.allocateDirect(BYTES_PER_PERIOD_MIN);
 
   LingeringClose(SocketSelector selector) {
     this.selector = selector;
@@ -83,6 +83,8 @@ final class LingeringClose {
           ended,
           PERIOD.toNanos(),
           () -> {
+            // On a busy node, the selector may not have come to this socket in all that time.
+            discard(1);
             if (bytes.get() - before < BYTES_PER_PERIOD_MIN) {
               ended.complete(null);
             } else {
@@ -93,10 +95,14 @@ final class LingeringClose {
 
     @Override
     public void ready(int operations) {
+      discard(READS_PER_TURN);
+    }
+
+    private void discard(int readsMax) {
       try {
         int count = 1;
-        for (int reads = 0; reads < READS_PER_TURN && count > 0; reads++) {
-          count = socket.read(discarded.clear());
+        for (int reads = 0; reads < readsMax && count > 0; reads++) {
+          count = socket.read(discarded.duplicate());
           bytes.addAndGet(count);
         }
         if (count < 0 || bytes.get() > BYTES_MAX) {
