@@ -40,6 +40,7 @@ final class ConnectionLayers implements Acceptor.Handler {
   private final Flow<ByteString, ByteString, Pair<CompletionStage<Done>, ServerTerminator>> layers;
 
   private final Attributes cancellation;
+  private final ConnectionRegistry connections;
   private final Materializer materializer;
   private final MasterServerTerminator terminators;
 
@@ -49,6 +50,7 @@ final class ConnectionLayers implements Acceptor.Handler {
       ServerSettings settings,
       Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
     var system = http.actors();
+    connections = http.connections();
     cancellation =
         Http$.MODULE$.cancellationStrategyAttributeForDelay(settings.streamCancellationDelay());
     materializer = SystemMaterializer.get(system).materializer();
@@ -93,6 +95,7 @@ final class ConnectionLayers implements Acceptor.Handler {
 
   /** Waits for requests in progress, and closes the remaining connections at the deadline. */
   CompletionStage<Void> terminate(Duration hardDeadline) {
+    connections.flush();
     var deadline = DurationConverters.toScala(hardDeadline);
     return FutureConverters.asJava(terminators.terminate(deadline, materializer.executionContext()))
         .thenAccept(terminated -> {});

@@ -62,13 +62,16 @@ final class ConnectionRegistry {
   private final AtomicBoolean checksSoon = new AtomicBoolean();
   private final AtomicBoolean checksLater = new AtomicBoolean();
 
-  /** The operations that close a connection. Called from any thread. */
+  /** The operations on a connection. Called from any thread. */
   interface Peer {
     /** Closes the connection immediately. */
     void abort();
 
     /** Closes the connection after pending output has been written. */
     void close();
+
+    /** Passes on a request that is held back until its short body is complete. */
+    default void flush() {}
   }
 
   /**
@@ -334,6 +337,11 @@ final class ConnectionRegistry {
         connection.peer.abort();
       }
     }
+  }
+
+  /** Shows Pekko HTTP all requests that have begun. A shutdown waits only for those it knows. */
+  void flush() {
+    connections.values().forEach(connection -> connection.peer.flush());
   }
 
   /** The number of open connections, without those being closed. */

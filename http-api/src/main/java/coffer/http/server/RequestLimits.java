@@ -3,6 +3,8 @@ package coffer.http.server;
 import coffer.http.server.socket.ReadSize;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.impl.engine.server.HttpAttributes;
 import org.apache.pekko.stream.Attributes;
@@ -98,8 +100,13 @@ final class RequestLimits
   public GraphStageLogic createLogic(Attributes attributes) {
     var client = attributes.getAttribute(HttpAttributes.RemoteAddress.class);
     var readSize = attributes.getAttribute(ReadSize.class).orElseGet(ReadSize::new);
-    var logic = new Logic(shape, memory, headTimeMax, readSize);
-    client.ifPresent(remote -> logic.connection = connections.register(remote.address(), logic));
+    var logic =
+        new Logic(
+            shape,
+            memory,
+            headTimeMax,
+            readSize,
+            peer -> client.map(remote -> connections.register(remote.address(), peer)));
     logic.handle();
     return logic;
   }
@@ -116,6 +123,9 @@ final class RequestLimits
     private final Duration headTimeMax;
     private final AsyncCallback<Done> cutOff = createAsyncCallback(this::fail);
     private final AsyncCallback<Done> end = createAsyncCallback(signal -> completeStage());
+    private final AsyncCallback<Done> flush = createAsyncCallback(signal -> stopBuffering());
+    private final Function<ConnectionRegistry.Peer, Optional<ConnectionRegistry.TrackedConnection>>
+        register;
     private final RequestFraming framing;
     private final ReadSize readSize;
     private ConnectionRegistry.@Nullable TrackedConnection connection;
@@ -132,8 +142,11 @@ final class RequestLimits
         FlowShape<TLSProtocol.SslTlsInbound, TLSProtocol.SslTlsInbound> shape,
         ReadBufferBudget memory,
         Duration headTimeMax,
-        ReadSize readSize) {
+        ReadSize readSize,
+        Function<ConnectionRegistry.Peer, Optional<ConnectionRegistry.TrackedConnection>>
+            register) {
       super(shape);
+      this.register = register;
       this.readSize = readSize;
       this.memory = memory;
       this.headTimeMax = headTimeMax;
@@ -144,6 +157,12 @@ final class RequestLimits
               HEAD_BYTES_MAX,
               STOPS_MAX,
               length -> length <= BUFFERED_BODY_BYTES_MAX && memory.hasAmpleSpace(length));
+    }
+
+    /** A new connection's time counts from here, since before it waits for the node. */
+    @Override
+    public void preStart() {
+      connection = register.apply(this).orElse(null);
     }
 
     void handle() {
@@ -356,6 +375,18 @@ final class RequestLimits
       cutOff.invoke(Done.getInstance());
     }
 
+    @Override
+    public void flush() {
+      flush.invoke(Done.getInstance());
+    }
+
+    private void stopBuffering() {
+      if (buffered != null) {
+        framing.stopBuffering();
+        pushBuffered(buffered);
+      }
+    }
+
     /** A failure, unlike completion, is not delayed by data that the parser has buffered. */
     private void fail(Done signal) {
       failStage(MEMORY_EXCEEDED);
@@ -378,8 +409,7 @@ final class RequestLimits
     @Override
     public void onTimer(Object key) {
       if (buffered != null) {
-        framing.stopBuffering();
-        pushBuffered(buffered);
+        stopBuffering();
       } else if (framing.isInHead()) {
         completeStage();
       }

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -280,6 +281,24 @@ class HttpServerTest {
       for (var client : clients) {
         client.close();
       }
+    }
+  }
+
+  @Test
+  @Timeout(30)
+  void shutdownWaitsForTheRestOfAShortBody() throws Exception {
+    handler = request -> request.entity().bytes().run(system).thenApply(_ -> S3Response.empty(200));
+    var begun = "PUT /b/k HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 2\r\n\r\na";
+    var traffic = HttpServer.traffic(system);
+    long expected = traffic.received() + begun.length();
+    try (var client = new RawClient(server.port()).send(begun)) {
+      while (traffic.received() < expected) {
+        Thread.sleep(5);
+      }
+      server.terminate(Duration.ofSeconds(20));
+      assertEquals("PUT", request().method());
+      var answer = client.send("b").readAll();
+      assertTrue(answer.startsWith("HTTP/1.1 200 "), answer);
     }
   }
 
