@@ -76,7 +76,7 @@ public final class Journal implements AutoCloseable {
    *
    * @param after the next file gets a higher number than this
    * @param onFull called by an appending thread when a file has become full
-   * @throws DamagedJournalException when acknowledged records are missing
+   * @throws DamagedJournalException when it ends before its last acknowledged record
    */
   public static Journal open(Path folder, Limits limits, long after, Replay replay, Runnable onFull)
       throws IOException {
@@ -113,7 +113,9 @@ public final class Journal implements AutoCloseable {
       var file = JournalFile.reopen(folder, number);
       if (continues) {
         found.add(file);
-        continues = file.visit(limits.bodyBytesMax(), replay::record);
+        int acknowledged =
+            Math.clamp(watermark.sequence() - sequence(number, 0), 0, Integer.MAX_VALUE);
+        continues = file.visit(limits.bodyBytesMax(), acknowledged, replay::record);
         recovered = sequence(number, file.end());
       } else {
         unread.add(file);

@@ -10,6 +10,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A file of a {@link Journal}: a sequence of records, each
@@ -27,6 +29,8 @@ final class JournalFile implements AutoCloseable {
   static final int PREFIX_BYTES = 20;
   static final int HEAD_BYTES_MAX = 255;
 
+  private static final Logger LOG = LoggerFactory.getLogger(JournalFile.class);
+  private static final int SEARCH_BYTES = 64 << 10;
   private static final String SUFFIX = ".journal";
   private static final String SPARE = "spare";
   private static final byte RECORD = 1;
@@ -169,42 +173,90 @@ final class JournalFile implements AutoCloseable {
   private boolean isValid(ByteBuffer record) {
     var crc = new CRC32C();
     crc.update(record.slice(Integer.BYTES, record.limit() - Integer.BYTES));
-    return record.getInt(0) == (int) crc.getValue() && record.getLong(8) == number;
+    return record.getInt(0) == (int) crc.getValue() && hasOwnNumber(record, 0);
+  }
+
+  private boolean hasOwnNumber(ByteBuffer bytes, int recordOffset) {
+    return bytes.getLong(recordOffset + 8) == number;
   }
 
   /**
-   * Reads all records, up to the end mark or the first incomplete one.
+   * Reads all records, up to the end mark or the first incomplete one. Damaged records among the
+   * acknowledged ones are left out, so that a bad sector costs their blobs and not the whole store.
    *
    * @param bodyBytesMax a longer body means that there is no valid record
+   * @param acknowledged no write before this offset can have been torn by a crash
    * @return whether the end mark was found
    */
-  boolean visit(int bodyBytesMax, Visitor visitor) throws IOException {
-    var size = channel.size();
+  boolean visit(int bodyBytesMax, int acknowledged, Visitor visitor) throws IOException {
     end = 0;
-    while (end + PREFIX_BYTES <= size) {
-      var prefix = ByteBuffer.allocate(PREFIX_BYTES);
-      fill(prefix, end);
-      int headBytes = Byte.toUnsignedInt(prefix.get(5));
-      int bodyBytes = prefix.getInt(16);
-      if (bodyBytes < 0 || bodyBytes > bodyBytesMax) {
+    while (true) {
+      var place = placeAt(end, bodyBytesMax);
+      var record = place == null ? null : validRecord(place);
+      if (place != null && record != null) {
+        end = place.end();
+        if (record.get(4) == END) {
+          return true;
+        }
+        visitor.record(place, record.slice(PREFIX_BYTES, place.headBytes()));
+      } else if (!skipDamage(place, bodyBytesMax, acknowledged)) {
         return false;
       }
-      var place = new Place(number, end, headBytes, bodyBytes);
-      if (place.end() > size) {
-        return false;
-      }
-      var record = ByteBuffer.allocate(place.end() - end);
-      fill(record, end);
-      if (!isValid(record.flip())) {
-        return false;
-      }
-      end = place.end();
-      if (record.get(4) == END) {
-        return true;
-      }
-      visitor.record(place, record.slice(PREFIX_BYTES, headBytes));
     }
-    return false;
+  }
+
+  /** Moves the end past an invalid record, unless the file seems to end with it. */
+  private boolean skipDamage(@Nullable Place claimed, int bodyBytesMax, int acknowledged)
+      throws IOException {
+    int next = nextRecord(bodyBytesMax, acknowledged);
+    if (next < 0 && claimed != null && claimed.end() == acknowledged) {
+      next = acknowledged;
+    }
+    if (next < 0) {
+      return false;
+    }
+    LOG.error("{} is damaged from byte {} to {}; its chunks there are lost", path, end, next);
+    end = next;
+    return true;
+  }
+
+  /** The offset of the first valid record after the end, up to {@code last}; -1 for none. */
+  private int nextRecord(int bodyBytesMax, int last) throws IOException {
+    int limit = (int) Math.min(last, channel.size() - PREFIX_BYTES);
+    for (int from = end + 1; from <= limit; from += SEARCH_BYTES) {
+      int offsets = Math.min(SEARCH_BYTES, limit - from + 1);
+      var window = ByteBuffer.allocate(offsets - 1 + PREFIX_BYTES);
+      fill(window, from);
+      for (int at = 0; at < offsets; at++) {
+        var place = hasOwnNumber(window, at) ? placeAt(from + at, bodyBytesMax) : null;
+        if (place != null && validRecord(place) != null) {
+          return from + at;
+        }
+      }
+    }
+    return -1;
+  }
+
+  /** What the prefix at an offset claims; null if that cannot be a record of this file. */
+  private @Nullable Place placeAt(int offset, int bodyBytesMax) throws IOException {
+    long size = channel.size();
+    if (offset + PREFIX_BYTES > size) {
+      return null;
+    }
+    var prefix = ByteBuffer.allocate(PREFIX_BYTES);
+    fill(prefix, offset);
+    int bodyBytes = prefix.getInt(16);
+    if (!hasOwnNumber(prefix, 0) || bodyBytes < 0 || bodyBytes > bodyBytesMax) {
+      return null;
+    }
+    var place = new Place(number, offset, Byte.toUnsignedInt(prefix.get(5)), bodyBytes);
+    return place.end() <= size ? place : null;
+  }
+
+  private @Nullable ByteBuffer validRecord(Place place) throws IOException {
+    var record = ByteBuffer.allocate(place.recordBytes());
+    fill(record, place.offset());
+    return isValid(record.flip()) ? record : null;
   }
 
   /** Closes the file, and keeps it to be overwritten by a later one. */

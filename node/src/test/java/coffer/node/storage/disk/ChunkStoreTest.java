@@ -208,7 +208,7 @@ final class ChunkStoreTest {
   }
 
   @Test
-  void damagedLogWithAcknowledgedWritesIsRejected() throws IOException {
+  void truncatedLogWithAcknowledgedWritesIsRejected() throws IOException {
     var copy = folder.resolve("copy");
     try (var store = ChunkStore.open(folder.resolve("a"), CLOCK)) {
       for (int blob = 0; blob < 10; blob++) {
@@ -216,7 +216,11 @@ final class ChunkStoreTest {
       }
       copy(folder.resolve("a"), copy);
     }
-    damage(journalFiles(copy.resolve("journal")).getFirst(), 300_000);
+    try (var file =
+        FileChannel.open(
+            journalFiles(copy.resolve("journal")).getFirst(), StandardOpenOption.WRITE)) {
+      file.truncate(300_000);
+    }
     var refused =
         assertThrows(ChunkStoreException.class, () -> ChunkStore.open(copy, CLOCK).close());
     assertEquals(Kind.DAMAGED, refused.kind());

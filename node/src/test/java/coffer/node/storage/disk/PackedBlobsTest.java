@@ -26,6 +26,8 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the move of packed blobs from a full journal file to a table. */
 final class PackedBlobsTest {
@@ -192,6 +194,28 @@ final class PackedBlobsTest {
       repaired.finish();
       assertEquals(1, store.held(damaged));
       assertRead(store, written, 1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void damagedJournalRecordDoesNotCostTheStoreAtTheNextStart(boolean repaired) throws Exception {
+    BlobId first;
+    Map<BlobId, Integer> others;
+    try (var store = open()) {
+      first = write(store, 1, 1).keySet().iterator().next();
+      others = write(store, 3, 1);
+      damage(journalFiles(folder.resolve("store/journal")).getFirst(), CHUNK / 2);
+      if (repaired) {
+        var again = store.begin(first, OptionalLong.of(CHUNK), true);
+        again.append(bytes(0), CHUNK);
+        again.finish();
+        others.put(first, 0);
+      }
+    }
+    try (var store = open()) {
+      assertEquals(others.keySet(), StoreFolders.blobs(store).keySet());
+      assertRead(store, others, 1);
     }
   }
 

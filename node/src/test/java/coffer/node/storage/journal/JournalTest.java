@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class JournalTest {
   private static final Journal.Limits LIMITS = new Journal.Limits(10_000, 4_000, Integer.MAX_VALUE);
@@ -151,21 +153,41 @@ final class JournalTest {
       last = append(journal, 1);
       journal.flush(last);
     }
-    flip(last.file(), 500);
+    truncate(last.file(), last.end() - 1);
+    assertThrows(DamagedJournalException.class, this::open);
+    Files.write(path(last.file()), new byte[last.end()]);
     assertThrows(DamagedJournalException.class, this::open);
     Files.delete(path(last.file()));
     assertThrows(DamagedJournalException.class, this::open);
   }
 
-  @Test
-  void damageInFullFileIsDetected() throws IOException {
+  /** The ninth record is the last of the full file. Bytes 0 to 19 are a record's prefix. */
+  @ParameterizedTest
+  @CsvSource({"0,0", "2,4", "2,5", "2,15", "2,16", "2,19", "2,21", "8,500", "10,18", "11,500"})
+  void damageCostsOnlyItsRecord(int damaged, int offset) throws IOException {
+    var places = new ArrayList<Place>();
     try (var journal = open()) {
-      for (int number = 0; number < 12; number++) {
-        journal.flush(append(journal, number));
-      }
+      IntStream.range(0, 12).forEach(number -> places.add(append(journal, number)));
+      journal.flush(places.getLast());
     }
-    flip(1, 3_000);
-    assertThrows(DamagedJournalException.class, this::open);
+    flip(places.get(damaged).file(), places.get(damaged).offset() + offset);
+    try (var journal = open()) {
+      journal.flush(append(journal, 12));
+    }
+    open().close();
+    assertEquals(IntStream.range(0, 13).filter(one -> one != damaged).boxed().toList(), replayed);
+  }
+
+  @Test
+  void recordsAfterATornOneAreDropped() throws IOException {
+    try (var journal = open()) {
+      journal.flush(append(journal, 0));
+      var torn = append(journal, 1);
+      append(journal, 2);
+      flip(torn.file(), torn.bodyOffset());
+    }
+    open().close();
+    assertEquals(List.of(0), replayed);
   }
 
   @Test
