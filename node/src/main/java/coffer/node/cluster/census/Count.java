@@ -112,7 +112,9 @@ final class Count {
       if (bulk.isPresent()) {
         named.addAll(its);
       }
-      bulk.or(() -> known.of(partition, agreements.mark(partition)))
+      // A blob that has become garbage is never moved, and leaves the mark as it was.
+      boolean large = all.get(partition).count() >= BULK_MIN;
+      bulk.or(() -> known.of(partition, agreements.mark(partition)).filter(_ -> large))
           .ifPresentOrElse(tally -> told.put(partition, tally), () -> open.add(partition));
     }
     var holders = holders(agreements::told);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.census.Holding.State;
+import coffer.node.index.row.RowChanges;
+import coffer.node.index.row.RowKeys;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
@@ -102,6 +104,20 @@ final class LayoutCountTest extends CountedCluster {
 
     lose(codable().get(1));
     assertEquals(Map.of(State.MOVING, waiting - 2, State.LOST, 1L), count().states());
+  }
+
+  @Test
+  void aBlobThatIsDeletedBeforeItsConversionNoLongerMoves() throws InterruptedException {
+    var blob = Specimens.codable(PARTITIONS);
+    add(List.of(blob), members);
+    put(map.copies(REGION, blob));
+    assertEquals(Map.of(State.MOVING, 1L), count().states());
+
+    blobs.remove(blob);
+    apply(
+        new RowChanges().delete(place(blob)).put(RowKeys.garbageBlob(blob), RowKeys.u64(1)),
+        members);
+    assertEquals(0, count().incomplete());
   }
 
   @Test
