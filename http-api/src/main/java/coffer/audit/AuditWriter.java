@@ -28,7 +28,7 @@ final class AuditWriter implements AutoCloseable {
     sequence = head.last().sequence();
     headFile = RotatingFile.open(headPath);
     head.write(headFile, chain);
-    file = new RotatingFile(log, rotation, new FullFiles(log), clock);
+    file = new RotatingFile(log, true, rotation, new FullFiles(log), clock);
   }
 
   /** The full files, which are named after their first record. */

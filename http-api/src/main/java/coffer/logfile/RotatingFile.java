@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ public final class RotatingFile implements AutoCloseable {
   private static final Duration ROTATION_RETRY = Duration.ofMinutes(1);
 
   private final Path path;
+  private final Optional<PinnedFolder> folder;
   private final Rotation rotation;
   private final FullFiles fullFiles;
   private final InstantSource clock;
@@ -54,9 +56,14 @@ public final class RotatingFile implements AutoCloseable {
     default void beforeDeletion(Path oldest) throws IOException {}
   }
 
-  public RotatingFile(Path path, Rotation rotation, FullFiles fullFiles, InstantSource clock)
+  /**
+   * @param pinned whether it keeps to its open file while another folder is in the place of its own
+   */
+  public RotatingFile(
+      Path path, boolean pinned, Rotation rotation, FullFiles fullFiles, InstantSource clock)
       throws IOException {
     this.path = path;
+    folder = pinned ? Optional.of(PinnedFolder.around(path)) : Optional.empty();
     this.rotation = rotation;
     this.fullFiles = fullFiles;
     this.clock = clock;
@@ -129,7 +136,8 @@ public final class RotatingFile implements AutoCloseable {
   }
 
   private void reopenIfMoved() throws IOException {
-    if (!Objects.equals(keyOf(path), fileKey)) {
+    if (!Objects.equals(keyOf(path), fileKey)
+        && folder.filter(PinnedFolder::isReplaced).isEmpty()) {
       replace();
     }
   }

@@ -1,14 +1,11 @@
 package coffer.node.start;
 
+import coffer.logfile.PinnedFolder;
 import coffer.node.config.DataFolder;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +19,7 @@ final class FolderWatch implements AutoCloseable {
 
   private final Path folder;
   private final boolean member;
-  private final Optional<Object> opened;
+  private final PinnedFolder opened;
   private final Runnable displaced;
   private final Worker worker;
 
@@ -36,7 +33,7 @@ final class FolderWatch implements AutoCloseable {
     this.member = member;
     this.folder = folder;
     this.displaced = displaced;
-    opened = identity();
+    opened = new PinnedFolder(folder);
     worker = workers.every(PAUSE, "watch of the data folder", this::look);
   }
 
@@ -46,26 +43,14 @@ final class FolderWatch implements AutoCloseable {
   }
 
   private void look() {
-    var now = identity();
     // Asked twice, since the disk may have been away for the first answer, and back for its files.
-    if (now.isPresent()
-        && !now.equals(opened)
-        && (member || DataFolder.exists(folder))
-        && now.equals(identity())) {
+    if (opened.isReplaced() && (member || DataFolder.exists(folder)) && opened.isReplaced()) {
       LOG.error(
           "another folder has taken the place of {}: was a disk mounted or unmounted? The process"
               + " must end at once, so that it writes nothing there",
           folder);
       worker.stop();
       displaced.run();
-    }
-  }
-
-  private Optional<Object> identity() {
-    try {
-      return Optional.ofNullable(Files.readAttributes(folder, BasicFileAttributes.class).fileKey());
-    } catch (IOException gone) {
-      return Optional.empty();
     }
   }
 

@@ -48,7 +48,7 @@ final class JoinTrial {
 
   private static void tryAccessLog(AccessLogSettings log, Clock clock) {
     try {
-      new AccessLog(log.folder(), log.rotation(), clock).close();
+      new AccessLog(log.folder(), false, log.rotation(), clock).close();
     } catch (IOException failed) {
       throw new StartException("cannot open the access log: " + Reason.of(failed));
     }

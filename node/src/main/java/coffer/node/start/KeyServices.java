@@ -311,7 +311,8 @@ final class KeyServices {
     }
     var configured = settings.accessLog().get();
     try {
-      var log = new AccessLog(configured.folder(), configured.rotation(), clock);
+      boolean isDataFolder = configured.folder().equals(settings.data());
+      var log = new AccessLog(configured.folder(), isDataFolder, configured.rotation(), clock);
       metrics.counter(
           "coffer_access_log_lost_total",
           "Requests that are missing from the access log because its queue or the disk was full.",

@@ -26,11 +26,16 @@ public final class AccessLog implements ExchangeListener, AutoCloseable {
   private final LogQueue<AccessRecord> queue;
 
   /** Opens the log for appending, in a folder that is created if it is missing. */
-  public AccessLog(Path folder, Rotation rotation, InstantSource clock) throws IOException {
+  public AccessLog(Path folder, boolean isDataFolder, Rotation rotation, InstantSource clock)
+      throws IOException {
     Files.createDirectories(folder);
     file =
         new RotatingFile(
-            folder.resolve("access.log"), rotation, new FullFiles(folder, clock), clock);
+            folder.resolve("access.log"),
+            isDataFolder,
+            rotation,
+            new FullFiles(folder, clock),
+            clock);
     queue = new LogQueue<>("access log", QUEUE_RECORDS_MAX, this::write);
   }
 

@@ -2,6 +2,7 @@ package coffer.node.runtime.scrub;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.logfile.PinnedFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,9 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The file of a {@link ScrubPosition}. Losing it only makes the scrub begin anew. Blocks. */
-record PositionFile(Path path) {
+record PositionFile(Path path, PinnedFolder folder) {
   private static final Logger LOG = LoggerFactory.getLogger(PositionFile.class);
   private static final int BYTES_MAX = 8192;
+
+  PositionFile(Path path) {
+    this(path, PinnedFolder.around(path));
+  }
 
   Optional<ScrubPosition> read() {
     if (!Files.exists(path)) {
@@ -29,6 +34,9 @@ record PositionFile(Path path) {
   }
 
   void write(ScrubPosition position) {
+    if (folder.isReplaced()) {
+      return;
+    }
     try {
       DurableFile.replace(path, position.text().getBytes(StandardCharsets.US_ASCII));
     } catch (IOException failed) {

@@ -1,6 +1,7 @@
 package coffer.node.storage.quarantine;
 
 import coffer.kms.stage.Reason;
+import coffer.logfile.PinnedFolder;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.storage.disk.LocalBlobs;
@@ -25,6 +26,7 @@ public final class KeptQuarantine implements AutoCloseable {
   private static final Duration KEEP_INTERVAL = Duration.ofMinutes(10);
 
   private final Path folder;
+  private final PinnedFolder pinned;
   private final Quarantine quarantine;
   private final Worker keeping;
 
@@ -47,6 +49,7 @@ public final class KeptQuarantine implements AutoCloseable {
       InstantSource steady,
       Workers workers) {
     this.folder = folder;
+    pinned = new PinnedFolder(folder);
     quarantine = new Quarantine(local, index, view, period, steady, read(folder), this::keep);
     keeping = workers.every(KEEP_INTERVAL, "keeping the quarantine", quarantine::keepTime);
   }
@@ -68,7 +71,7 @@ public final class KeptQuarantine implements AutoCloseable {
   /** A full disk must not stop the sweep that makes room. */
   private void keep(QuarantineList list) {
     try {
-      if (!closed) {
+      if (!closed && !pinned.isReplaced()) {
         QuarantineFile.write(folder, list);
       }
     } catch (IOException failed) {

@@ -2,6 +2,7 @@ package coffer.node.storage.repair;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.logfile.PinnedFolder;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
 import coffer.worker.Worker;
@@ -33,12 +34,14 @@ final class DamagedCopies {
   static final int COPIES_MAX = 100_000;
 
   private final Optional<Path> file;
+  private final Optional<PinnedFolder> folder;
   private final Map<String, Integer> chunks = new ConcurrentHashMap<>();
   private final AtomicBoolean unsaved = new AtomicBoolean();
 
   /** Reads the file, if there is one; what is unreadable in it is found again by the scrub. */
   DamagedCopies(Optional<Path> file) {
     this.file = file;
+    folder = file.map(PinnedFolder::around);
     file.filter(Files::exists).ifPresent(this::load);
   }
 
@@ -98,6 +101,10 @@ final class DamagedCopies {
   synchronized boolean save() {
     if (file.isEmpty() || !unsaved.getAndSet(false)) {
       return true;
+    }
+    if (folder.filter(PinnedFolder::isReplaced).isPresent()) {
+      unsaved.set(true);
+      return false;
     }
     var text = new StringBuilder();
     chunks.forEach((blobId, chunk) -> text.append(blobId).append(' ').append(chunk).append('\n'));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.Folders;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Rates;
@@ -133,6 +134,16 @@ final class ScrubPassesTest {
     assertEquals(105, read.size());
     assertEquals(new ScrubProgress(Optional.empty(), false, Optional.of(begun)), third.progress());
     assertEquals(Optional.of(begun), started().progress().last());
+  }
+
+  @Test
+  void mountPointWithoutItsDiskGetsNoPosition(@TempDir Path away) throws Exception {
+    var passes = started();
+    Files.move(folder, away.resolve("disk"));
+    Files.createDirectory(folder);
+    steps(passes, 11);
+    passes.save();
+    assertEquals(List.of(), Folders.list(folder));
   }
 
   @Test

@@ -166,6 +166,17 @@ final class QuarantineTest {
   }
 
   @Test
+  void mountPointWithoutItsDiskGetsNoList(@TempDir Path away) throws IOException {
+    write(1);
+    sweep();
+    Files.move(folder, away.resolve("disk"));
+    Files.createDirectory(folder);
+    now = now.plus(Duration.ofHours(1));
+    stop();
+    assertFalse(Files.exists(folder.resolve(QuarantineFile.NAME)));
+  }
+
+  @Test
   void everyDamageOfTheListIsNoticed() throws IOException {
     write(2);
     sweep();

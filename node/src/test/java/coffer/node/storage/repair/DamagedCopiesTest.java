@@ -4,11 +4,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** The limit of the list of damaged copies. */
+/** The limit and the file of the list of damaged copies. */
 final class DamagedCopiesTest {
+  @Test
+  void listIsSavedOnlyOnceItsDiskIsBack(@TempDir Path mount, @TempDir Path away) throws Exception {
+    var file = mount.resolve("damaged-blobs");
+    var damaged = new DamagedCopies(Optional.of(file));
+    var disk = Files.move(mount, away.resolve("disk"));
+    Files.createDirectory(mount);
+    damaged.add("blob", 3);
+    assertFalse(damaged.save());
+    Files.delete(mount);
+    Files.move(disk, mount);
+    assertTrue(damaged.save());
+    assertEquals("blob 3\n", Files.readString(file));
+  }
+
   @Test
   void fullListTakesAnotherOnceOneIsMended() {
     var damaged = new DamagedCopies(Optional.empty());
