@@ -46,6 +46,8 @@ final class ThreadsTest {
           SerialExecutor StalledTaskWatcher FileThreads JournalMover DelayedFsync LogMirror
           DriveThread LogQueue ReplicatedOutboxes AuditHistory HttpPeerCalls OutboundClient\
           """,
+          "the proof that virtual threads still run",
+          "CarrierWatch",
           "a socket's server",
           "AdminSocket BackupService PeerChannel",
           "a blocking answer to one request or call",

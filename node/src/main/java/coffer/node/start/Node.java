@@ -18,6 +18,7 @@ import coffer.node.folder.part.Part;
 import coffer.node.folder.part.PartRounds;
 import coffer.node.folder.part.StoreParts;
 import coffer.node.runtime.clock.NodeClock;
+import coffer.node.runtime.dispatch.CarrierWatch;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.disk.Disk;
@@ -163,6 +164,10 @@ public final class Node implements AutoCloseable {
 
   private Started start(Optional<String> earlier) {
     stopWith("locks of the drives", home);
+    stopWith(
+        "watch of virtual threads",
+        workers.every(
+            CarrierWatch.INTERVAL, "watch of virtual threads", new CarrierWatch()::check));
     earlier.ifPresent(this::requireStore);
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
