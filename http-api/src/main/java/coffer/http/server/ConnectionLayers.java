@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.impl.engine.HttpConnectionIdleTimeoutBidi;
@@ -23,9 +25,14 @@ import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SystemMaterializer;
+import org.apache.pekko.stream.TLSProtocol.SendBytes;
+import org.apache.pekko.stream.TLSProtocol.SessionBytes;
+import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
+import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
+import org.apache.pekko.stream.scaladsl.TLSPlacebo$;
 import org.apache.pekko.util.ByteString;
 import scala.Option;
 import scala.jdk.javaapi.DurationConverters;
@@ -37,8 +44,11 @@ import scala.jdk.javaapi.FutureConverters;
  */
 final class ConnectionLayers implements Acceptor.Handler {
   /** The materialized value: the end of the requests, and the means to bring it about. */
-  private final Flow<ByteString, ByteString, Pair<CompletionStage<Done>, ServerTerminator>> layers;
+  private final Flow<SslTlsInbound, SslTlsOutbound, Pair<CompletionStage<Done>, ServerTerminator>>
+      layers;
 
+  private final BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> idleTimeout;
+  private final Optional<SSLContext> tls;
   private final Attributes cancellation;
   private final ConnectionRegistry connections;
   private final Materializer materializer;
@@ -49,6 +59,7 @@ final class ConnectionLayers implements Acceptor.Handler {
       Optional<SSLContext> tls,
       ServerSettings settings,
       Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
+    this.tls = tls;
     var system = http.actors();
     connections = http.connections();
     cancellation =
@@ -58,10 +69,10 @@ final class ConnectionLayers implements Acceptor.Handler {
     var protocol =
         GracefulTerminatorStage.apply(system, settings)
             .atop(http.serverLayer(settings, Option.empty(), system.log(), tls.isPresent()))
-            .atop(http.transport(tls))
-            .atop(
-                HttpConnectionIdleTimeoutBidi.apply(
-                    settings.timeouts().idleTimeout(), Option.empty()));
+            .atop(http.limits());
+    idleTimeout =
+        new BidiFlow<>(
+            HttpConnectionIdleTimeoutBidi.apply(settings.timeouts().idleTimeout(), Option.empty()));
     layers = requests(handler).joinMat(new BidiFlow<>(protocol), Keep.both());
   }
 
@@ -78,11 +89,21 @@ final class ConnectionLayers implements Acceptor.Handler {
         .watchTermination((requests, responses) -> requests.thenCompose(ended -> responses));
   }
 
+  /** Pekko HTTP speaks to a TLS layer, from which requests learn their version and cipher. */
+  private static BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed>
+      messagesOf(Supplier<SSLSession> session) {
+    return BidiFlow.fromFunctions(
+        sent -> sent instanceof SendBytes send ? send.bytes() : ByteString.emptyByteString(),
+        received -> new SessionBytes(session.get(), received));
+  }
+
   @Override
   public CompletionStage<Done> serve(InetSocketAddress client, SocketStage socket) {
+    var session = tls.map(socket::secure).orElse(TLSPlacebo$.MODULE$::dummySession);
     var attributes = cancellation.and(new HttpAttributes.RemoteAddress(client));
     var running =
         layers
+            .join(messagesOf(session).atop(idleTimeout))
             .watchTermination(Keep.both())
             .join(socket)
             .addAttributes(attributes.and(socket.readSize()))

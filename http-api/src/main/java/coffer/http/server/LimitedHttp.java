@@ -2,22 +2,18 @@ package coffer.http.server;
 
 import coffer.http.server.socket.Acceptor;
 import coffer.http.server.socket.SocketSelector;
-import coffer.http.server.socket.TlsStage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.http.scaladsl.ConnectionContext;
 import org.apache.pekko.http.scaladsl.HttpExt;
 import org.apache.pekko.http.scaladsl.settings.ServerSettings;
-import org.apache.pekko.stream.TLSProtocol;
+import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
+import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.scaladsl.BidiFlow;
-import org.apache.pekko.util.ByteString;
 
 /**
  * Pekko HTTP's server with {@link RequestLimits} between TLS and the HTTP parser. The public API
@@ -71,18 +67,13 @@ final class LimitedHttp extends HttpExt {
   }
 
   /** The layers below the HTTP parser. */
-  BidiFlow<TLSProtocol.SslTlsOutbound, ByteString, ByteString, TLSProtocol.SslTlsInbound, NotUsed>
-      transport(Optional<SSLContext> tls) {
-    var limits =
-        BidiFlow.fromFlows(
-            Flow.of(TLSProtocol.SslTlsOutbound.class).map(traffic::sending).asScala(),
-            Flow.of(TLSProtocol.SslTlsInbound.class)
-                .map(traffic::receiving)
-                .via(new RequestLimits(memory, connections))
-                .asScala());
-    return tls.isPresent()
-        ? limits.atop(new TlsStage(tls.get()))
-        : limits.atop(sslTlsServerStage(ConnectionContext.noEncryption()));
+  BidiFlow<SslTlsOutbound, SslTlsOutbound, SslTlsInbound, SslTlsInbound, NotUsed> limits() {
+    return BidiFlow.fromFlows(
+        Flow.of(SslTlsOutbound.class).map(traffic::sending).asScala(),
+        Flow.of(SslTlsInbound.class)
+            .map(traffic::receiving)
+            .via(new RequestLimits(memory, connections))
+            .asScala());
   }
 
   ActorSystem actors() {

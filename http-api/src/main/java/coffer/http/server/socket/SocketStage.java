@@ -8,6 +8,10 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
@@ -31,6 +35,8 @@ import org.slf4j.LoggerFactory;
  * <p>The end of its input closes the connection after the last write, see {@link LingeringClose}; a
  * failure on either side resets it. When the client has closed its side, the output ends and
  * writing goes on. To notice that without demand, the stage reads once ahead.
+ *
+ * <p>With {@link TlsRecords}, its elements are plaintext.
  */
 public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   private static final Logger LOG = LoggerFactory.getLogger(SocketStage.class);
@@ -60,12 +66,23 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
   private final ByteString prefix;
   private final boolean waitedLong;
   private final ReadSize readSize = new ReadSize();
+  private @Nullable TlsRecords tls;
 
   SocketStage(SocketSelector selector, AcceptQueue.Waiting accepted) {
     this.selector = selector;
     this.socket = accepted.socket;
     this.prefix = accepted.prefix;
     this.waitedLong = System.nanoTime() - accepted.since >= LATE.toNanos();
+  }
+
+  /**
+   * Makes it the server's side of a TLS connection; call before it is materialized.
+   *
+   * @return the session, once the stage has emitted bytes
+   */
+  public Supplier<SSLSession> secure(SSLContext context) {
+    tls = new TlsRecords(context, prefix);
+    return tls::session;
   }
 
   public ReadSize readSize() {
@@ -87,7 +104,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
 
     private @Nullable SelectionKey key;
     private ByteString unwritten = ByteString.emptyByteString();
-    private @Nullable ByteString ahead = prefix.isEmpty() ? null : prefix;
+    private @Nullable ByteString ahead = prefix.isEmpty() || tls != null ? null : prefix;
 
     /** Whether the socket probably has more, so that trying is cheaper than asking the selector. */
     private boolean flowing = !prefix.isEmpty();
@@ -111,14 +128,17 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
           new AbstractInOutHandler() {
             @Override
             public void onPush() {
-              late = false;
               unwritten = grab(in);
-              write();
+              if (writtenInRow >= ROW_BYTES_MAX && !unwritten.isEmpty()) {
+                await(SelectionKey.OP_WRITE);
+              } else {
+                write();
+              }
             }
 
             @Override
             public void onUpstreamFinish() {
-              afterWrite();
+              write();
             }
 
             @Override
@@ -142,7 +162,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
               ahead = null;
               if (!(cause instanceof NonFailureCancellation)) {
                 reset(cause);
-              } else if (unwritten.isEmpty()) {
+              } else if (!hasOutput()) {
                 close();
                 completeStage();
               }
@@ -168,7 +188,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
 
     private void onReady(int operations) {
       writtenInRow = 0;
-      if ((operations & SelectionKey.OP_WRITE) != 0 && !unwritten.isEmpty()) {
+      if ((operations & SelectionKey.OP_WRITE) != 0 && hasOutput()) {
         write();
       }
       if ((operations & SelectionKey.OP_READ) != 0 && ahead == null && !isClosed(out)) {
@@ -197,36 +217,68 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       if (count < 0) {
         inputEnded = true;
         complete(out);
-      } else if (count == 0) {
-        await(SelectionKey.OP_READ);
-      } else if (isAvailable(out)) {
-        pass(ByteString.fromByteBuffer(passage.flip()));
+      } else if (tls == null) {
+        received(ByteString.fromByteBuffer(passage.flip()));
       } else {
-        ahead = ByteString.fromByteBuffer(passage.flip());
+        decrypt(tls, passage.flip());
+      }
+    }
+
+    private void decrypt(TlsRecords records, ByteBuffer wire) {
+      try {
+        received(records.decrypt(wire));
+      } catch (SSLException broken) {
+        LOG.debug("a TLS connection failed: {}", broken.getMessage());
+        records.alert(socket);
+        completeStage();
+        return;
+      }
+      if (hasOutput()) {
+        write();
+      }
+    }
+
+    private void received(ByteString bytes) {
+      if (bytes.isEmpty()) {
+        awaitInput(true);
+      } else if (isAvailable(out)) {
+        pass(bytes);
+      } else {
+        ahead = bytes;
       }
     }
 
     private void pass(ByteString bytes) {
       ahead = null;
       push(out, bytes);
-      if (!flowing && readSize.bytes() == ReadSize.USUAL_BYTES) {
+      awaitInput(!flowing && readSize.bytes() == ReadSize.USUAL_BYTES);
+    }
+
+    private void awaitInput(boolean bySelector) {
+      if (tls != null && tls.hasInputEnded()) {
+        complete(out);
+      } else if (bySelector) {
         await(SelectionKey.OP_READ);
       }
     }
 
+    private boolean hasOutput() {
+      return !unwritten.isEmpty() || (tls != null && tls.hasUnsent());
+    }
+
     private void write() {
+      late = false;
       try {
-        while (!unwritten.isEmpty()) {
-          if (writtenInRow >= ROW_BYTES_MAX) {
-            await(SelectionKey.OP_WRITE);
-            break;
+        for (var passage = nextOutput(); passage.hasRemaining(); passage = nextOutput()) {
+          int count = socket.write(passage);
+          boolean full = passage.hasRemaining();
+          if (tls == null) {
+            unwritten = unwritten.drop(count);
+          } else {
+            tls.written(passage);
           }
-          var passage = PASSAGE.get().clear().limit(WRITE_BYTES);
-          unwritten.copyToBuffer(passage);
-          int count = socket.write(passage.flip());
-          unwritten = unwritten.drop(count);
           writtenInRow += count;
-          if (passage.hasRemaining()) {
+          if (full || (writtenInRow >= ROW_BYTES_MAX && !unwritten.isEmpty())) {
             await(SelectionKey.OP_WRITE);
             break;
           }
@@ -238,14 +290,27 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       afterWrite();
     }
 
+    /** The next bytes for the socket; none if there is nothing that can be sent now. */
+    private ByteBuffer nextOutput() throws SSLException {
+      var passage = PASSAGE.get().clear().limit(WRITE_BYTES);
+      if (tls == null) {
+        unwritten.copyToBuffer(passage);
+      } else {
+        unwritten = unwritten.drop(tls.encrypt(unwritten, /* last= */ isClosed(in), passage));
+      }
+      return passage.flip();
+    }
+
     private void afterWrite() {
-      if (!unwritten.isEmpty()) {
+      if (tls != null && tls.hasOutputEnded()) {
+        completeStage();
+      } else if (hasOutput()) {
         if (isClosed(in)) {
           scheduleOnce(LINGER, LINGER_MAX);
         }
       } else if (isClosed(in)) {
         completeStage();
-      } else {
+      } else if (!hasBeenPulled(in)) {
         pull(in);
       }
     }

@@ -1,0 +1,148 @@
+package coffer.http.server.socket;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.Arrays;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLEngineResult.Status;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
+import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The server's side of TLS for one {@link SocketStage}. It works in buffers of the current thread,
+ * and between calls keeps only an incomplete record and what the socket did not take. Those buffers
+ * are arrays, since the JDK's ciphers are half as fast outside the heap. Not thread-safe.
+ */
+final class TlsRecords {
+  private static final Logger LOG = LoggerFactory.getLogger(TlsRecords.class);
+  private static final ByteBuffer[] NOTHING = {ByteBuffer.allocate(0)};
+
+  /** Twice the size of RFC 8446, which the JDK tolerates. */
+  private static final int RECORD_BYTES_MAX = 34 * 1024;
+
+  /** One write: a quarter of a chunk, in records. A stalled client holds up to as much. */
+  private static final int BATCH_BYTES = 264 * 1024;
+
+  /** A client can provoke handshake messages without reading them. */
+  private static final int UNSENT_BYTES_MAX = 2 * BATCH_BYTES;
+
+  private static final int READ_BYTES_MAX = ReadSize.BYTES_MAX + 2 * RECORD_BYTES_MAX;
+  private static final ThreadLocal<Buffers> BUFFERS = ThreadLocal.withInitial(Buffers::new);
+
+  private static final class Buffers {
+    final ByteBuffer received = ByteBuffer.allocate(READ_BYTES_MAX);
+    final ByteBuffer plain = ByteBuffer.allocate(READ_BYTES_MAX);
+    final ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES_MAX);
+  }
+
+  private final SSLEngine engine;
+  private ByteString incomplete;
+  private ByteString unsent = ByteString.emptyByteString();
+
+  /**
+   * @param prefix what was read from the socket before
+   */
+  TlsRecords(SSLContext context, ByteString prefix) {
+    engine = context.createSSLEngine();
+    engine.setUseClientMode(false);
+    incomplete = prefix;
+  }
+
+  SSLSession session() {
+    return engine.getSession();
+  }
+
+  /** Takes one read, and returns the plaintext of the records that are complete with it. */
+  ByteString decrypt(ByteBuffer wire) throws SSLException {
+    var buffers = BUFFERS.get();
+    var records = buffers.received.clear();
+    incomplete.copyToBuffer(records);
+    records.put(wire).flip();
+    var plain = buffers.plain.clear();
+    for (var status = Status.OK; status == Status.OK && records.hasRemaining(); ) {
+      status = engine.unwrap(records, plain).getStatus();
+      queueMessages();
+    }
+    incomplete = ByteString.fromByteBuffer(records);
+    return ByteString.fromArrayUnsafe(Arrays.copyOf(plain.array(), plain.position()));
+  }
+
+  /** Runs the engine's tasks, and takes the messages that it has to send. */
+  private void queueMessages() throws SSLException {
+    while (true) {
+      while (engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
+        engine.getDelegatedTask().run();
+      }
+      if (engine.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) {
+        return;
+      }
+      var record = BUFFERS.get().record.clear();
+      if (engine.wrap(NOTHING, record).bytesProduced() == 0 || unsent.size() > UNSENT_BYTES_MAX) {
+        throw new SSLException("the handshake cannot go on");
+      }
+      unsent = unsent.concat(ByteString.fromByteBuffer(record.flip()));
+    }
+  }
+
+  /**
+   * Fills an empty buffer for one write, after which {@link #written} must be called.
+   *
+   * @param last whether the connection ends after this plaintext
+   * @return the number of its bytes that were taken
+   */
+  int encrypt(ByteString plain, boolean last, ByteBuffer wire) throws SSLException {
+    if (last && plain.isEmpty() && !engine.isOutboundDone()) {
+      engine.closeOutbound();
+      queueMessages();
+    }
+    if (hasUnsent() || plain.isEmpty()) {
+      unsent.copyToBuffer(wire);
+      return 0;
+    }
+    var parts = new ArrayList<ByteBuffer>();
+    plain.getByteBuffers().forEach(parts::add);
+    var sources = parts.toArray(ByteBuffer[]::new);
+    var record = BUFFERS.get().record;
+    int taken = 0;
+    do {
+      taken += engine.wrap(sources, record.clear()).bytesConsumed();
+      wire.put(record.flip());
+    } while (record.limit() > 0 && taken < plain.size() && wire.position() < BATCH_BYTES);
+    return taken;
+  }
+
+  /** Keeps what the socket has left in the buffer. */
+  void written(ByteBuffer wire) {
+    unsent = hasUnsent() ? unsent.drop(wire.position()) : ByteString.fromByteBuffer(wire);
+  }
+
+  boolean hasUnsent() {
+    return !unsent.isEmpty();
+  }
+
+  boolean hasInputEnded() {
+    return engine.isInboundDone();
+  }
+
+  /** Whether the closing alert has been sent. Before TLS 1.3, the client's causes it too. */
+  boolean hasOutputEnded() {
+    return !hasUnsent() && engine.isOutboundDone();
+  }
+
+  /** After a failure, tells the client why, if the socket has room. */
+  void alert(SocketChannel socket) {
+    try {
+      queueMessages();
+      socket.write(unsent.asByteBuffer());
+    } catch (IOException again) {
+      LOG.trace("cannot send an alert", again);
+    }
+  }
+}
