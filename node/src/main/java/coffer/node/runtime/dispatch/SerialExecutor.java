@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class SerialExecutor implements Executor {
   private static final long IDLE_S = 20;
 
-  /** At most one thread for each executor. */
-  private static final Executor THREADS =
+  /** Starts each task at once, on a thread that it may keep. Callers limit their number. */
+  public static final Executor THREADS =
       new ThreadPoolExecutor(
           0,
           Integer.MAX_VALUE,

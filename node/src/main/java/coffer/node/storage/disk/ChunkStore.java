@@ -7,6 +7,7 @@ import coffer.node.runtime.mark.Watermark;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.ShardSums;
 import coffer.node.storage.file.BlobFiles;
 import coffer.node.storage.file.NewBlobFile;
 import coffer.node.storage.file.WriteMode;
@@ -29,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The chunk store of one disk. Blocks; {@link StorageActor} runs its calls. Safe for use by several
- * threads, with one at a time for each blob that is being written. Calls after {@link #close} fail
- * with {@link Kind#CLOSED} and never access native memory.
+ * The chunk store of one disk. Blocks; {@link StorageActor} schedules its calls. Safe for use by
+ * several threads, with one at a time for each blob that is being written. Calls after {@link
+ * #close} fail with {@link Kind#CLOSED} and never access native memory.
  *
  * <p>The folder: {@code blobs/} holds {@link BlobFiles}, {@code db/} is RocksDB, {@code pending/}
  * holds files that are being written and is emptied at start, {@code journal/} is the journal of
@@ -198,6 +199,11 @@ final class ChunkStore implements AutoCloseable {
             throw missingOrDamaged;
           }
         });
+  }
+
+  /** The sums that a shard was finished with. */
+  ShardSums sums(BlobId shard) {
+    return use(db -> files.sums(shard));
   }
 
   /** The entries of packed blobs change with their rows, and need no correction. */

@@ -11,6 +11,7 @@ import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.disk.DiskTask.Priority;
 import coffer.node.storage.file.WriteMode;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -23,21 +24,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAccumulator;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.rocksdb.RocksDB;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The blobs of one local disk, accessed through its {@link StorageActors}. Deletions are never
+ * The blobs of one local disk, accessed through its {@link StorageActor}. Deletions are never
  * refused.
  */
 public final class Disk implements LocalBlobs, AutoCloseable {
@@ -46,20 +42,11 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   /** The order of {@link Catalogue#inDiskOrder}, which is the same on every disk. */
   public static final Comparator<BlobId> ORDER = StoredCatalogue::compareOnDisk;
 
-  /** A read of this size takes less time than two thread switches. */
-  private static final int SHORT_BYTES = 128 << 10;
-
   private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(5);
 
   private final ChunkStore store;
-  private final StorageActors actors;
+  private final StorageClient storage;
   private final DiskTimes times = new DiskTimes();
-
-  /**
-   * Number of reads in progress. A single short one runs on the caller's thread: even if the disk
-   * is slow, no other read waits for it.
-   */
-  private final AtomicInteger reading = new AtomicInteger();
 
   private final NavigableSet<BlobId> open = new ConcurrentSkipListSet<>(BlobId.BY_NAME);
 
@@ -69,44 +56,35 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   private final LongAccumulator latest = new LongAccumulator(Math::max, Long.MIN_VALUE);
   private final Worker maintenance;
 
-  private volatile boolean readsOnCaller = true;
-
-  private Disk(ChunkStore store, StorageActors actors, Path folder, Workers workers) {
+  private Disk(ChunkStore store, StorageClient storage, Path folder, Workers workers) {
     this.store = store;
-    this.actors = actors;
+    this.storage = storage;
     maintenance = workers.every(MAINTENANCE_INTERVAL, "maintenance of " + folder, this::maintain);
   }
 
   private void maintain() {
-    actors
-        .always(actors.maintenance, Executors.callable(store::maintain))
-        .toCompletableFuture()
-        .join();
+    storage.ask(new DiskTask.Maintain()).toCompletableFuture().join();
   }
 
   /**
-   * Opens the store in a folder and starts its actors. Blocks while RocksDB recovers.
+   * Opens the store in a folder and starts its actor. Blocks while RocksDB recovers.
    *
    * @throws ChunkStoreException when the store cannot be opened or has lost writes
    */
   public static Disk open(Path folder, Clock clock, ActorSystem<?> system, Workers workers) {
-    return new Disk(
-        ChunkStore.open(folder, clock), StorageActors.onDispatcher(system), folder, workers);
+    return openAmong(1, folder, clock, system, workers);
   }
 
-  /**
-   * As {@link #open}, for one of several drives: it has threads of its own, and its part of the
-   * memory that a single disk takes.
-   */
+  /** As {@link #open}, with the share of memory and threads that one of so many drives has. */
   public static Disk openAmong(
       int drives, Path folder, Clock clock, ActorSystem<?> system, Workers workers) {
     var store = ChunkStore.openAmong(drives, folder, clock);
-    return new Disk(store, StorageActors.onOwnThreads(system, drives), folder, workers);
-  }
-
-  /** Ends short reads on the caller's thread, for a node that can go on if this disk hangs. */
-  public void keepCallersFree() {
-    readsOnCaller = false;
+    try {
+      return new Disk(store, new StorageClient(store, drives, system), folder, workers);
+    } catch (IllegalStateException terminating) {
+      store.close();
+      throw new ChunkStoreException(Kind.CLOSED, "the node is stopping");
+    }
   }
 
   /** Unpacks and loads the native library ahead of {@link #open}. */
@@ -147,14 +125,14 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   @Override
   public BlobWriter replace(String blobId, OptionalLong storedBytes) {
-    return new DiskWriter(
-        store.begin(BlobId.parse(blobId), storedBytes, true), actors, open, times.writes);
+    var blob = store.begin(BlobId.parse(blobId), storedBytes, true);
+    return new DiskWriter(new WriteStream(blob, Priority.BACKGROUND, open), storage, times.writes);
   }
 
   private BlobWriter writer(OpenBlob blob) {
     earliest.accumulate(blob.id().millis());
     latest.accumulate(blob.id().millis());
-    return new DiskWriter(blob, actors, open, times.writes);
+    return new DiskWriter(new WriteStream(blob, Priority.CLIENT, open), storage, times.writes);
   }
 
   @Override
@@ -174,38 +152,17 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk) {
-    var blob = BlobId.parse(blobId);
-    return timedRead(() -> store.read(blob, chunk));
-  }
-
-  private CompletionStage<byte[]> timedRead(Callable<byte[]> read) {
-    return times.reads.timed(
-        times.reads.begin(), System.nanoTime(), actors.ask(actors.reader(), read));
+    return timedRead(blobId, chunk, ChunkReading.UNVERIFIED);
   }
 
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into) {
-    var blob = BlobId.parse(blobId);
-    var how = ChunkReading.into(into.array());
-    var span = times.reads.begin();
-    long begun = System.nanoTime();
-    boolean alone = reading.getAndIncrement() == 0;
-    CompletionStage<byte[]> found =
-        alone && readsOnCaller && into.length() <= SHORT_BYTES
-            ? here(() -> store.read(blob, chunk, how))
-            : actors.ask(actors.reader(), () -> store.read(blob, chunk, how));
-    return times
-        .reads
-        .timed(span, begun, found)
-        .whenComplete((bytes, failure) -> reading.decrementAndGet());
+    return timedRead(blobId, chunk, ChunkReading.into(into.array()));
   }
 
-  private static CompletionStage<byte[]> here(Supplier<byte[]> read) {
-    try {
-      return CompletableFuture.completedStage(read.get());
-    } catch (RuntimeException failed) {
-      return CompletableFuture.failedStage(failed);
-    }
+  private CompletionStage<byte[]> timedRead(String blobId, int chunk, ChunkReading how) {
+    var read = new DiskTask.Read(BlobId.parse(blobId), chunk, how);
+    return times.reads.timed(times.reads.begin(), System.nanoTime(), storage.ask(read));
   }
 
   @Override
@@ -216,48 +173,37 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   @Override
   public CompletionStage<byte[]> readVerified(String blobId, int chunk) {
-    var blob = BlobId.parse(blobId);
-    return timedRead(() -> store.readVerified(blob, chunk));
+    return timedRead(blobId, chunk, ChunkReading.VERIFIED);
   }
 
   @Override
   public CompletionStage<int[]> held(List<String> blobIds) {
-    var blobs = blobIds.stream().map(BlobId::parse).toList();
-    return actors.ask(actors.reader(), () -> blobs.stream().mapToInt(store::held).toArray());
+    return storage.ask(new DiskTask.Held(parse(blobIds)));
   }
 
   @Override
   public CompletionStage<Void> delete(List<String> blobIds) {
-    var blobs = blobIds.stream().map(BlobId::parse).toList();
-    return actors.always(
-        actors.writer(),
-        () -> {
-          store.delete(blobs);
-          return null;
-        });
+    return storage.ask(new DiskTask.Delete(parse(blobIds), false)).thenAccept(_ -> {});
   }
 
   @Override
   public CompletionStage<Void> deleteAll(List<String> blobIds) {
-    var blobs = blobIds.stream().map(BlobId::parse).toList();
-    return actors.always(
-        actors.writer(),
-        () -> {
-          store.delete(store.catalogue().withPieces(blobs));
-          return null;
-        });
+    return storage.ask(new DiskTask.Delete(parse(blobIds), true)).thenAccept(_ -> {});
   }
 
   @Override
   public CompletionStage<List<HeldBlob>> pieces(List<String> blobIds) {
-    var blobs = blobIds.stream().map(BlobId::parse).toList();
-    return times.lookups.begin().watch(actors.find(() -> store.catalogue().pieces(blobs)));
+    var lookup = new DiskTask.Pieces(parse(blobIds));
+    return times.lookups.begin().watch(storage.ask(lookup));
   }
 
   @Override
   public CompletionStage<ShardSums> sums(String shardId) {
-    var shard = BlobId.parse(shardId);
-    return actors.ask(actors.reader(), () -> store.use(db -> store.files().sums(shard)));
+    return storage.ask(new DiskTask.Sums(BlobId.parse(shardId)));
+  }
+
+  private static List<BlobId> parse(List<String> ids) {
+    return ids.stream().map(BlobId::parse).toList();
   }
 
   @Override
@@ -311,6 +257,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   @Override
   public void close() {
     maintenance.stop();
+    storage.stop();
     store.close();
   }
 }

@@ -65,7 +65,7 @@ public interface LocalBlobs {
    */
   CompletionStage<byte[]> read(String blobId, int chunk);
 
-  /** As {@link #read}; a short chunk may be read on the calling thread. */
+  /** As {@link #read}, into an array that is used again. */
   CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into);
 
   /** As {@link coffer.node.storage.BlobReader#readCached}. */

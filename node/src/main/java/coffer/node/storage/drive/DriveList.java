@@ -217,10 +217,12 @@ final class DriveList {
     var chunks = drive.folder.chunks();
     Supplier<Disk> opening =
         () ->
-            getsMore
-                ? Disk.openAmong(
-                    set.sharing(), chunks, setup.clock(), setup.system(), setup.workers())
-                : Disk.open(chunks, setup.clock(), setup.system(), setup.workers());
+            Disk.openAmong(
+                getsMore ? set.sharing() : 1,
+                chunks,
+                setup.clock(),
+                setup.system(),
+                setup.workers());
     Disk disk;
     try {
       disk = opening.get();

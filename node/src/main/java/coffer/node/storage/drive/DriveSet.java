@@ -109,7 +109,6 @@ final class DriveSet {
 
   synchronized void becomeSeveral() {
     if (!several && !closed) {
-      inService().forEach(open -> open.disk.keepCallersFree());
       // The writes so far took no claims.
       claims.forgetUntil(setup.clock().millis());
       several = true;

@@ -2,11 +2,12 @@ package coffer.node.storage.disk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.BlobWriter;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ReadTarget;
 import coffer.worker.Workers;
 import java.nio.file.Path;
@@ -24,12 +25,17 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests of the thread that reads, and of blobs that are finished simultaneously. */
+/** Tests of a disk through its actor. */
+@Timeout(120)
 final class DiskTest {
+  private static final int LENGTH = 70_000;
+  private static final int READERS = DiskQueue.depth(DiskTask.Kind.READ, 1);
+
   @TempDir Path folder;
 
   private final ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "disk-test");
@@ -48,55 +54,90 @@ final class DiskTest {
     return blob;
   }
 
-  /** Records the thread that requested the array. */
-  private static ReadTarget target(int length, CompletableFuture<Thread> reader) {
-    return new ReadTarget(
-        length,
-        () -> {
-          reader.complete(Thread.currentThread());
-          return new byte[length];
-        });
+  /** Starts reads that hang until the gate opens, and returns once they have their threads. */
+  private static void hangReads(Disk disk, String blob, int count, CompletableFuture<byte[]> gate)
+      throws InterruptedException {
+    var begun = new CountDownLatch(count);
+    var hanging =
+        new ReadTarget(
+            LENGTH,
+            () -> {
+              begun.countDown();
+              return gate.join();
+            });
+    IntStream.range(0, count).forEach(_ -> disk.read(blob, 0, hanging));
+    begun.await();
+  }
+
+  private static Kind failure(CompletionStage<?> call) {
+    var failed = assertThrows(CompletionException.class, call.toCompletableFuture()::join);
+    return ((ChunkStoreException) failed.getCause()).kind();
   }
 
   @Test
-  void shortChunkIsReadOnCallingThread() throws Exception {
+  void readsPassOneThatHangs() throws Exception {
+    var gate = new CompletableFuture<byte[]>();
     try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
-      var small = stored(disk, 70_000);
-      var large = stored(disk, 900_000);
-      var reader = new CompletableFuture<Thread>();
-      var read = disk.read(small, 0, target(70_000, reader)).toCompletableFuture();
-      assertTrue(read.isDone());
-      assertArrayEquals(new byte[70_000], read.join());
-      assertEquals(Thread.currentThread(), reader.join());
-
-      var other = new CompletableFuture<Thread>();
-      disk.read(large, 0, target(900_000, other)).toCompletableFuture().join();
-      assertNotEquals(Thread.currentThread(), other.join());
-
-      var held = new CountDownLatch(1);
-      var slow =
-          disk.read(
-              large,
-              0,
-              new ReadTarget(
-                  900_000,
-                  () -> {
-                    try {
-                      held.await();
-                    } catch (InterruptedException e) {
-                      throw new IllegalStateException(e);
-                    }
-                    return new byte[900_000];
-                  }));
-      var second = new CompletableFuture<Thread>();
-      disk.read(small, 0, target(70_000, second)).toCompletableFuture().join();
-      assertNotEquals(Thread.currentThread(), second.join());
-      held.countDown();
-      slow.toCompletableFuture().join();
+      var blob = stored(disk, LENGTH);
+      try {
+        hangReads(disk, blob, 1, gate);
+        for (int read = 0; read < 3 * READERS; read++) {
+          assertArrayEquals(new byte[LENGTH], disk.read(blob, 0).toCompletableFuture().get());
+        }
+      } finally {
+        gate.complete(new byte[LENGTH]);
+      }
     }
   }
 
-  /** Blobs that are finished during a sync are completed by another actor. */
+  @Test
+  void hungDriveBlocksNeitherAnotherNorShutdown(@TempDir Path second) throws Exception {
+    var gate = new CompletableFuture<byte[]>();
+    try (var hung = Disk.open(folder, Clock.systemUTC(), system, new Workers());
+        var sound = Disk.open(second, Clock.systemUTC(), system, new Workers())) {
+      var blob = stored(hung, LENGTH);
+      try {
+        hangReads(hung, blob, READERS, gate);
+        var waiting =
+            IntStream.range(0, DiskQueue.WAITING_MAX).mapToObj(_ -> hung.read(blob, 0)).toList();
+        assertEquals(Kind.BUSY, failure(hung.read(blob, 0)));
+        assertEquals(1, held(sound, stored(sound, LENGTH)));
+        stop();
+        waiting.forEach(read -> assertEquals(Kind.CLOSED, failure(read)));
+        assertEquals(Kind.CLOSED, failure(sound.read(blob, 0)));
+      } finally {
+        gate.complete(new byte[LENGTH]);
+      }
+    }
+  }
+
+  @Test
+  void writerIsAbandonedAfterItsDiskHasClosed() throws Exception {
+    var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers());
+    var writer = disk.begin(disk.newBlobId(OptionalLong.empty(), true), OptionalLong.empty());
+    writer.append(new byte[LENGTH], LENGTH).toCompletableFuture().get();
+    disk.close();
+    assertEquals(Kind.CLOSED, failure(writer.finish()));
+    writer.abandon();
+    while (disk.isWriting()) {
+      Thread.sleep(1);
+    }
+  }
+
+  @Test
+  void interruptedCallerKeepsItsInterruptAndGetsItsAnswer() {
+    try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
+      var blob = stored(disk, LENGTH);
+      for (int round = 0; round < 100; round++) {
+        Thread.currentThread().interrupt();
+        var read = disk.read(blob, 0).toCompletableFuture();
+        assertTrue(Thread.interrupted());
+        assertEquals(LENGTH, read.join().length);
+      }
+    }
+  }
+
+  /** Blobs that are finished during a flush share the next one. */
   @Test
   void blobsFinishedTogetherAreComplete() {
     try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
@@ -119,39 +160,6 @@ final class DiskTest {
             20_000 + number, disk.read(blobs.get(number), 0).toCompletableFuture().join().length);
       }
     }
-  }
-
-  @Test
-  void fullQueueRefusesOnlyNewBlobs() {
-    try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
-      var large = stored(disk, 900_000);
-      var unknown = OptionalLong.empty();
-      var chunk = new byte[ChunkLayout.CHUNK_BYTES];
-      var underWay = disk.begin(disk.newBlobId(unknown, true), unknown);
-      underWay.append(chunk, chunk.length).toCompletableFuture().join();
-      var gate = new CompletableFuture<byte[]>();
-      var blocking = new ReadTarget(900_000, gate::join);
-      try {
-        // Until the readers have taken a task each, places in the queue become free again.
-        while (!isRefused(disk.begin(disk.newBlobId(unknown, true), unknown).append(chunk, 1))) {
-          IntStream.range(0, 1024).forEach(_ -> disk.read(large, 0, blocking));
-        }
-        write(underWay, 1);
-        assertEquals(
-            2,
-            disk.pieces(List.of(underWay.blobId()))
-                .toCompletableFuture()
-                .join()
-                .getFirst()
-                .chunks());
-      } finally {
-        gate.complete(new byte[900_000]);
-      }
-    }
-  }
-
-  private static boolean isRefused(CompletionStage<?> call) {
-    return call.toCompletableFuture().isCompletedExceptionally();
   }
 
   private static void write(BlobWriter writer, int length) {
