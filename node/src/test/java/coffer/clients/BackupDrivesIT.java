@@ -37,11 +37,11 @@ final class BackupDrivesIT {
       server.stop();
       Files.move(folder.resolve("a3"), folder.resolve("gone"));
       server.startAgain();
-      // Copies are rebuilt on the other drives; the sixth shard has no place.
+      // Copies are rebuilt on the other drives; the sixth shards have no place.
       var pages = new HealthPages(server.endpoint());
       assertFalse(
           pages
-              .await(status -> status.blobs().equals(new BlobCounts(1L, 0L, 0L, 0L, 0L)))
+              .await(status -> status.blobs().equals(new BlobCounts(2L, 0L, 0L, 0L, 0L)))
               .healthy());
       assertDone(Coffer.run("check", "--deep", "--data", first.toString()));
       assertDone(Coffer.run("backup", "--to", path("of-six"), "--data", first.toString()));
@@ -66,8 +66,8 @@ final class BackupDrivesIT {
           new HealthPages(server.endpoint())
               .await(
                   now ->
-                      now.blobs().lost() != null && Long.valueOf(1).equals(now.blobs().degraded()));
-      assertEquals(new BlobCounts(1L, 0L, 0L, 1L, 0L), status.blobs());
+                      now.blobs().lost() != null && Long.valueOf(2).equals(now.blobs().degraded()));
+      assertEquals(new BlobCounts(2L, 0L, 0L, 2L, 0L), status.blobs());
     }
   }
 

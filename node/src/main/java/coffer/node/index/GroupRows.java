@@ -16,6 +16,7 @@ import coffer.store.bucket.Bucket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -66,7 +67,11 @@ public final class GroupRows {
   public record BucketRow(String name, Optional<Bucket> bucket) {}
 
   /** A blob, and the key of the row that refers to it. */
-  public record BlobRow(byte[] rowKey, String blobId, long storedBytes) {}
+  public record BlobRow(byte[] rowKey, String blobId, long storedBytes) {
+    public String bucketId() {
+      return HexFormat.of().formatHex(rowKey, 1, 1 + RowKeys.ID_BYTES);
+    }
+  }
 
   public GroupRows(String group, IndexRows rows) {
     this(group, rows, () -> Doubts.NONE);
@@ -288,6 +293,22 @@ public final class GroupRows {
   public boolean refersTo(BlobRow blob) {
     return rows.read(view -> view.get(blob.rowKey()).flatMap(ExtentCodec::blobId))
         .equals(Optional.of(blob.blobId()));
+  }
+
+  /** Whether the blob's row is the only extent of its object or upload. Blocks. */
+  public boolean isSoleExtent(BlobRow blob) {
+    var prefix = Arrays.copyOf(blob.rowKey(), blob.rowKey().length - Integer.BYTES);
+    return rows.read(
+        view -> {
+          try (var cursor = view.cursor()) {
+            cursor.seek(prefix);
+            if (!cursor.on(blob.rowKey())) {
+              return false;
+            }
+            cursor.next();
+            return !cursor.on(prefix);
+          }
+        });
   }
 
   /** As {@link #refersTo}; false for a damaged row, which shows in {@link #damage} instead. */

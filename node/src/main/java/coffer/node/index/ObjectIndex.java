@@ -221,6 +221,13 @@ public interface ObjectIndex {
   /** Removes garbage rows of deleted blobs. */
   CompletionStage<Void> collected(String group, List<String> blobIds);
 
+  /**
+   * Makes a row refer to another blob with the same bytes, and turns its present one into garbage.
+   *
+   * @return false if the row has changed meanwhile
+   */
+  CompletionStage<Boolean> replaceBlob(String group, GroupRows.BlobRow row, String blobId);
+
   /** A callback for blob ids. */
   @FunctionalInterface
   interface BlobVisitor {

@@ -400,6 +400,12 @@ record ReplicatedIndex(
   }
 
   @Override
+  public CompletionStage<Boolean> replaceBlob(String group, GroupRows.BlobRow row, String blobId) {
+    var call = new IndexCall.ReplaceBlob(row.rowKey(), row.blobId(), blobId);
+    return calls.call(group, call, IndexReply.Flag.class).thenApply(IndexReply.Flag::value);
+  }
+
+  @Override
   public CompletionStage<Void> collected(String group, List<String> blobIds) {
     return calls
         .call(group, new IndexCall.Collected(List.copyOf(blobIds)), IndexReply.Done.class)

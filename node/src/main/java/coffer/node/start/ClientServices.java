@@ -39,11 +39,13 @@ import coffer.node.object.dependents.KeyDependents;
 import coffer.node.object.filesystem.ServedFolders;
 import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.object.lifecycle.LockedObjectKeys;
+import coffer.node.object.lifecycle.Recoding;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.runtime.clock.Intervals;
 import coffer.node.runtime.pace.Pacing;
+import coffer.node.runtime.pace.Work;
 import coffer.node.start.event.NodeReplication;
 import coffer.node.start.event.NodeTargets;
 import coffer.node.storage.BlobStore;
@@ -358,6 +360,13 @@ final class ClientServices {
         settings.lifecycle(),
         base.time(),
         Optional.of(base.index().keyRing()),
+        metrics);
+    Recoding.start(
+        housekeeping,
+        base.index(),
+        base.blobs().rewrites(),
+        held,
+        pacing.throttle(Work.REPAIR),
         metrics);
     var grace = settings.lifecycle().garbageGrace();
     var delay = Collections.min(List.of(grace, SWEEP_DELAY_MAX));

@@ -60,7 +60,11 @@ public final class BlobId {
   /** The first byte of a blob with a file that stays a copy; see {@link PieceId#isCodable}. */
   private static final byte UNCODED = 4;
 
-  private static final int NAME_BYTES = BYTES + 3;
+  /** The first byte of a blob whose copies are files, and whose shards are packed. */
+  private static final byte SMALL = 5;
+
+  /** The length of a {@link #name} other than that of a blob, and of the key of a shard. */
+  public static final int NAME_BYTES = BYTES + 3;
 
   /** The number of a copy is in the high half of its key's first byte. */
   private static final int COPY_SHIFT = 4;
@@ -115,7 +119,7 @@ public final class BlobId {
     var name = HexFormat.of().parseHex(piece.text());
     var lane = laneOf(name[0]);
     return switch (piece) {
-      case PieceId.Shard _ -> new BlobId(name, name, Lane.FILE);
+      case PieceId.Shard _ -> new BlobId(name, name, name[0] == SMALL ? Lane.PACKED : Lane.FILE);
       case PieceId.Copy(var _, int number) -> {
         var key = Arrays.copyOf(name, BYTES);
         key[0] |= (byte) (number << COPY_SHIFT);
@@ -126,7 +130,7 @@ public final class BlobId {
 
   private static Lane laneOf(byte first) {
     for (var lane : Lane.values()) {
-      if (lane.tag == (first == UNCODED ? Lane.FILE.tag : first)) {
+      if (lane.tag == (first == UNCODED || first == SMALL ? Lane.FILE.tag : first)) {
         return lane;
       }
     }
@@ -135,11 +139,17 @@ public final class BlobId {
 
   /** For a new blob: an id like this one, of a blob that is never coded. */
   public BlobId uncoded() {
-    if (lane == Lane.PACKED) {
-      return this;
-    }
+    return lane == Lane.PACKED ? this : beginningWith(UNCODED);
+  }
+
+  /** For a new blob: an id like this one, of a {@linkplain PieceId#isSmall small} coded blob. */
+  public BlobId small() {
+    return beginningWith(SMALL);
+  }
+
+  private BlobId beginningWith(byte first) {
     var changed = Arrays.copyOf(name, BYTES);
-    changed[0] = UNCODED;
+    changed[0] = first;
     return of(changed);
   }
 
@@ -165,7 +175,7 @@ public final class BlobId {
     return lane;
   }
 
-  /** Its key in a chunk store: {@link #BYTES} long, except for a shard, which only files have. */
+  /** Its key in a chunk store: {@link #BYTES} long, except for a shard. */
   public byte[] bytes() {
     return bytes;
   }

@@ -1,6 +1,7 @@
 package coffer.node.storage;
 
 import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.PieceId;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -46,6 +47,18 @@ public record ShardSums(long blobBytes, int[] sums) {
     public int value() {
       return (int) all.getValue();
     }
+  }
+
+  /** Whether a shard whose cells have these CRC32Cs is the one that is described here. */
+  public boolean describes(PieceId.Shard shard, int... cells) {
+    var sum = new Sum();
+    Arrays.stream(cells).forEach(sum::add);
+    return sums.length == shard.code().width() && sums[shard.number()] == sum.value();
+  }
+
+  /** The length of {@link #bytes} for a code. */
+  public static int bytesOf(Code code) {
+    return Long.BYTES + code.width() * Integer.BYTES;
   }
 
   /** {@code length of the blob (u64) | sums (u32 each)}. */

@@ -43,10 +43,7 @@ record Truth(
      *     copy
      */
     static Copies of(int copiesWanted, List<String> suffixes) {
-      var shards =
-          suffixes.stream()
-              .filter(suffix -> !suffix.isEmpty() && !suffix.startsWith("01"))
-              .toList();
+      var shards = suffixes.stream().filter(Copies::isShard).toList();
       var forms =
           new ArrayList<>(List.of(new Copies(copiesWanted, suffixes.size() - shards.size())));
       shards.stream()
@@ -62,6 +59,10 @@ record Truth(
       return Collections.max(
           forms,
           Comparator.comparing((Copies form) -> !form.lacking()).thenComparingInt(Copies::live));
+    }
+
+    static boolean isShard(String suffix) {
+      return !suffix.isEmpty() && !suffix.startsWith("01");
     }
 
     boolean lacking() {

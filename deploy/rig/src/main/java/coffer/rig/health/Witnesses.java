@@ -28,10 +28,18 @@ public final class Witnesses {
    * @param zone of its directory bucket; empty for a general purpose bucket
    * @param file its folder within a drive, and the blob's id
    */
-  private record Witness(String zone, Path file) {}
+  private record Witness(String zone, Path file) {
+    /** Under a code, such a blob gives up its files for shards that are packed. */
+    boolean isSmall() {
+      return file.getFileName().toString().matches("0[45].*");
+    }
+  }
 
   private final LocalCluster cluster;
   private final List<Witness> witnesses;
+
+  /** Whether a shard has been seen. */
+  private volatile boolean coded;
 
   private Witnesses(LocalCluster cluster, List<Witness> witnesses) {
     this.cluster = cluster;
@@ -119,9 +127,12 @@ public final class Witnesses {
                 suffixes
                     .computeIfAbsent(name.substring(0, BLOB_DIGITS), blob -> new ArrayList<>())
                     .add(name.substring(BLOB_DIGITS, name.indexOf('.'))));
+    if (suffixes.values().stream().flatMap(List::stream).anyMatch(Truth.Copies::isShard)) {
+      coded = true;
+    }
     var topology = cluster.nodesByZone();
     return witnesses.stream()
-        .filter(witness -> !lostZones.contains(witness.zone()))
+        .filter(witness -> !lostZones.contains(witness.zone()) && !(coded && witness.isSmall()))
         .map(
             witness ->
                 Truth.Copies.of(

@@ -121,7 +121,7 @@ public final class Workload {
                 requests.put(
                     space,
                     key,
-                    key.equals(keys.getFirst()) ? STILL_CODED_BYTES : STILL_BYTES,
+                    keys.indexOf(key) < 2 ? STILL_CODED_BYTES : STILL_BYTES,
                     Condition.NONE));
       }
     }

@@ -10,6 +10,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.Count;
@@ -180,12 +181,18 @@ final class BackupCalls {
   }
 
   private void requireKnown(List<NodeCall.Chunk> chunks) throws IOException {
-    if (!node.index().level().reached(FeatureLevel.PARTITIONS)
-        && chunks.stream().anyMatch(chunk -> chunk.blob().startsWith(UNCODED))) {
+    if (chunks.stream().anyMatch(chunk -> isTooNew(chunk.blob()))) {
       throw new IOException(
           "the backup has blobs that nodes of earlier releases cannot store: upgrade all nodes, and"
               + " repeat the restore");
     }
+  }
+
+  private boolean isTooNew(String blob) {
+    var level = node.index().level();
+    return PieceId.isSmall(blob)
+        ? !level.reached(FeatureLevel.JOBS)
+        : blob.startsWith(UNCODED) && !level.reached(FeatureLevel.PARTITIONS);
   }
 
   private void requireDataTaken() throws IOException {

@@ -166,6 +166,13 @@ public sealed interface IndexCall {
 
   record AbortUpload(Bucket bucket, String key, String uploadId) implements Write {}
 
+  /**
+   * Makes an extent refer to another blob with the same bytes. Earlier versions refuse it.
+   *
+   * @param extent the key of its row
+   */
+  record ReplaceBlob(byte[] extent, String before, String after) implements Write {}
+
   record Collected(List<String> runIds) implements Write {}
 
   /** Writes to the KMS key ring, in the region's group: all or none. */

@@ -89,6 +89,8 @@ public final class CallDecisions {
               .map(CallDecisions::info);
       case IndexCall.AbortUpload(var bucket, var key, var uploadId) ->
           done(UploadDecisions.abort(view, bucket, key, uploadId, now));
+      case IndexCall.ReplaceBlob(var extent, var before, var after) ->
+          GarbageDecisions.replaceBlob(view, extent, before, after, now).map(IndexReply.Flag::new);
       case IndexCall.Collected(var blobIds) -> done(GarbageDecisions.collected(view, blobIds));
       case IndexCall.WriteKeyRing(var writes) ->
           KeyRingDecisions.write(view, ringWrites(writes)).map(IndexReply.Flag::new);

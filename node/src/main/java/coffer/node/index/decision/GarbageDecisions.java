@@ -39,6 +39,19 @@ public final class GarbageDecisions {
             });
   }
 
+  /** Whether the extent now refers to the blob {@code after}; the other one becomes garbage. */
+  static Decision<Boolean> replaceBlob(
+      IndexView view, byte[] extentKey, String before, String after, Instant now) {
+    var changes = new RowChanges();
+    var row = view.get(extentKey);
+    var present = row.flatMap(ExtentCodec::blobId).orElse("");
+    if (present.equals(before)) {
+      drop(changes, extentKey, row.orElseThrow(), now);
+      changes.put(extentKey, ExtentCodec.withBlobId(row.orElseThrow(), after));
+    }
+    return new Decision<>(changes, present.equals(before) || present.equals(after));
+  }
+
   /** Drops all extents of a group. */
   static void dropGroup(
       IndexView view, RowChanges changes, String bucketId, String group, Instant now) {

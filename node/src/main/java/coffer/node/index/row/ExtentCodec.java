@@ -127,6 +127,14 @@ public final class ExtentCodec {
     return blob(new RowReader(row, VERSION)).map(Extent.Blob::blobId);
   }
 
+  /** The row of an extent in a blob, with another blob of the same length. */
+  public static byte[] withBlobId(byte[] row, String blobId) {
+    var head = new RowWriter(VERSION, 0).octet(BLOB).id(blobId).toBytes();
+    var changed = row.clone();
+    System.arraycopy(head, 0, changed, 0, head.length);
+    return changed;
+  }
+
   /** As {@link #blobId}, with the stored length. */
   public static Optional<Extent.Blob> blobOf(byte[] row) {
     return blob(new RowReader(row, VERSION));

@@ -18,7 +18,7 @@ public enum FeatureLevel {
    */
   PARTITIONS,
 
-  /** Release 0.4.0: batch jobs, ended sessions, and the guards of replication. */
+  /** Release 0.4.0: batch jobs, ended sessions, the guards of replication, and packed shards. */
   JOBS;
 
   /** That of this release. */

@@ -15,7 +15,7 @@ public sealed interface PieceId {
   int BLOB_DIGITS = 32;
 
   /** The form of a text; not all that have it are valid. */
-  Pattern FORM = Pattern.compile("0[1-4][0-9a-f]{30}(?:[0-9a-f]{6})?");
+  Pattern FORM = Pattern.compile("0[1-5][0-9a-f]{30}(?:[0-9a-f]{6})?");
 
   String blobId();
 
@@ -81,7 +81,12 @@ public sealed interface PieceId {
    * repair know a blob's pieces without its row.
    */
   static boolean isCodable(String blobId) {
-    return blobId.startsWith("03") || blobId.startsWith("02");
+    return blobId.startsWith("03") || blobId.startsWith("02") || isSmall(blobId);
+  }
+
+  /** Whether a codable blob has one stripe without padding, whose shards share files. */
+  static boolean isSmall(String blobId) {
+    return blobId.startsWith("05");
   }
 
   /** Whether the two stand in for each other, and so must not share a drive. */

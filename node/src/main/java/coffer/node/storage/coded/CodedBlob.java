@@ -82,10 +82,10 @@ final class CodedBlob implements QuorumWriter {
     code = plan.code();
     coder = parts.resources().coder();
     timer = parts.resources().timer();
-    encoder = new StripeEncoder(code, parts.resources().buffers());
+    encoder = new StripeEncoder(blobId, code, parts.resources().buffers());
     var shardBytes =
         storedBytes.isPresent()
-            ? OptionalLong.of(new Stripes(code, storedBytes.getAsLong()).shardBytes())
+            ? OptionalLong.of(Stripes.of(blobId, code, storedBytes.getAsLong()).shardBytes())
             : OptionalLong.empty();
     long needed = code.width() * Math.min(shardBytes.orElse(CHUNK), CHUNK);
     var memory = parts.resources().writing();
@@ -317,7 +317,7 @@ final class CodedBlob implements QuorumWriter {
       remains.complete(_ -> CompletableFuture.completedFuture(rest));
       return;
     }
-    var stripes = new Stripes(code, bytes - (long) gathered.size() * CHUNK);
+    var stripes = Stripes.of(blobId, code, bytes - (long) gathered.size() * CHUNK);
     if (!ended) {
       var early = isSentEarly(bytes / stripeBytes()) ? gathered : List.<SharedArray>of();
       withEncoder(

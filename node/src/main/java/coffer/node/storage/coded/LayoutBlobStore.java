@@ -37,12 +37,6 @@ import org.slf4j.LoggerFactory;
 public final class LayoutBlobStore implements BlobStore {
   private static final Logger LOG = LoggerFactory.getLogger(LayoutBlobStore.class);
 
-  /** A blob is coded if each shard has this much, and so merits a file. */
-  private static final long SHARD_BYTES_MIN = 512L << 10;
-
-  /** While a layout has no code, blobs of this size remain codable for a later one. */
-  private static final long CODABLE_BYTES_MIN = 4 * SHARD_BYTES_MIN;
-
   private final LocalBlobs local;
   private final StandaloneBlobStore disk;
   private final ChunkCalls calls;
@@ -99,12 +93,11 @@ public final class LayoutBlobStore implements BlobStore {
   @Override
   public BlobWriter begin(Scope scope, OptionalLong storedBytes) {
     var map = view.map();
-    long least =
-        map.code(scope).map(code -> code.data() * SHARD_BYTES_MIN).orElse(CODABLE_BYTES_MIN);
-    return begin(map, scope, storedBytes, storedBytes.orElse(Long.MAX_VALUE) >= least);
+    return begin(
+        map, scope, storedBytes, Coding.of(map.code(scope), storedBytes, files.packsShards()));
   }
 
-  private BlobWriter begin(ClusterMap map, Scope scope, OptionalLong storedBytes, boolean codable) {
+  private BlobWriter begin(ClusterMap map, Scope scope, OptionalLong storedBytes, Coding coding) {
     minimum.require(local, map);
     if (isAlone(map, scope)) {
       return disk.begin(scope, storedBytes);
@@ -113,7 +106,7 @@ public final class LayoutBlobStore implements BlobStore {
     disk.requireRoom(0);
     var writers = new PieceWriters(local, calls, view.self(), /* restoring= */ false);
     var first =
-        writes.begin(writers, map, scope, newId(map, scope, storedBytes, codable), storedBytes);
+        writes.begin(writers, map, scope, newId(map, scope, storedBytes, coding), storedBytes);
     // A single chunk is at hand until the end, and spares take it by themselves.
     if (storedBytes.orElse(Long.MAX_VALUE) <= CHUNK_BYTES && !(first instanceof CodedBlob)) {
       return first;
@@ -124,16 +117,20 @@ public final class LayoutBlobStore implements BlobStore {
         () -> {
           var now = view.map();
           minimum.require(local, now);
-          var blobId = newId(now, scope, storedBytes, codable);
+          var blobId = newId(now, scope, storedBytes, coding);
           return writes.copies(writers, now, scope, blobId, storedBytes);
         });
   }
 
-  private String newId(ClusterMap map, Scope scope, OptionalLong storedBytes, boolean codable) {
+  private String newId(ClusterMap map, Scope scope, OptionalLong storedBytes, Coding coding) {
     // Only nodes that know all kinds of ids agree on a layout.
     boolean laidOut = map.layout(scope).isPresent();
     var blobId = local.newBlobId(storedBytes, laidOut || files.amongAll(map.members()));
-    return laidOut && !codable ? BlobId.parse(blobId).uncoded().hex() : blobId;
+    return switch (coding) {
+      case NEVER -> laidOut ? BlobId.parse(blobId).uncoded().hex() : blobId;
+      case SMALL -> BlobId.parse(blobId).small().hex();
+      case LARGE -> blobId;
+    };
   }
 
   private BlobWriter restarting(Scope scope, QuorumWriter first, Supplier<QuorumWriter> again) {
@@ -143,7 +140,7 @@ public final class LayoutBlobStore implements BlobStore {
 
   @Override
   public BlobWriter beginUncoded(Scope scope, OptionalLong storedBytes) {
-    return begin(view.map(), scope, storedBytes, /* codable= */ false);
+    return begin(view.map(), scope, storedBytes, Coding.NEVER);
   }
 
   @Override
@@ -187,6 +184,11 @@ public final class LayoutBlobStore implements BlobStore {
       throw new StoreException(Failure.UNAVAILABLE);
     }
     return new PieceReader(reads.ofRequest(), scope, blobId, storedBytes);
+  }
+
+  /** The means to code blobs whose ids say that they stay copies. */
+  public BlobRewrites rewrites() {
+    return new BlobRewrites(this, reads.pieces(), view, local, files);
   }
 
   public MinRedundancy minRedundancy() {

@@ -188,6 +188,8 @@ final class PieceReader implements BlobReader {
             switch (placed.piece()) {
               case PieceId.Copy copy ->
                   parts.local.readCached(copy.text(), from, into, length) ? length : 0;
+              // Packed, and cut within segments.
+              case PieceId.Shard shard when PieceId.isSmall(shard.blobId()) -> 0;
               case PieceId.Shard shard -> readCached(shard, from, into, length);
             };
         if (read > 0) {
@@ -202,7 +204,7 @@ final class PieceReader implements BlobReader {
   private int readCached(PieceId.Shard shard, long from, byte[] into, int length) {
     long stripeBytes = (long) shard.code().data() * CHUNK;
     int stripe = (int) (from / stripeBytes);
-    int cell = new Stripes(shard.code(), blobBytes).cellBytes(stripe);
+    int cell = Stripes.of(shard.blobId(), shard.code(), blobBytes).cellBytes(stripe);
     int inStripe = (int) (from % stripeBytes);
     if (inStripe / cell != shard.number()) {
       return 0;

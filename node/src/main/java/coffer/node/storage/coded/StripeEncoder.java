@@ -10,12 +10,14 @@ import java.util.stream.Stream;
 
 /** The parity and checksums of one blob, stripe by stripe. For one thread at a time. */
 final class StripeEncoder {
+  private final String blobId;
   private final Code code;
   private final CiphertextBuffers buffers;
   private final List<ShardSums.Sum> sums;
   private int stripe;
 
-  StripeEncoder(Code code, CiphertextBuffers buffers) {
+  StripeEncoder(String blobId, Code code, CiphertextBuffers buffers) {
+    this.blobId = blobId;
     this.code = code;
     this.buffers = buffers;
     sums = Stream.generate(ShardSums.Sum::new).limit(code.width()).toList();
@@ -28,7 +30,7 @@ final class StripeEncoder {
    * @return a cell of each shard, to be released
    */
   List<SharedArray> encode(List<SharedArray> chunks, long bytesSoFar) {
-    var stripes = new Stripes(code, bytesSoFar);
+    var stripes = Stripes.of(blobId, code, bytesSoFar);
     int length = stripes.cellBytes(stripe);
     var all =
         stripes.encode(stripe++, chunks.stream().map(chunk -> chunk.bytes).toList(), buffers::take);

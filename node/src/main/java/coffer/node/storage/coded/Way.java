@@ -60,7 +60,8 @@ sealed interface Way permits Way.OfCopy, ShardWay {
       return Optional.ofNullable(best);
     }
     for (var code : codes.entrySet()) {
-      var way = ShardWay.of(new Stripes(code.getKey(), blobBytes), code.getValue(), range);
+      var stripes = Stripes.of(sources.getFirst().piece().blobId(), code.getKey(), blobBytes);
+      var way = ShardWay.of(stripes, code.getValue(), range);
       if (way.isPresent() && (best == null || !way.get().decodes())) {
         best = way.get();
       }

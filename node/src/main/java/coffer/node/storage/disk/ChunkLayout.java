@@ -14,7 +14,8 @@ import java.util.Arrays;
  * mark          key: blob id (16) | 0xfffffffe; value: version (u8) | number of chunks (u32)
  * </pre>
  *
- * The version of a mark is 1 when all chunks are present, 2 while some may be missing.
+ * A {@link PackedShard} has its name (19) in place of the blob id. The version of a mark is 1 when
+ * all chunks are present, 2 while some may be missing.
  *
  * <p>Chunks hold ciphertext and nothing else; all but a blob's last have {@link #CHUNK_BYTES}.
  */
@@ -24,7 +25,7 @@ public final class ChunkLayout {
 
   static final int KEY_BYTES = BlobId.BYTES + Integer.BYTES;
 
-  static final int PACKED_KEY_BYTES = Long.BYTES + KEY_BYTES;
+  static final int PACKED_KEY_BYTES_MAX = Long.BYTES + BlobId.NAME_BYTES + Integer.BYTES;
   private static final byte WHOLE = 1;
   private static final byte PARTIAL = 2;
   private static final int ROW_BYTES = 1 + Integer.BYTES;
@@ -36,7 +37,7 @@ public final class ChunkLayout {
   }
 
   static byte[] packedKey(long table, BlobId blob, int number) {
-    return ByteBuffer.allocate(PACKED_KEY_BYTES)
+    return ByteBuffer.allocate(Long.BYTES + blob.bytes().length + Integer.BYTES)
         .putLong(table)
         .put(blob.bytes())
         .putInt(number)
@@ -50,9 +51,9 @@ public final class ChunkLayout {
 
   static PackedTables.Chunk packedChunk(byte[] packedKey) {
     var key = ByteBuffer.wrap(packedKey);
-    var blob = new byte[BlobId.BYTES];
+    var blob = new byte[packedKey.length - Long.BYTES - Integer.BYTES];
     key.get(Long.BYTES, blob);
-    return new PackedTables.Chunk(BlobId.of(blob), key.getInt(Long.BYTES + BlobId.BYTES));
+    return new PackedTables.Chunk(BlobId.of(blob), key.getInt(Long.BYTES + blob.length));
   }
 
   static long tableOf(byte[] packedKey) {

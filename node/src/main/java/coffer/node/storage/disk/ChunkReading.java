@@ -29,6 +29,10 @@ record ChunkReading(boolean verified, Optional<Supplier<byte[]>> into) {
     return new ChunkReading(false, Optional.of(array));
   }
 
+  ChunkReading intoNewArray() {
+    return verified ? VERIFIED : UNVERIFIED;
+  }
+
   byte @Nullable [] of(ChunkDatabase db, ColumnFamilyHandle family, byte[] key)
       throws RocksDBException {
     if (into.isPresent()) {

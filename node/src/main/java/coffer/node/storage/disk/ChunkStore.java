@@ -161,7 +161,7 @@ final class ChunkStore implements AutoCloseable {
   /**
    * Starts a blob.
    *
-   * @param storedBytes its whole length; required for packed blobs
+   * @param storedBytes its whole length; required for packed copies
    * @param replaces whether an incomplete or damaged replica may be present
    */
   OpenBlob begin(BlobId id, OptionalLong storedBytes, boolean replaces) {
@@ -169,7 +169,9 @@ final class ChunkStore implements AutoCloseable {
       case LARGE -> new LargeBlob(this, id, replaces);
       case FILE -> new FileBlob(this, id, replaces);
       case PACKED ->
-          new PackedBlob(this, packed, id, ChunkLayout.chunksFor(storedBytes.orElseThrow()));
+          id.isShard()
+              ? new PackedShard(new PackedBlob(this, packed, id, 1))
+              : new PackedBlob(this, packed, id, ChunkLayout.chunksFor(storedBytes.orElseThrow()));
     };
   }
 
@@ -184,6 +186,12 @@ final class ChunkStore implements AutoCloseable {
   }
 
   byte[] read(BlobId blob, int chunk, ChunkReading how) {
+    return blob.isShard() && blob.lane() == BlobId.Lane.PACKED
+        ? PackedShard.cellIn(blob, stored(blob, chunk, how.intoNewArray()))
+        : stored(blob, chunk, how);
+  }
+
+  private byte[] stored(BlobId blob, int chunk, ChunkReading how) {
     return use(
         db -> {
           try {
@@ -203,7 +211,9 @@ final class ChunkStore implements AutoCloseable {
 
   /** The sums that a shard was finished with. */
   ShardSums sums(BlobId shard) {
-    return use(db -> files.sums(shard));
+    return shard.lane() == BlobId.Lane.PACKED
+        ? PackedShard.sumsIn(shard, stored(shard, 0, ChunkReading.VERIFIED))
+        : use(db -> files.sums(shard));
   }
 
   /** The entries of packed blobs change with their rows, and need no correction. */

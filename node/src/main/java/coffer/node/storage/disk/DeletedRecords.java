@@ -98,6 +98,9 @@ final class DeletedRecords {
   }
 
   private static ByteBuffer entry(BlobId blob, Place place) {
-    return ByteBuffer.allocate(ENTRY_BYTES).put(blob.bytes()).putInt(place.offset()).flip();
+    return ByteBuffer.allocate(ENTRY_BYTES)
+        .put(blob.bytes(), 0, BlobId.BYTES)
+        .putInt(place.offset())
+        .flip();
   }
 }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * A packed blob with chunks in the journal, or one that is being written. Guarded by {@link
  * PackedBlobs}.
  *
- * <p>The header of its journal records, big-endian: {@code blob id (16) | chunk number (u32) |
- * number of chunks (u32)}.
+ * <p>The header of its journal records, big-endian: {@code key of the piece (16 or 19) | chunk
+ * number (u32) | number of chunks (u32)}.
  */
 final class JournaledBlob {
-  private static final int HEAD_BYTES = BlobId.BYTES + 2 * Integer.BYTES;
+  private static final int NUMBERS_BYTES = 2 * Integer.BYTES;
 
   private enum State {
     WRITING,
@@ -54,13 +54,17 @@ final class JournaledBlob {
   }
 
   static byte[] head(BlobId blob, int chunk, int chunks) {
-    return ByteBuffer.allocate(HEAD_BYTES).put(blob.bytes()).putInt(chunk).putInt(chunks).array();
+    return ByteBuffer.allocate(blob.bytes().length + NUMBERS_BYTES)
+        .put(blob.bytes())
+        .putInt(chunk)
+        .putInt(chunks)
+        .array();
   }
 
   /** A decoded header of a record. */
   record Head(BlobId blob, int chunk, int chunks) {
     static Head of(ByteBuffer bytes) {
-      var blob = new byte[BlobId.BYTES];
+      var blob = new byte[bytes.remaining() - NUMBERS_BYTES];
       bytes.get(blob);
       return new Head(BlobId.of(blob), bytes.getInt(), bytes.getInt());
     }
@@ -150,8 +154,9 @@ final class JournaledBlob {
   }
 
   Entry entry() {
+    long bytes = (chunks() - 1L) * ChunkLayout.CHUNK_BYTES + lastBytes;
     return isWhole()
-        ? new Entry(id, chunks(), (chunks() - 1L) * ChunkLayout.CHUNK_BYTES + lastBytes)
+        ? new Entry(id, chunks(), bytes - PackedShard.sumsBytes(id))
         : new Entry(id, 0, 0);
   }
 

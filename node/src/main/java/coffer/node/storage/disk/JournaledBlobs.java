@@ -3,10 +3,11 @@ package coffer.node.storage.disk;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.catalogue.Entry;
 import coffer.node.storage.catalogue.Tally;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ final class JournaledBlobs {
    */
   private record Slot(JournaledBlob blob, Entry entry, @Nullable Entry hidden) {}
 
-  private final Map<BlobId, Slot> slots = new ConcurrentHashMap<>();
+  private final NavigableMap<BlobId, Slot> slots = new ConcurrentSkipListMap<>(BlobId.BY_NAME);
 
   /** What these blobs add to the sums of the stored catalogue. */
   final Tally tally = new Tally();
@@ -67,6 +68,18 @@ final class JournaledBlobs {
   @Nullable Entry entry(BlobId id) {
     var slot = slots.get(id);
     return slot == null ? null : slot.entry();
+  }
+
+  /** The entries of all pieces of a blob. */
+  List<Entry> pieces(BlobId blob) {
+    var found = new ArrayList<Entry>();
+    for (var slot : slots.tailMap(blob.blob()).values()) {
+      if (!slot.entry().blob().blob().equals(blob.blob())) {
+        break;
+      }
+      found.add(slot.entry());
+    }
+    return found;
   }
 
   /** A blob leaves only once its row is written: ask here first, and none is missed. */

@@ -47,7 +47,7 @@ record PackedRow(boolean whole, int lastBytes, long[] files) {
   }
 
   Entry entry(BlobId blob) {
-    return new Entry(blob, wholeChunks(), bytesThere());
+    return new Entry(blob, wholeChunks(), Math.max(0, bytesThere() - PackedShard.sumsBytes(blob)));
   }
 
   /** The table of a chunk; 0 when it is in none. */

@@ -42,7 +42,8 @@ final class PackedRows {
   static List<Entry> page(ChunkDatabase db, Optional<BlobId> after, int limit)
       throws RocksDBException {
     var found = new ArrayList<Entry>();
-    var from = after.map(id -> Arrays.copyOf(id.bytes(), BlobId.BYTES + 1)).orElse(new byte[0]);
+    var from =
+        after.map(id -> Arrays.copyOf(id.bytes(), id.bytes().length + 1)).orElse(new byte[0]);
     try (var rows = db.rocks.newIterator(db.rows)) {
       for (rows.seek(from); found.size() < limit && rows.isValid(); rows.next()) {
         found.add(PackedRow.of(rows.value()).entry(BlobId.of(rows.key())));

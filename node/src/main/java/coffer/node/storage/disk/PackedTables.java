@@ -70,7 +70,7 @@ final class PackedTables {
     long weight = 0;
     try (var memory = Arena.ofConfined();
         var writer = new SstFileWriter(db.sharedTables, db.tableOptions)) {
-      var key = memory.allocate(ChunkLayout.PACKED_KEY_BYTES).asByteBuffer();
+      var key = memory.allocate(ChunkLayout.PACKED_KEY_BYTES_MAX).asByteBuffer();
       var into = memory.allocate(Journal.recordBytesMax(ChunkLayout.CHUNK_BYTES)).asByteBuffer();
       for (var chunk : chunks.stream().sorted(ORDER).toList()) {
         var body = bodies.of(chunk, into);

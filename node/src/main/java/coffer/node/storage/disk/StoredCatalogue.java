@@ -4,7 +4,6 @@ import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.partition.HeldBlob;
-import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobId.Lane;
 import coffer.node.storage.ChunkStoreException;
@@ -214,12 +213,7 @@ final class StoredCatalogue implements Catalogue {
   private Collection<Entry> entries(ChunkDatabase db, List<BlobId> blobs) throws RocksDBException {
     var found = new LinkedHashMap<BlobId, Entry>();
     for (var blob : blobs) {
-      for (int copy = 0; blob.lane() == Lane.PACKED && copy < PieceId.Copy.MAX; copy++) {
-        var journaled = packed.journaled.entry(blob.copy(copy));
-        if (journaled != null) {
-          found.put(journaled.blob(), journaled);
-        }
-      }
+      packed.journaled.pieces(blob).forEach(entry -> found.put(entry.blob(), entry));
       db.catalogue().pieces(blob).forEach(entry -> found.putIfAbsent(entry.blob(), entry));
     }
     return found.values();

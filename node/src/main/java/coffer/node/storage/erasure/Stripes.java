@@ -2,6 +2,7 @@ package coffer.node.storage.erasure;
 
 import coffer.kms.envelope.Segments;
 import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobStore;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,8 +18,9 @@ import java.util.stream.Stream;
  * whole segments, padded with zeros, so that a short last stripe wastes little. Must never change.
  *
  * @param blobBytes the stored length of the blob
+ * @param small whether cells may end within a segment, so that the padding is less than k bytes
  */
-public record Stripes(Code code, long blobBytes) {
+public record Stripes(Code code, long blobBytes, boolean small) {
   private static final int CHUNK = BlobStore.CHUNK_BYTES;
 
   /**
@@ -33,6 +35,15 @@ public record Stripes(Code code, long blobBytes) {
     if (blobBytes <= 0) {
       throw new IllegalArgumentException("a blob has at least one byte");
     }
+  }
+
+  /** Those of a blob that is not {@linkplain PieceId#isSmall small}. */
+  public Stripes(Code code, long blobBytes) {
+    this(code, blobBytes, false);
+  }
+
+  public static Stripes of(String blobId, Code code, long blobBytes) {
+    return new Stripes(code, blobBytes, PieceId.isSmall(blobId));
   }
 
   /** Number of stripes, and of cells in each shard. */
@@ -57,8 +68,8 @@ public record Stripes(Code code, long blobBytes) {
   public int cellBytes(int stripe) {
     long full = (long) code.data() * CHUNK;
     long bytes = Math.min(full, blobBytes - Objects.checkIndex(stripe, count()) * full);
-    long segments = Math.ceilDiv(bytes, (long) code.data() * Segments.STORED_BYTES);
-    return (int) Math.min(bytes, segments * Segments.STORED_BYTES);
+    long unit = small ? 1 : Segments.STORED_BYTES;
+    return (int) Math.min(bytes, Math.ceilDiv(bytes, code.data() * unit) * unit);
   }
 
   /** The length of each shard. */

@@ -72,15 +72,9 @@ record BlobFooter(BlobId blob, long storedBytes, int[] sums, Optional<ShardSums>
     if (blob.isShard() != shards.isPresent()) {
       throw new IllegalArgumentException("shards, and only they, end with the sums of shards");
     }
-    if (shards.isPresent() && !isDescribed((PieceId.Shard) blob.piece(), sums, shards.get())) {
+    if (shards.isPresent() && !shards.get().describes((PieceId.Shard) blob.piece(), sums)) {
       throw new ChunkStoreException(Kind.DAMAGED, "shard " + blob + " does not have its checksum");
     }
-  }
-
-  private static boolean isDescribed(PieceId.Shard shard, int[] cells, ShardSums all) {
-    var sum = new ShardSums.Sum();
-    Arrays.stream(cells).forEach(sum::add);
-    return all.sums().length == shard.code().width() && all.sums()[shard.number()] == sum.value();
   }
 
   ByteBuffer bytes() {
@@ -120,7 +114,7 @@ record BlobFooter(BlobId blob, long storedBytes, int[] sums, Optional<ShardSums>
     var blob = BlobId.of(take(in, form.idBytes));
     var shards =
         blob.isShard() && blob.piece() instanceof PieceId.Shard shard
-            ? Optional.of(ShardSums.of(take(in, Long.BYTES + shard.code().width() * Integer.BYTES)))
+            ? Optional.of(ShardSums.of(take(in, ShardSums.bytesOf(shard.code()))))
             : Optional.<ShardSums>empty();
     return storedBytes == fileBytes - bytes.length
         ? Optional.of(new BlobFooter(blob, storedBytes, sums, shards))

@@ -81,7 +81,7 @@ public final class Rebuilder {
       var first = pieces.getFirst();
       if (storedBytes > 0) {
         return first instanceof PieceId.Shard shard
-            ? new Stripes(shard.code(), storedBytes).shardBytes()
+            ? Stripes.of(shard.blobId(), shard.code(), storedBytes).shardBytes()
             : storedBytes;
       }
       return sources.stream()

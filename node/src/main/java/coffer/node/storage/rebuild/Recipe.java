@@ -57,7 +57,7 @@ sealed interface Recipe permits Copying, Decoding, Cutting {
     if (blob.storedBytes() > 0 && blob.hasMoreThan(shard.code())) {
       // A copy is often here, and what is cut from it checks the shards that others have cut.
       boolean first = blob.hasCopy() && same.filter(shards -> shards.hasAll(numbers)).isEmpty();
-      var stripes = new Stripes(shard.code(), blob.storedBytes());
+      var stripes = Stripes.of(shard.blobId(), shard.code(), blob.storedBytes());
       recipes.add(
           first ? 0 : recipes.size(),
           () -> new Cutting(blob, stripes, numbers, same.map(ShardCells::sums), encoders));

@@ -30,7 +30,7 @@ final class ShardCells {
     this.reads = reads;
     this.sums = sums;
     this.decoders = decoders;
-    stripes = new Stripes(code, sums.blobBytes());
+    stripes = Stripes.of(shards.getFirst().piece().blobId(), code, sums.blobBytes());
     for (var shard : shards) {
       sources.computeIfAbsent(shard.piece().number(), _ -> new ArrayList<>()).add(shard);
     }

@@ -123,7 +123,7 @@ sealed interface ChunkRequest {
         storedBytes = OptionalLong.of(digits(digits, max));
       }
     }
-    boolean known = storedBytes.isPresent() || chunk > 0;
+    boolean known = storedBytes.isPresent() || chunk > 0 || BlobId.parse(blobId).isShard();
     require(known || BlobId.parse(blobId).lane() != BlobId.Lane.PACKED);
     require(storedBytes.isEmpty() || storedBytes.getAsLong() > 0);
     require(sums.isPresent() == (last && BlobId.parse(blobId).isShard()));

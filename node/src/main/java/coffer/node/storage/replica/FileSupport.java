@@ -44,7 +44,13 @@ public final class FileSupport {
 
   /** For a standalone node, which has nobody to ask. */
   public static FileSupport alone(Members members) {
-    return new FileSupport(_ -> CompletableFuture.completedStage(true), members);
+    return new FileSupport(
+        _ -> CompletableFuture.completedStage(true), members, ClusterLevel.standalone());
+  }
+
+  /** Whether all nodes can store the shards of small blobs. */
+  public boolean packsShards() {
+    return level.reached(FeatureLevel.JOBS);
   }
 
   /** Asks the nodes whose level is not known. Never blocks. */

@@ -144,6 +144,7 @@ final class IndexCodecTest {
             bucket, "k", "u", Samples.extent(3, 4, 5, Samples.run(6)), Optional.empty()),
         new IndexCall.CompleteUpload(complete, "etag", Samples.NOW),
         new IndexCall.AbortUpload(bucket, "k", "u"),
+        new IndexCall.ReplaceBlob(new byte[] {1, 2}, Samples.id(1), Samples.id(2)),
         new IndexCall.Collected(List.of(Samples.id(1), Samples.id(2))),
         new IndexCall.WriteKeyRing(
             List.of(

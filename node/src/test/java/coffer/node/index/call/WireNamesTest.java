@@ -103,6 +103,7 @@ final class WireNamesTest {
       RemoveEvents(outbox, sequences)
       Rename(bucket, sourceKey, key, sourceCondition, condition, clientToken)
       Rename(rename)
+      ReplaceBlob(extent, before, after)
       ReplaceBucket(changed)
       Replica(versionId, isEncrypted, hasChecksum, isRetained)
       ReplicaUpdate(key, version, tags, lock, bypassGovernance, revision, tagsDenial, retentionDenial)

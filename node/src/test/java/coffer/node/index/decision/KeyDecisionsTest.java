@@ -3,12 +3,15 @@ package coffer.node.index.decision;
 import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
+import coffer.node.index.row.RowChanges;
+import coffer.node.index.row.RowKeys;
 import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Versioning;
@@ -98,6 +101,33 @@ final class KeyDecisionsTest {
     var held = ObjectLock.NONE.withLegalHold(true).in(plain.info().headers());
     var id = put(new ObjectRecord(plain.info().withHeaders(held), plain.extents()));
     assertRefused(Failure.FORBIDDEN, () -> change(id, keys(find(id)), 42));
+  }
+
+  /** A blob is coded in the background, while clients change its object. */
+  @Test
+  void replacedBlobKeepsNewKeysAndRevivesNoObject() {
+    var put = ObjectDecisions.put(view, BUCKET, object(1, 1), WriteCondition.NONE, Samples.NOW);
+    var extent = put.changes().ofKind(RowKeys.EXTENT).firstKey();
+    var id = view.apply(put);
+    var old = (Extent.Blob) find(id).extents().getFirst().location();
+    change(id, keys(find(id)), 42);
+
+    assertTrue(replace(extent, old.blobId(), Samples.id(77)));
+    assertTrue(replace(extent, old.blobId(), Samples.id(77)), "a retry");
+    assertFalse(replace(extent, old.blobId(), Samples.id(78)), "an earlier leader");
+    var now = find(id).extents().getFirst();
+    assertEquals(new Extent.Blob(Samples.id(77), old.storedLength()), now.location());
+    assertArrayEquals(new byte[] {42, 0}, now.wrappedKey());
+    assertTrue(GarbageDecisions.isGarbage(view, old.blobId()));
+    assertFalse(GarbageDecisions.isGarbage(view, Samples.id(77)));
+
+    view.apply(new Decision<>(new RowChanges().delete(extent), true));
+    assertFalse(replace(extent, Samples.id(77), Samples.id(79)));
+    assertTrue(view.get(extent).isEmpty());
+  }
+
+  private boolean replace(byte[] extent, String before, String after) {
+    return view.apply(GarbageDecisions.replaceBlob(view, extent, before, after, Samples.NOW));
   }
 
   @Test

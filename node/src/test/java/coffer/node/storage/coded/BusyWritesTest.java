@@ -116,7 +116,12 @@ final class BusyWritesTest {
   void nodeWithABacklogIsLeftOutOnlyIfTheOtherHasNone(boolean both, int copies) {
     cluster.node(1).hangs = _ -> both;
     cluster.node(2).hangs = _ -> true;
-    var uploads = Stream.generate(() -> cluster.upload(gateway, CHUNK)).limit(66).toList();
+    var uploads =
+        Stream.generate(
+                () -> gateway.blobs.beginUncoded(CodedCluster.REGION, OptionalLong.of(CHUNK)))
+            .map(writer -> cluster.upload(writer, CHUNK))
+            .limit(66)
+            .toList();
     cluster.node(1).resume();
     cluster.node(2).resume();
     assertEquals(copies, cluster.copies(get(uploads.getLast())));

@@ -81,16 +81,13 @@ final class CodedBlobTest {
   }
 
   @Test
-  void smallBlobsAndThoseOfBucketsThatKeepCopiesAreNeverCodable() {
-    var small = cluster.write(5 * (512 << 10) - 1);
+  void tinyBlobsAndThoseOfBucketsThatKeepCopiesAreNeverCodable() {
     var kept =
         get(cluster.upload(gateway.blobs.beginUncoded(REGION, OptionalLong.empty()), STRIPE));
-    for (var blob : List.of(small, kept)) {
-      assertTrue(blob.startsWith("04"), blob);
-      assertEquals(3, cluster.copies(blob));
-    }
-    assertTrue(cluster.write(100).startsWith("01"));
-    assertEquals(9, cluster.shards(cluster.write(5 * (512 << 10))));
+    assertTrue(kept.startsWith("04"), kept);
+    assertEquals(3, cluster.copies(kept));
+    assertTrue(cluster.write((128 << 10) - 1).startsWith("01"));
+    assertEquals(9, cluster.shards(cluster.write(128 << 10)));
   }
 
   @Test
@@ -130,7 +127,7 @@ final class CodedBlobTest {
     assertEquals(3, cluster.copies(cluster.write(STRIPE)));
     cluster.pass(Setbacks.PAUSE);
     assertEquals(9, cluster.shards(cluster.write(STRIPE)));
-    cluster.write(CHUNK);
+    cluster.write(100_000);
     assertEquals(Map.of("shards", 1L, "copies", 2L), gateway.blobs.counts().writes());
   }
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,8 +88,45 @@ class PiecesOnDiskTest {
   }
 
   @Test
-  void shardWithoutItsSumIsRefused() {
-    var shard = shard(create(BlobId.Lane.FILE), 1);
+  void shardsOfSmallBlobsShareTheJournalAndThenATable() {
+    var blob = create(BlobId.Lane.FILE).small();
+    var packedCopy = create(BlobId.Lane.PACKED);
+    write(packedCopy, Optional.empty());
+    IntStream.range(0, 3).forEach(number -> write(shard(blob, number), Optional.of(sums(number))));
+    store.delete(List.of(shard(blob, 1)));
+    var kept = List.of(shard(blob, 0), shard(blob, 2));
+    assertPacked(kept);
+    close();
+    open();
+    assertPacked(kept);
+    StoreFolders.await(() -> store.packed().journaled.all().isEmpty());
+    assertPacked(kept);
+    assertEquals(
+        List.of(kept.getLast().hex()),
+        ids(store.catalogue().inDiskOrder(Optional.of(kept.getFirst().hex()), 9)));
+
+    store.delete(store.catalogue().withPieces(List.of(blob)));
+    assertEquals(Set.of(packedCopy), StoreFolders.blobs(store).keySet());
+    assertEquals(CELL.length, store.catalogue().totals().storedBytes());
+  }
+
+  private void assertPacked(List<BlobId> shards) {
+    assertEquals(
+        shards.stream().map(shard -> new HeldBlob(shard.hex(), 1, CELL.length)).toList(),
+        store.catalogue().pieces(List.of(shards.getFirst().blob())));
+    for (var shard : shards) {
+      assertTrue(Files.notExists(file(shard)));
+      assertArrayEquals(CELL, store.read(shard, 0));
+      assertArrayEquals(CELL, store.readVerified(shard, 0));
+      assertEquals(sums(shard.piece().number()), store.sums(shard));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shardWithoutItsSumIsRefused(boolean small) {
+    var blob = create(BlobId.Lane.FILE);
+    var shard = shard(small ? blob.small() : blob, 1);
     var refusal = assertThrows(ChunkStoreException.class, () -> write(shard, Optional.of(sums(2))));
     assertEquals(ChunkStoreException.Kind.DAMAGED, refusal.kind());
     assertThrows(IllegalArgumentException.class, () -> write(shard, Optional.empty()));
@@ -140,7 +178,7 @@ class PiecesOnDiskTest {
         "03:010005",
         "03:0d0100",
         "13:",
-        "05:",
+        "06:",
         "03:02"
       })
   void idsOfImpossiblePiecesAreRefused(String parts) {

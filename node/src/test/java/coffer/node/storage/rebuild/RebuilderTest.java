@@ -90,6 +90,17 @@ final class RebuilderTest {
   @ValueSource(ints = {1, 70_000, CHUNK + 1, 2 * CHUNK - 1, 2 * CHUNK, 3 * CHUNK + 5})
   void everyFormGivesEveryOther(int length) throws InterruptedException {
     blob = new SampleBlob(2, length);
+    assertEveryFormGivesEveryOther();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {131_073, CHUNK + 1, (2 << 20) - 1})
+  void everyFormOfASmallBlobGivesEveryOther(int length) throws InterruptedException {
+    blob = new SampleBlob("05", 2, length);
+    assertEveryFormGivesEveryOther();
+  }
+
+  private void assertEveryFormGivesEveryOther() throws InterruptedException {
     blob.put(other.disk, blob.copy(0));
     assertBuilds(blob.shard("2+3", 1), blob.shard("2+3", 4));
 

@@ -23,9 +23,13 @@ public final class SampleBlob {
   final List<byte[]> chunks = new ArrayList<>();
 
   public SampleBlob(int seed, int length) {
+    this("03", seed, length);
+  }
+
+  SampleBlob(String kind, int seed, int length) {
     this.length = length;
     var random = new Random(seed);
-    id = "03%014x%016x".formatted(seed, random.nextLong());
+    id = kind + "%014x%016x".formatted(seed, random.nextLong());
     for (int from = 0; from < length; from += BlobStore.CHUNK_BYTES) {
       chunks.add(new byte[Math.min(BlobStore.CHUNK_BYTES, length - from)]);
       random.nextBytes(chunks.getLast());
@@ -42,7 +46,7 @@ public final class SampleBlob {
 
   /** By shard, its cells. */
   List<List<byte[]>> shards(Code code) {
-    var stripes = new Stripes(code, length);
+    var stripes = Stripes.of(id, code, length);
     var shards = Stream.<List<byte[]>>generate(ArrayList::new).limit(code.width()).toList();
     for (int stripe = 0; stripe < stripes.count(); stripe++) {
       int first = stripe * code.data();
