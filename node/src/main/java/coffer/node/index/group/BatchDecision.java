@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * the original answer.
  */
 final class BatchDecision {
-  static final int REQUESTS = 64;
+  static final int REQUESTS = 512;
   static final int BYTES = 1 << 20;
 
   /** Size of an entry apart from the changes of its requests. */

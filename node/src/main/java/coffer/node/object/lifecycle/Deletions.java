@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * on the version of the bucket's configuration.
  */
 record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
-  /** Fewer than the 64 writes of a log entry, which therefore has room for those of clients. */
+  /** A small part of a log entry, so that the writes of clients in it wait little longer. */
   static final int IN_FLIGHT_MAX = 48;
 
   private static final Logger LOG = LoggerFactory.getLogger(Deletions.class);

@@ -23,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class BatchDecisionTest {
@@ -63,6 +64,13 @@ final class BatchDecisionTest {
     assertEquals(reply(batch, 0), reply(later, 0));
     assertEquals(new IndexReply.OneBucket(Optional.of(BUCKET)), reply(later, 1));
     assertTrue(later.changes().isEmpty());
+  }
+
+  /** One entry is in flight at a time, so its size limits the writes of a round trip. */
+  @Test
+  void hundredsOfWritesShareAnEntry() {
+    var requests = Stream.generate(() -> create(Optional.empty())).limit(600);
+    assertEquals(512, decide(requests.toArray(Request[]::new)).outcomes().size());
   }
 
   @Test
