@@ -15,7 +15,7 @@ public enum HeapShare {
   PEER_CHUNKS(16),
   /** The cells of reads that decode. */
   DECODING(6),
-  /** Chunks that were decoded before their download needs them. */
+  /** Chunks that were read or decoded before their download needs them. */
   READ_AHEAD(7),
   /** The stripes of repairs and conversions. */
   REBUILDING(9),

@@ -21,6 +21,8 @@ import coffer.store.object.Requester;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
@@ -144,36 +146,44 @@ final class StreamReader {
 
   private CompletionStage<Plaintext> concatenated(
       Bucket bucket, List<Slice> slices, Requester requester) {
-    var first = open(bucket, slices.getFirst(), requester);
+    var readers = new PartReaders(blobs, Scope.of(bucket), slices, System::nanoTime);
+    IntFunction<CompletionStage<Plaintext>> part =
+        index -> open(bucket, slices.get(index), requester, blob -> readers.open(index, blob));
+    var first = part.apply(0);
     if (slices.size() == 1) {
       return first;
     }
     var timed = Timeline.scope();
     var others =
-        Source.from(slices.subList(1, slices.size()))
+        Source.range(1, slices.size() - 1)
             .flatMapConcat(
-                slice ->
+                index ->
                     Source.completionStageSource(
-                        Timeline.within(timed, () -> open(bucket, slice, requester))
+                        Timeline.within(timed, () -> part.apply(index))
                             .thenApply(Plaintext::bytes)));
     return first.thenApply(
         plaintext -> new Plaintext.Streamed(plaintext.bytes().concatLazy(others)));
   }
 
-  private CompletionStage<Plaintext> open(Bucket bucket, Slice slice, Requester requester) {
+  private CompletionStage<Plaintext> open(
+      Bucket bucket, Slice slice, Requester requester, Function<Extent.Blob, BlobReader> reader) {
     return ciphers
         .open(bucket, slice.extent(), requester)
-        .thenCompose(decryptor -> opened(bucket, slice, decryptor));
+        .thenCompose(decryptor -> opened(bucket, slice, decryptor, reader));
   }
 
-  private CompletionStage<Plaintext> opened(Bucket bucket, Slice slice, StreamDecryptor decryptor) {
+  private CompletionStage<Plaintext> opened(
+      Bucket bucket,
+      Slice slice,
+      StreamDecryptor decryptor,
+      Function<Extent.Blob, BlobReader> reader) {
     if (slice.length() == 0 && slice.extent().plainLength() > 0) {
       return CompletableFuture.completedFuture(NOTHING);
     }
     return switch (slice.extent().location()) {
       case Extent.Inline inline ->
           CompletableFuture.completedFuture(inline(slice, decryptor, inline));
-      case Extent.Blob blob -> stream(slice, decryptor, bucket, blob);
+      case Extent.Blob blob -> stream(slice, decryptor, bucket, blob, reader.apply(blob));
     };
   }
 
@@ -187,9 +197,12 @@ final class StreamReader {
   }
 
   private CompletionStage<Plaintext> stream(
-      Slice slice, StreamDecryptor decryptor, Bucket bucket, Extent.Blob blob) {
+      Slice slice,
+      StreamDecryptor decryptor,
+      Bucket bucket,
+      Extent.Blob blob,
+      BlobReader replicas) {
     var scope = Scope.of(bucket);
-    var replicas = blobs.open(scope, blob.blobId(), blob.storedLength());
     var cached = new CachedReads(slice, replicas, decryptor, buffers);
     Supplier<ReplicaReads> others = () -> reads(cached.rest(), decryptor, replicas, scope, blob);
     var range = slice.segments(decryptor);

@@ -29,6 +29,9 @@ public interface BlobReader {
    */
   CompletionStage<Reading> read(int chunk, StoredRange wanted);
 
+  /** Announces that this range is about to be read, so that its start may be fetched now. */
+  default void expect(StoredRange wanted) {}
+
   /**
    * Reads from a piece on this node on the calling thread, if its bytes are in memory. The caller
    * must authenticate them.

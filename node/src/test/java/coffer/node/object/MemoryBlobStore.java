@@ -29,6 +29,7 @@ final class MemoryBlobStore implements BlobStore {
   final List<Map<String, List<byte[]>>> others = new ArrayList<>();
 
   final List<String> events = Collections.synchronizedList(new ArrayList<>());
+  final List<BlobReader> announced = Collections.synchronizedList(new ArrayList<>());
   final AtomicInteger reads = new AtomicInteger();
 
   /** So many bytes at the start of each blob can be read without waiting. */
@@ -95,6 +96,11 @@ final class MemoryBlobStore implements BlobStore {
   @Override
   public BlobReader open(Scope scope, String blobId, long storedBytes) {
     return new BlobReader() {
+      @Override
+      public void expect(StoredRange wanted) {
+        announced.add(this);
+      }
+
       @Override
       public CompletionStage<Reading> read(int chunk, StoredRange wanted) {
         return from(0, chunk);

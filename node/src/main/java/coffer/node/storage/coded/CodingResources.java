@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  *     limit its queue
  * @param writing the budget for the stripes of uploads
  * @param decoding the budget for reads of several cells
- * @param ahead the budget for chunks that were decoded before their download needs them
+ * @param ahead the budget for chunks that were read or decoded before their download needs them
  */
 record CodingResources(
     Executor coder,

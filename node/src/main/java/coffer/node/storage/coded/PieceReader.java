@@ -26,11 +26,18 @@ import java.util.stream.IntStream;
  * <p>A {@link ChunkSearch} gets each chunk from the cheapest pieces that answer. If the chunk then
  * fails its authentication tag, {@link Doubts} chooses other pieces for the next search. Once a tag
  * holds, {@link Suspects} reports the pieces that failed to the repair. Chunks that one search
- * finds together wait here until they are asked for.
+ * finds together wait here until they are asked for, and so do those that are read ahead for a
+ * client that is faster than the other nodes.
  */
 final class PieceReader implements BlobReader {
   /** How long a chunk waits for its download, which may have been cancelled. */
   static final Duration AHEAD_MAX = Duration.ofSeconds(5);
+
+  /** Chunks that are read ahead of the last one that was asked for. */
+  static final int WINDOW = 6;
+
+  /** A client that needs longer for a chunk gains nothing by them. */
+  static final Duration CHUNK_TIME_MAX = Duration.ofMillis(250);
 
   private static final int CHUNK = BlobStore.CHUNK_BYTES;
 
@@ -39,6 +46,10 @@ final class PieceReader implements BlobReader {
   private final Suspects suspects;
   private final long blobBytes;
   private final Map<Integer, Ahead> ahead = new ConcurrentHashMap<>();
+  private volatile long askedAt;
+
+  /** Whether the download has had to wait for another node. */
+  private volatile boolean waited;
 
   /** What the readers of all blobs share. */
   record Parts(
@@ -68,10 +79,59 @@ final class PieceReader implements BlobReader {
     this.blobBytes = blobBytes;
     whereabouts = new Whereabouts(parts.pieces, parts.view, scope, blobId, blobBytes);
     suspects = new Suspects(parts.reports);
+    askedAt = parts.resources.nanoTime().getAsLong();
   }
 
   @Override
   public CompletionStage<Reading> read(int chunk, StoredRange wanted) {
+    var reading = take(chunk, wanted);
+    long before = askedAt;
+    askedAt = parts.resources.nanoTime().getAsLong();
+    if (chunk < wanted.lastChunk() && askedAt - before < CHUNK_TIME_MAX.toNanos()) {
+      if (!waited && !reading.toCompletableFuture().isDone() && whereabouts.needsOtherNodes()) {
+        waited = true;
+      }
+      if (waited) {
+        readAhead(wanted, chunk + 1, chunk + WINDOW);
+      }
+    }
+    return reading;
+  }
+
+  @Override
+  public void expect(StoredRange wanted) {
+    if (whereabouts.needsOtherNodes()) {
+      waited = true;
+      readAhead(wanted, wanted.firstChunk(), wanted.firstChunk() + WINDOW / 2);
+    }
+  }
+
+  /** Leaves half of the memory to decodings, which would otherwise read their cells k times. */
+  private void readAhead(StoredRange wanted, int first, int last) {
+    var memory = parts.resources.ahead();
+    for (int chunk = first;
+        chunk <= Math.min(last, wanted.lastChunk()) && memory.isHalfFree();
+        chunk++) {
+      if (!ahead.containsKey(chunk) && !fetch(wanted.within(chunk, wanted.lastChunk()))) {
+        return;
+      }
+    }
+  }
+
+  /** Starts to read the first chunks of a range, unless they need a decoding or lack memory. */
+  private boolean fetch(StoredRange rest) {
+    var way = whereabouts.way(rest, _ -> false, false).filter(found -> !found.decodes());
+    if (way.isEmpty() || !reserve(way.get().lastChunk() - rest.firstChunk() + 1)) {
+      return false;
+    }
+    var range = rest.within(rest.firstChunk(), way.get().lastChunk());
+    var search = search(range, Doubts.NONE);
+    IntStream.rangeClosed(range.firstChunk(), range.lastChunk())
+        .forEach(chunk -> keep(chunk, range, search));
+    return true;
+  }
+
+  private CompletionStage<Reading> take(int chunk, StoredRange wanted) {
     var waiting = ahead.remove(chunk);
     if (waiting == null) {
       return readOn(chunk, wanted);
@@ -181,6 +241,9 @@ final class PieceReader implements BlobReader {
   /** Only from the planned piece: any other needs a lookup, which takes a thread. */
   @Override
   public int readCached(long from, byte[] into, int length) {
+    if (!ahead.isEmpty()) {
+      return 0;
+    }
     var self = parts.view.self();
     for (var placed : whereabouts.planned()) {
       if (placed.isOn(self)) {

@@ -50,6 +50,10 @@ final class StripeMemory {
     return waiting.getLast().granted;
   }
 
+  synchronized boolean isHalfFree() {
+    return left > capacity / 2;
+  }
+
   /** Whether anybody waits for memory. */
   synchronized boolean isContended() {
     return !waiting.isEmpty();

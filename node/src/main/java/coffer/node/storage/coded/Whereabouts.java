@@ -68,6 +68,13 @@ final class Whereabouts {
     return planned;
   }
 
+  /** Whether the slots are spread so that a whole download has to ask other nodes. */
+  boolean needsOtherNodes() {
+    var self = view.self();
+    return !planned.stream().allMatch(one -> one.isOn(self))
+        && planned.stream().noneMatch(one -> one.isOn(self) && one.piece() instanceof PieceId.Copy);
+  }
+
   /**
    * The best way to the start of a range, if possible without pieces that have failed or are on
    * nodes that seem to be away.
