@@ -242,7 +242,7 @@ TASKS = {
     "node/object/lifecycle/Housekeeping:lifecycle node/start/NodeEvents:bounds-of-outboxes": {DELETES: Excepted("Lifecycle")},
     "node/start/KeyServices:key-rotation-and-deletion": {WRITES: Excepted("Lifecycle"), DELETES: Excepted("Lifecycle")},
     "node/backup/HeldGarbage:* node/backup/format/* node/backup/service/*": {DATA: UPKEEP, METADATA: UPKEEP, WRITES: UPKEEP},
-    """node/storage/* node/index/* node/cluster/* node/folder/* node/start/ClientServices:sweep
+    """node/storage/* node/index/* node/cluster/* node/folder/* node/start/ClientServices:sweep node/object/lifecycle/Recoding:*
        node/object/lifecycle/Housekeeping:garbage node/object/lifecycle/Housekeeping:garbage-while-room-is-scarce
        node/start/AbandonedParts node/start/ClusterServices:* node/start/StandaloneHealing:starting-the-repair""":
         {DATA: UPKEEP, WRITES: UPKEEP, DELETES: UPKEEP},
