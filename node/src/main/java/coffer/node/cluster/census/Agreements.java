@@ -6,6 +6,7 @@ import coffer.node.peer.partition.Digest;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,14 @@ final class Agreements {
 
   /** A partition with a write under way differs for a moment, so it is asked for again. */
   private static final int ROUNDS = 4;
+
+  /**
+   * A node compares all partitions, however few blobs there are. If that is slow, as on a busy node
+   * that has just started, so many blobs are sooner asked for one by one.
+   */
+  private static final int FEW_BLOBS = 1024;
+
+  private static final Duration FEW_BLOBS_WAIT = Duration.ofSeconds(5);
 
   private final Scope scope;
   private final CensusTaker.Duty duty;
@@ -65,6 +74,8 @@ final class Agreements {
     var first = digests.get();
     var filled = IntStream.range(0, first.size()).filter(at -> first.get(at).count() > 0).boxed();
     var partitions = filled.toList();
+    boolean few = first.stream().mapToLong(Digest::count).sum() <= FEW_BLOBS;
+    var waiting = few ? patience.atMost(FEW_BLOBS_WAIT) : patience;
     var asked = answering;
     for (int round = 0; round < ROUNDS && !partitions.isEmpty() && !asked.isEmpty(); round++) {
       var basis = duty.basis();
@@ -72,7 +83,10 @@ final class Agreements {
           new ShareQuestion(scope, basis.placement(), basis.members(), digests.get(), round == 0);
       var before = new HashMap<Member, Long>();
       asked.forEach(node -> before.put(node, open(node, partitions)));
-      ask(nodes, asked, question);
+      ask(nodes, asked, question, waiting);
+      if (!waiting.wanted().getAsBoolean()) {
+        break;
+      }
       asked =
           asked.stream()
               .filter(
@@ -89,13 +103,13 @@ final class Agreements {
     return partitions.stream().filter(partition -> !of(node).covers(partition)).count();
   }
 
-  private void ask(NodeCopies nodes, List<Member> asked, ShareQuestion question)
+  private void ask(NodeCopies nodes, List<Member> asked, ShareQuestion question, Patience waiting)
       throws InterruptedException {
     var answers = new HashMap<Member, CompletableFuture<Agreement>>();
     asked.forEach(node -> answers.put(node, nodes.agreement(node, question).toCompletableFuture()));
     for (var answer : answers.entrySet()) {
       try {
-        byNode.merge(answer.getKey(), patience.await(answer.getValue()), Agreement::or);
+        byNode.merge(answer.getKey(), waiting.await(answer.getValue()), Agreement::or);
       } catch (ExecutionException failed) {
         LOG.debug(
             "node {} is asked for each blob: {}", answer.getKey().nodeId(), Reason.of(failed));

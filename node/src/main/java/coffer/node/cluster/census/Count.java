@@ -162,6 +162,9 @@ final class Count {
     long seen = 0;
     long start = System.nanoTime();
     for (var page = pages.next(); page.isPresent(); page = pages.next()) {
+      // Before a page: after the last one, it would only hold back the result.
+      TimeUnit.NANOSECONDS.sleep(System.nanoTime() - start);
+      start = System.nanoTime();
       add(page.get(), holders, into);
       if (!holders.silent().equals(Set.copyOf(silent())) || !listener.isWanted()) {
         return false;
@@ -170,8 +173,6 @@ final class Count {
       if (seen < expected && seen % SAMPLE_BLOBS < page.get().size() && seen >= SAMPLE_BLOBS) {
         listener.estimated(census((double) expected / (double) seen, true));
       }
-      TimeUnit.NANOSECONDS.sleep(System.nanoTime() - start);
-      start = System.nanoTime();
     }
     return true;
   }

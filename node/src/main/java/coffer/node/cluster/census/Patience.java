@@ -1,5 +1,6 @@
 package coffer.node.cluster.census;
 
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -24,6 +25,13 @@ record Patience(int attempts, boolean outlastsTimeouts, BooleanSupplier wanted) 
   /** For a count, which a node that is merely busy must not spoil. One that is down ends it. */
   static Patience whileWanted(BooleanSupplier wanted) {
     return new Patience(COUNT_ATTEMPTS, true, wanted);
+  }
+
+  /** The same, until this time has passed. */
+  Patience atMost(Duration time) {
+    long end = System.nanoTime() + time.toNanos();
+    return new Patience(
+        attempts, outlastsTimeouts, () -> System.nanoTime() - end < 0 && wanted.getAsBoolean());
   }
 
   /** Blocks; fails as soon as the answer is of no use any more. */

@@ -61,6 +61,10 @@ abstract class CountedCluster {
   final List<String> blobs = new ArrayList<>();
   final Set<String> silent = new HashSet<>();
   final Set<Member> older = new HashSet<>();
+
+  /** The nodes that never finish comparing their digests. */
+  final Set<Member> slow = new HashSet<>();
+
   final Set<String> asked = new HashSet<>();
   final List<Census> estimates = new ArrayList<>();
   ClusterMap map = ClusterMap.hashed(members);
@@ -127,6 +131,9 @@ abstract class CountedCluster {
 
     @Override
     public CompletionStage<Agreement> agreement(Member node, ShareQuestion question) {
+      if (slow.contains(node)) {
+        return new CompletableFuture<>();
+      }
       if (older.contains(node)) {
         return CompletableFuture.failedStage(
             new PeerException(PeerException.Kind.UNKNOWN, 503, ""));
