@@ -71,7 +71,8 @@ final class JournalMover implements AutoCloseable {
   private void work() {
     due.set(false);
     try {
-      while (store.use(db -> moveOne(db) || compaction.compact(db, pending))) {
+      while (store.use(
+          db -> moveOne(db) || compaction.compact(db, pending, store.isRoomScarce()))) {
         LOG.trace("looking for more to move or compact");
       }
     } catch (ChunkStoreException failed) {

@@ -382,9 +382,9 @@ final class PackedBlobs implements AutoCloseable {
   }
 
   /** Whether enough was deleted since the last compaction to look for garbage. */
-  synchronized boolean compactionIsDue(ChunkDatabase db) throws RocksDBException {
+  synchronized boolean compactionIsDue(ChunkDatabase db, boolean scarce) throws RocksDBException {
     var due =
-        deletedBytes >= COMPACTED_BYTES_MAX
+        deletedBytes >= (scarce ? COMPACTED_BYTES_MIN : COMPACTED_BYTES_MAX)
             || (deletedBytes >= COMPACTED_BYTES_MIN
                 && deletedBytes
                     >= db.rocks.getLongProperty(db.gathered, "rocksdb.live-sst-files-size") / 50);

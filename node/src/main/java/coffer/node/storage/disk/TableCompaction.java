@@ -29,6 +29,9 @@ final class TableCompaction {
   private static final Logger LOG = LoggerFactory.getLogger(TableCompaction.class);
   private static final double LIVE_SHARE_MAX = 0.5;
 
+  /** While room is scarce: deleting a fifth of a full disk's objects must make room. */
+  private static final double SCARCE_LIVE_SHARE_MAX = 0.9;
+
   /** Approximate limit of live bytes in a new table. */
   private static final long COPIED_BYTES_MAX = 64L << 20;
 
@@ -43,6 +46,9 @@ final class TableCompaction {
   /** The table at which the search for garbage goes on. */
   private long next = DONE;
 
+  /** Whether room was scarce when the search began. */
+  private boolean thorough;
+
   /** Tables with damaged bytes; they are kept, since reads must report the damage. */
   private final Set<Long> damaged = new HashSet<>();
 
@@ -53,9 +59,11 @@ final class TableCompaction {
   /**
    * Does a step of a compaction, if enough was deleted since the last one.
    *
+   * @param scarce whether the disk is nearly full
    * @return whether there may be more to do
    */
-  boolean compact(ChunkDatabase db, Path pending) throws IOException, RocksDBException {
+  boolean compact(ChunkDatabase db, Path pending, boolean scarce)
+      throws IOException, RocksDBException {
     if (!db.catalogue().isComplete()) {
       return false;
     }
@@ -63,9 +71,11 @@ final class TableCompaction {
       copy(db, pending, chosen.remove());
     } else if (next != DONE) {
       search(db);
-    } else if (blobs.compactionIsDue(db)) {
+    } else if (blobs.compactionIsDue(db, scarce) || (scarce && !thorough)) {
+      thorough = scarce;
       next = 0;
     } else {
+      thorough = scarce;
       return false;
     }
     return true;
@@ -82,7 +92,7 @@ final class TableCompaction {
     }
     sizes.keySet().removeAll(blobs.pinned());
     sizes.keySet().removeAll(damaged);
-    chosen.addAll(choose(sizes, live));
+    chosen.addAll(choose(sizes, live, thorough ? SCARCE_LIVE_SHARE_MAX : LIVE_SHARE_MAX));
   }
 
   /**
@@ -91,12 +101,12 @@ final class TableCompaction {
    * @param sizes weights of the tables, by number
    * @param live weights that rows refer to, by number
    */
-  static List<List<Long>> choose(Map<Long, Long> sizes, Map<Long, Long> live) {
+  static List<List<Long>> choose(Map<Long, Long> sizes, Map<Long, Long> live, double liveShareMax) {
     var candidates =
         sizes.keySet().stream()
             .filter(
                 table ->
-                    live.getOrDefault(table, 0L) < LIVE_SHARE_MAX * sizes.getOrDefault(table, 0L))
+                    live.getOrDefault(table, 0L) < liveShareMax * sizes.getOrDefault(table, 0L))
             .sorted(Comparator.comparing(table -> live.getOrDefault(table, 0L)))
             .toList();
     var chosen = new ArrayList<List<Long>>();

@@ -152,6 +152,23 @@ final class PackedBlobsTest {
   }
 
   @Test
+  void nearlyFullDiskCompactsTablesThatAreMostlyLive() throws Exception {
+    try (var store = open()) {
+      var written = write(store, 2 * MORE_THAN_A_FILE, 1);
+      awaitMoved(store);
+      long before = tableBytes(store);
+      var blobs = written.keySet().stream().sorted(BlobId.ORDER).toList();
+      var deleted = blobs.stream().filter(blob -> blobs.indexOf(blob) % 4 == 0).toList();
+      deleted.forEach(written::remove);
+      store.delete(deleted);
+      var compaction = new TableCompaction(store.packed());
+      await(() -> !store.use(db -> compaction.compact(db, folder.resolve("store/pending"), true)));
+      assertTrue(tableBytes(store) < 0.9 * before, tableBytes(store) + " of " + before);
+      assertRead(store, written, 1);
+    }
+  }
+
+  @Test
   void damagedTableIsNotCompacted() throws Exception {
     try (var store = open()) {
       var written = write(store, MORE_THAN_A_FILE, 1);
