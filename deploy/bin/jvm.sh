@@ -41,6 +41,7 @@ jvm_options=(
   "-Dcoffer.data=$data"
   ${config:+"-Dcoffer.config=$config"}
 )
+[[ ! -d "$node_files/isa-l" ]] || jvm_options+=("-Dcoffer.isal.library=$node_files/isa-l/libisal.so")
 
 # find_share [ROOT]: sets share to the MiB that a node may take, by /proc and /sys below ROOT.
 # The limit of its own cgroup is meant for it. A machine, or a cgroup above, is shared with other programs: of that it

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -24,6 +25,7 @@ final class WriteSbom {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String RUNTIME = "node/runtime";
   private static final String ROCKSDB = RUNTIME + "/lib/librocksdbjni.so";
+  private static final String ISAL = "node/isa-l/libisal.so";
   private static final Pattern CLASSIFIER = Pattern.compile("[?&]classifier=([^&]+)");
   private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|dylib|jnilib)");
   private static final Pattern POM = Pattern.compile("META-INF/maven/.*/pom\\.properties");
@@ -44,8 +46,8 @@ final class WriteSbom {
     for (var library : components) {
       locate((ObjectNode) library);
     }
-    var runtime = runtime();
-    components.add(runtime);
+    var others = Files.exists(folder.resolve(ISAL)) ? List.of(isal(), runtime()) : List.of(runtime());
+    components.addAll(others);
 
     // Maven names the product after the module that packages it.
     var product = sbom.withObject("/metadata/component");
@@ -55,7 +57,7 @@ final class WriteSbom {
     for (var dependency : sbom.required("dependencies")) {
       if (dependency.required("ref").equals(module)) {
         var root = ((ObjectNode) dependency).put("ref", purl);
-        root.withArrayProperty("dependsOn").add(runtime.required("bom-ref"));
+        others.forEach(other -> root.withArrayProperty("dependsOn").add(other.required("bom-ref")));
       }
     }
 
@@ -118,6 +120,22 @@ final class WriteSbom {
           .put("version", version)
           .put("purl", "pkg:maven/%s/%s@%s".formatted(group, name, version));
     }
+  }
+
+  private ObjectNode isal() throws IOException {
+    var file = folder.resolve(ISAL);
+    var version = Files.readString(file.resolveSibling("version")).strip();
+    var library =
+        JSON.createObjectNode()
+            .put("type", "library")
+            .put("bom-ref", "isa-l")
+            .put("name", "isa-l")
+            .put("version", version)
+            .put("purl", "pkg:generic/isa-l@" + version);
+    library.putArray("licenses").addObject().put("expression", "BSD-3-Clause");
+    setLocation(library, ISAL);
+    setHash(library, Sha256.of(file));
+    return library;
   }
 
   private ObjectNode runtime() throws IOException {

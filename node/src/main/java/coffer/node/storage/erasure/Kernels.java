@@ -16,13 +16,18 @@ final class Kernels {
   static final Kernel FASTEST =
       choose(
           Boolean.parseBoolean(System.getProperty("coffer.isal", "true"))
-              ? IsalKernel.load(IsalKernel.LIBRARY)
+              ? IsalKernel.load(IsalKernel.LIBRARY).or(Kernels::packaged)
               : Optional.empty());
 
   private static final int TRIAL_CELLS = 4;
   private static final int TRIAL_BYTES = 1001;
 
   private Kernels() {}
+
+  /** The system's own library goes first, since it may know later processors. */
+  private static Optional<Kernel> packaged() {
+    return Optional.ofNullable(System.getProperty("coffer.isal.library")).flatMap(IsalKernel::load);
+  }
 
   static Kernel choose(Optional<Kernel> isal) {
     if (isal.isEmpty()) {
