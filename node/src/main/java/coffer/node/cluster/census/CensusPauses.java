@@ -12,6 +12,9 @@ final class CensusPauses {
   static final Duration MIN = Intervals.seconds(2);
   private static final int FACTOR = 10;
 
+  /** With a millisecond for each blob, the limit of the pause while blobs are being repaired. */
+  private static final Duration REPAIRING = Duration.ofSeconds(15);
+
   private final Duration ifWhole;
   private Duration retry = Duration.ZERO;
 
@@ -33,6 +36,11 @@ final class CensusPauses {
       return retry;
     }
     retry = Duration.ZERO;
-    return result.get().incomplete() == 0 ? Collections.max(List.of(ifWhole, usual)) : usual;
+    if (result.get().incomplete() == 0) {
+      return Collections.max(List.of(ifWhole, usual));
+    }
+    // A count that took longer has waited for a slow node, and has no work to rest from.
+    long blobs = result.get().blobs();
+    return blobs == 0 ? usual : Collections.min(List.of(usual, REPAIRING.plusMillis(blobs)));
   }
 }

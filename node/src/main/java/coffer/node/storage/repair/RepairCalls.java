@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** The calls to the {@link RepairHandler} of any node, this one or another. */
 final class RepairCalls {
   private static final Duration SHORT = Duration.ofSeconds(3);
+  private static final Duration BUSY = Duration.ofSeconds(15);
   private static final Duration LONG = Duration.ofSeconds(30);
 
   private final PeerCalls peers;
@@ -65,11 +66,14 @@ final class RepairCalls {
                 : List.copyOf(words));
   }
 
-  /** Asks the nodes that are likely to answer. Blocks. */
+  /**
+   * Asks the nodes that answer, however slowly: without its answer a node counts as away, and all
+   * conversions wait. Blocks.
+   */
   DriveCounts drives() {
     var nodes = new ConcurrentHashMap<String, DriveCounts.OfNode>();
     view.all().stream()
-        .filter(pieces::usable)
+        .filter(node -> pieces.isSelf(node) || peers.reachable(node))
         .map(
             node ->
                 drives(node)
@@ -80,7 +84,7 @@ final class RepairCalls {
   }
 
   private CompletableFuture<Optional<DriveCounts.OfNode>> drives(Member node) {
-    return call(node, RepairHandler.DRIVES, Stream.of(), SHORT)
+    return call(node, RepairHandler.DRIVES, Stream.of(), BUSY)
         .thenApply(
             lines ->
                 Optional.of(

@@ -16,10 +16,14 @@ final class CensusPausesTest {
   private final CensusPauses pauses = new CensusPauses(Duration.ofHours(1));
 
   private static Optional<Census> degraded(long blobs) {
+    return degraded(blobs, 1_000_000);
+  }
+
+  private static Optional<Census> degraded(long blobs, long all) {
     var basis = new Census.Basis("", List.of(), List.of(), Map.of());
     return Optional.of(
         new Census(
-            "region", basis, 9, Map.of(Holding.State.DEGRADED, blobs), Map.of(), false, null));
+            "region", basis, all, Map.of(Holding.State.DEGRADED, blobs), Map.of(), false, null));
   }
 
   private long secondsAfter(Duration took, Optional<Census> result) {
@@ -32,6 +36,11 @@ final class CensusPausesTest {
     assertEquals(2, secondsAfter(Duration.ofMillis(5), degraded(1)));
     assertEquals(3600, secondsAfter(TIMEOUT, degraded(0)));
     assertEquals(36_000, secondsAfter(Duration.ofHours(1), degraded(0)));
+  }
+
+  @Test
+  void slowNodeDoesNotLeaveTheCountOfAFewBlobsStaleForMinutes() {
+    assertEquals(15, secondsAfter(TIMEOUT, degraded(11, 300)));
   }
 
   @Test
