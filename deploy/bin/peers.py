@@ -1,0 +1,191 @@
+"""Starts Coffer and other S3 servers for bench-minio and bench-headline, and measures them in turns.
+
+All run in a network namespace of their own, since a distributed MinIO refuses loopback addresses.
+"""
+
+import base64
+import contextlib
+import os
+import secrets
+import shutil
+import signal
+import ssl
+import subprocess
+import sys
+import tempfile
+import time
+import urllib.request
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+BIN = Path(__file__).resolve().parent
+PROGRAM = Path(sys.argv[0]).name
+INSIDE = "BENCH_MINIO_NAMESPACE"
+ADDRESS = "10.9.0.1"
+COFFER_PORT, PEER_PORT = 9000, 9500
+CERTIFICATE, KEY = "public.crt", "private.key"
+WAIT_SECONDS_MAX = 1800
+
+
+@dataclass(frozen=True)
+class Shape:
+    """The nodes of both servers, and the parity that Coffer chooses for them."""
+
+    nodes: int
+    drives: int
+    parity: int
+
+
+SHAPES = {"node": Shape(1, 6, 2), "cluster": Shape(3, 3, 4)}
+
+
+@dataclass(frozen=True)
+class Server:
+    """A running server, with the folders of each node's drives, and with HTTPS that of its certificate."""
+
+    name: str
+    urls: list[str]
+    drives: list[list[Path]]
+    processes: list["subprocess.Popen[bytes]"]
+    certificates: Path | None
+
+
+def issue_certificate(folder: Path) -> Path:
+    """Fills a folder with a self-signed certificate, under the names that MinIO looks for."""
+    (folder / "CAs").mkdir(parents=True)
+    key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", KEY]
+    names = ["-subj", "/CN=bench", "-addext", f"subjectAltName=IP:{ADDRESS}"]
+    subprocess.run(["openssl", "req", "-x509", "-days", "365", *key, *names, "-out", CERTIFICATE], cwd=folder, check=True)
+    shutil.copy(folder / CERTIFICATE, folder / "CAs")
+    return folder
+
+
+def wait_until(what: str, reached: Callable[[], bool]) -> None:
+    deadline = time.monotonic() + WAIT_SECONDS_MAX
+    while not reached():
+        if time.monotonic() > deadline:
+            sys.exit(f"{PROGRAM}: gave up waiting for {what}")
+        time.sleep(0.2)
+
+
+def wait_for_page(server: Server, node: int, path: str, text: str = "") -> None:
+    url = server.urls[node] + path
+    trust = ssl.create_default_context(cafile=server.certificates / CERTIFICATE) if server.certificates else None
+
+    def answers() -> bool:
+        if server.processes[node].poll() is not None:
+            sys.exit(f"{PROGRAM}: the server of {url} has ended; see its log")
+        try:
+            with urllib.request.urlopen(url, timeout=5, context=trust) as answer:
+                return text in answer.read().decode().replace(" ", "")
+        except OSError:
+            return False
+
+    wait_until(url, answers)
+
+
+@contextlib.contextmanager
+def running(name: str, shape: Shape, port: int, folder: Path, certificates: Path | None) -> Iterator[Server]:
+    drives = [[folder / f"{name}{node}" / f"d{drive}" for drive in range(shape.drives)] for node in range(shape.nodes)]
+    scheme = "https" if certificates else "http"
+    server = Server(name, [f"{scheme}://{ADDRESS}:{port + node}" for node in range(shape.nodes)], drives, [], certificates)
+    try:
+        yield server
+    finally:
+        for process in server.processes:
+            process.kill()
+            process.wait()
+        for node in drives:
+            shutil.rmtree(node[0].parent, ignore_errors=True)
+
+
+def launch(server: Server, words: list[str], environment: dict[str, str]) -> None:
+    home = server.drives[len(server.processes)][0].parent
+    home.mkdir(exist_ok=True)
+    with home.with_suffix(".log").open("w") as log:
+        server.processes.append(subprocess.Popen(words, stdout=log, stderr=log, env=os.environ | environment))
+
+
+def folders(drives: list[Path]) -> list[str]:
+    return ["--data", str(drives[0]), *(f"--drive={drive}" for drive in drives[1:])]
+
+
+def start_coffer(server: Server) -> None:
+    coffer = str(BIN / "coffer")
+    join: list[str] = []
+    for node, drives in enumerate(server.drives):
+        place = [f"--zone=zone{node + 1}-az1"]
+        if len(server.drives) > 1:
+            place += [f"--cluster-host={ADDRESS}", f"--cluster-port={9100 + 10 * node}"]
+        words = [coffer, "serve", *folders(drives), f"--host={ADDRESS}", f"--port={COFFER_PORT + node}", *place, *join]
+        if server.certificates:
+            words += [f"--tls-certificate-file={server.certificates / CERTIFICATE}", f"--tls-key-file={server.certificates / KEY}"]
+        if node == 0 and len(server.drives) > 1:
+            printed = subprocess.check_output([coffer, "init", f"--data={drives[0]}", *place], text=True)
+            values = dict(line.split(" ", 1) for line in printed.splitlines() if " " in line)
+            join = [f"--join={ADDRESS}:9100", f"--cluster-id={values['cluster']}", f"--token={values['token']}"]
+        launch(server, words, {})
+        wait_for_page(server, node, "/-/ready")
+    wait_for_page(server, 0, "/-/status", '"healthy":true')
+
+
+def start_minio(server: Server, program: str, shape: Shape) -> None:
+    environment = {
+        "MINIO_ROOT_USER": os.environ["AWS_ACCESS_KEY_ID"],
+        "MINIO_ROOT_PASSWORD": os.environ["AWS_SECRET_ACCESS_KEY"],
+        "MINIO_KMS_SECRET_KEY": "bench:" + base64.b64encode(secrets.token_bytes(32)).decode(),
+        "MINIO_STORAGE_CLASS_STANDARD": f"EC:{shape.parity}",
+        # Allows drives on the root file system.
+        "MINIO_CI_CD": "1",
+        "MINIO_BROWSER": "off",
+        "MINIO_UPDATE": "off",
+    }
+    nodes = zip(server.urls, server.drives, strict=True)
+    drives = [(url if shape.nodes > 1 else "") + str(drive) for url, own in nodes for drive in own]
+    tls = [f"--certs-dir={server.certificates}"] if server.certificates else []
+    for url in server.urls:
+        launch(server, [program, "server", "--quiet", "--address", url.partition("://")[2], *tls, *drives], environment)
+    for node in range(shape.nodes):
+        wait_for_page(server, node, "/minio/health/cluster")
+
+
+def start_seaweedfs(server: Server, program: str) -> None:
+    """One process with one drive, and a key for SSE-S3. It does not flush a PUT."""
+    drive = server.drives[0][0]
+    drive.mkdir(parents=True)
+    words = [program, "server", f"-dir={drive}", f"-ip={ADDRESS}", "-master.telemetry=false", "-volume.max=100"]
+    words += ["-s3", f"-s3.port={PEER_PORT}"]
+    if server.certificates:
+        words += [f"-s3.cert.file={server.certificates / CERTIFICATE}", f"-s3.key.file={server.certificates / KEY}"]
+    launch(server, words, {"WEED_S3_SSE_KEY": secrets.token_hex(32)})
+    wait_for_page(server, 0, "/status")
+
+
+def bench(options: list[str], first: Server, second: Server | None = None, *, sse: str = "kms", quiet: bool = False) -> None:
+    words = [str(BIN / "bench"), "--bucket=bench", f"--sse={sse}", "--endpoint=" + ",".join(first.urls), "--name=" + first.name]
+    if first.certificates:
+        words.append(f"--ca={first.certificates / CERTIFICATE}")
+    if second:
+        words += ["--vs=" + ",".join(second.urls), "--vs-name=" + second.name]
+    subprocess.run([*words, *options], check=True, stdout=subprocess.DEVNULL if quiet else None)
+
+
+def isolate(parent: Path | None) -> Path:
+    """Runs the program again in a network namespace, and there returns a new folder for drives and logs."""
+    if INSIDE not in os.environ:
+        # Builds need the network.
+        subprocess.run([str(BIN / "bench"), "--help"], check=True, stdout=subprocess.DEVNULL)
+        inside = os.environ | {INSIDE: "1", "COFFER_BUILD": "never", "no_proxy": "*"}
+        os.execvpe("unshare", ["unshare", "--map-root-user", "--net", sys.executable, *sys.argv], inside)
+    # The servers are ended on the way out.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(f"{PROGRAM}: stopped"))
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+    subprocess.run(["ip", "address", "add", ADDRESS + "/32", "dev", "lo"], check=True)
+    os.environ["AWS_ACCESS_KEY_ID"] = os.environ["COFFER_ROOT_ACCESS_KEY_ID"] = "benchaccesskey01"
+    os.environ["AWS_SECRET_ACCESS_KEY"] = os.environ["COFFER_ROOT_SECRET_ACCESS_KEY"] = secrets.token_hex(16)
+    if parent:
+        parent.mkdir(parents=True, exist_ok=True)
+    folder = Path(tempfile.mkdtemp(prefix=PROGRAM + "-", dir=parent)).resolve()
+    print(f"{PROGRAM}: drives and logs are in {folder}", flush=True)
+    return folder
