@@ -1,5 +1,8 @@
 package coffer.bench.store;
 
+import java.util.EnumSet;
+import java.util.List;
+
 /** What the growth run reports at each size. */
 enum Figure {
   NODE_HEAP("live heap, node through start and backup, MiB", 1.2),
@@ -12,7 +15,23 @@ enum Figure {
   REPAIR_TIME("100 missing blobs, found and repaired, ms", 2),
   FILL_TIME("fill, µs for each blob", Double.POSITIVE_INFINITY),
   SCRUB_TIME("scrub, µs for each blob", Double.POSITIVE_INFINITY),
-  BACKUP_TIME("backup, µs for each blob", Double.POSITIVE_INFINITY);
+  BACKUP_TIME("backup, µs for each blob", Double.POSITIVE_INFINITY),
+
+  OBJECT_PUT("PUT, µs for each object", 2),
+  OBJECT_INDEX_BYTES("index, bytes for each object", 1.2),
+  /** Caches fill up to their limits. */
+  OBJECT_RESIDENT("resident memory, MiB", Double.POSITIVE_INFINITY),
+  OBJECT_HEAP("live heap, MiB", 2),
+  OBJECT_READY_AFTER_STOP("time to ready after a clean stop, ms", 2),
+  /** It depends on how full the memtables were. */
+  OBJECT_READY_AFTER_KILL("time to ready after kill -9, ms", Double.POSITIVE_INFINITY),
+  OBJECT_SCRUB("scrub, µs for each object", 2),
+  OBJECT_LIST("listing, µs for each object", 2),
+  OBJECT_BACKUP("backup, µs for each object", 2),
+  OBJECT_RESTORE("restore, µs for each object", 2);
+
+  static final List<Figure> OF_BLOBS = List.copyOf(EnumSet.range(NODE_HEAP, BACKUP_TIME));
+  static final List<Figure> OF_OBJECTS = List.copyOf(EnumSet.range(OBJECT_PUT, OBJECT_RESTORE));
 
   final String label;
 

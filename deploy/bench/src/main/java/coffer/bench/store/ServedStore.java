@@ -31,6 +31,7 @@ final class ServedStore implements AutoCloseable {
       line.addAll(List.of(words));
       line.addAll(List.of("--data", data.toString()));
       var builder = new ProcessBuilder(line).redirectError(Redirect.appendTo(log.toFile()));
+      builder.environment().put("COFFER_BUILD", "never");
       builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", root.accessKeyId());
       builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", root.secret());
       builder.environment().merge("COFFER_JAVA_OPTS", jvmOptions, (set, own) -> set + " " + own);

@@ -6,7 +6,6 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -27,8 +26,7 @@ public final class StoreGrowth {
    */
   public static boolean run(Path coffer, Path parent, List<Long> sizes, PrintStream out)
       throws IOException, InterruptedException {
-    Runtime.getRuntime().addShutdownHook(new Thread(StoreGrowth::stopChildren));
-    var folder = Files.createTempDirectory(Files.createDirectories(parent), "growth");
+    var folder = begin(parent);
     var stores = new ArrayList<FilledStore>();
     for (long size : sizes) {
       out.printf("filling, scrubbing and backing up %,d blobs%n", size);
@@ -44,11 +42,17 @@ public final class StoreGrowth {
         store.restart();
       }
     }
-    var table = new GrowthTable();
+    var table = new GrowthTable("blobs", Figure.OF_BLOBS);
     stores.forEach(store -> table.add(store.blobs(), store.figures()));
     out.print(table.text());
     DataFolder.delete(folder);
-    return Arrays.stream(Figure.values()).allMatch(table::holds);
+    return table.holds();
+  }
+
+  /** Creates the folder of a run, whose nodes end with this process. */
+  static Path begin(Path parent) throws IOException {
+    Runtime.getRuntime().addShutdownHook(new Thread(StoreGrowth::stopChildren));
+    return Files.createTempDirectory(Files.createDirectories(parent), "growth").toAbsolutePath();
   }
 
   private static void stopChildren() {

@@ -69,7 +69,7 @@ final class StoreGrowthTest {
 
   @Test
   void aFigureThatGrowsOrIsMissingDoesNotHold() {
-    var table = new GrowthTable();
+    var table = new GrowthTable("blobs", Figure.OF_BLOBS);
     table.add(1_000, Map.of(Figure.NODE_HEAP, 50.0, Figure.BACKUP_HEAP, 50.0));
     table.add(100_000, Map.of(Figure.NODE_HEAP, 70.0, Figure.BACKUP_HEAP, 75.0));
 
