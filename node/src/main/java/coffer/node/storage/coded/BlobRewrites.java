@@ -31,13 +31,14 @@ public final class BlobRewrites {
   private final ClusterView view;
   private final LocalBlobs local;
   private final FileSupport files;
+  private final Suspects.Reports reports;
 
-  BlobRewrites(
-      BlobStore store, Pieces pieces, ClusterView view, LocalBlobs local, FileSupport files) {
+  BlobRewrites(BlobStore store, PieceReader.Parts reads, FileSupport files) {
     this.store = store;
-    this.pieces = pieces;
-    this.view = view;
-    this.local = local;
+    this.pieces = reads.pieces();
+    this.view = reads.view();
+    this.local = reads.local();
+    this.reports = reads.reports();
     this.files = files;
   }
 
@@ -93,15 +94,28 @@ public final class BlobRewrites {
   }
 
   private CompletionStage<byte[]> agreed(List<Slot> copies, int chunk, long length) {
-    return read(copies.getFirst(), chunk)
+    return readCopy(copies.getFirst(), copies.getLast(), chunk)
         .thenCombine(
-            read(copies.getLast(), chunk),
+            readCopy(copies.getLast(), copies.getFirst(), chunk),
             (one, other) -> {
               if (one.length != length || !Arrays.equals(one, other)) {
                 throw new IllegalStateException(
                     "the copies of blob " + copies.getFirst().piece().blobId() + " differ");
               }
               return one;
+            });
+  }
+
+  /** Reports a copy that is missing or damaged, so that the next attempt finds it repaired. */
+  private CompletionStage<byte[]> readCopy(Slot copy, Slot other, int chunk) {
+    return read(copy, chunk)
+        .whenComplete(
+            (_, failed) -> {
+              if (failed != null && Pieces.isGone(failed)) {
+                var map = view.map();
+                PlacedPiece.of(map, copy)
+                    .ifPresent(piece -> reports.report(piece, map.member(other.nodeId())));
+              }
             });
   }
 

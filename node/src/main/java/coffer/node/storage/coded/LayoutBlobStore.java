@@ -188,7 +188,7 @@ public final class LayoutBlobStore implements BlobStore {
 
   /** The means to code blobs whose ids say that they stay copies. */
   public BlobRewrites rewrites() {
-    return new BlobRewrites(this, reads.pieces(), view, local, files);
+    return new BlobRewrites(this, reads, files);
   }
 
   public MinRedundancy minRedundancy() {

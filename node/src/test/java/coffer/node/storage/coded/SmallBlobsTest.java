@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.placement.Code;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -98,6 +99,16 @@ final class SmallBlobsTest {
     var old = uncoded();
     cluster.node(0).disk.blobs.get(old).getLast()[9] ^= 1;
     assertNotRewritten(old);
+  }
+
+  @Test
+  void damagedCopyIsReportedToItsNode() {
+    var old = uncoded();
+    cluster.node(0).disk.damaged.add(old);
+    assertNotRewritten(old);
+    assertEquals(
+        List.of(List.of(old), List.of(), List.of()),
+        cluster.nodes.stream().map(node -> node.suspected.stream().distinct().toList()).toList());
   }
 
   @Test
