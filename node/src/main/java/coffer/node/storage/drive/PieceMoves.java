@@ -133,6 +133,10 @@ final class PieceMoves {
       return Optional.of(Obstacle.DAMAGE);
     }
     if (destinations.isEmpty()) {
+      if (siblingsDrives(piece, places).contains(from.drive)) {
+        // Another pass will find a drive once a surplus piece is deleted from it.
+        set.untidy.set(true);
+      }
       return Optional.of(Obstacle.NO_DRIVE);
     }
     var writer = writes.move(piece, held.storedBytes(), destinations);

@@ -196,9 +196,13 @@ final class PieceWrites {
 
   /**
    * Deletes the surplus copies beside a new one, which add nothing there. If a later layout wanted
-   * them again, the blob would pass for whole although one drive has all of it.
+   * them again, the blob would pass for whole although one drive has all of it. A surplus shard
+   * must stay, so the {@link Rebalancer} watches it until it is gone or can move.
    */
   private CompletableFuture<Void> removeTwins(Lookup found, OpenDrive drive, Set<String> surplus) {
+    if (found.piece() instanceof PieceId.Shard && !found.isFree(drive, Set.of())) {
+      set.untidy.set(true);
+    }
     var twins =
         surplus.stream()
             .filter(

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -182,6 +183,41 @@ final class RebalancerTest extends DrivesFixture {
     assertReadable(doubled);
     assertReadable(siblings);
     assertEquals(List.of("b", "c"), holders(hopeless));
+  }
+
+  @Test
+  void siblingsPartOnceASurplusOneHasLeftItsDrive() {
+    openSettled("b");
+    var blob = newBlob(BlobId.Lane.FILE);
+    plant(shard(blob, 0), "b");
+    plant(shard(blob, 1), "b");
+    plant(shard(blob, 2), "data");
+    // Its removal shows that the first pass has read the blob's pieces.
+    plant(shard(blob, 2), "b");
+    var drives = open("b");
+    await(() -> holders(shard(blob, 2)).size() == 1);
+
+    DriveSet.await(drives.delete(List.of(shard(blob, 2))));
+
+    awaitApart(shard(blob, 0), shard(blob, 1));
+  }
+
+  @Test
+  void shardLeavesASurplusOneThatIsWantedAgain() {
+    var drives = openSettled("b");
+    var blob = newBlob(BlobId.Lane.FILE);
+    var surplus = List.of(write(shard(blob, 0)), write(shard(blob, 1)));
+    var added = shard(blob, 2);
+    send(drives.replace(added, length(), Set.of(surplus.getFirst()))).join();
+
+    DriveSet.await(drives.delete(List.of(surplus.getLast())));
+
+    awaitApart(surplus.getFirst(), added);
+  }
+
+  private void awaitApart(String one, String other) {
+    await(() -> Collections.disjoint(holders(one), holders(other)));
+    assertReadable(List.of(one, other));
   }
 
   @Test
