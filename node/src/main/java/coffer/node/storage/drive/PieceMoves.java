@@ -75,6 +75,7 @@ final class PieceMoves {
         .anyMatch(
             place ->
                 place.getValue().drive.known().role().isLeaving()
+                    || isBesideSibling(place.getKey(), place.getValue(), places)
                     || !destinations(place.getKey(), place.getValue(), places).isEmpty());
   }
 
@@ -117,6 +118,11 @@ final class PieceMoves {
         .toList();
   }
 
+  private static boolean isBesideSibling(
+      PieceId piece, OpenDrive on, Map<PieceId, OpenDrive> places) {
+    return siblingsDrives(piece, places).contains(on.drive);
+  }
+
   private static Set<Drive> siblingsDrives(PieceId piece, Map<PieceId, OpenDrive> places) {
     return places.entrySet().stream()
         .filter(place -> place.getKey().isSiblingOf(piece))
@@ -133,7 +139,7 @@ final class PieceMoves {
       return Optional.of(Obstacle.DAMAGE);
     }
     if (destinations.isEmpty()) {
-      if (siblingsDrives(piece, places).contains(from.drive)) {
+      if (isBesideSibling(piece, from, places)) {
         // Another pass will find a drive once a surplus piece is deleted from it.
         set.untidy.set(true);
       }

@@ -197,6 +197,7 @@ final class RebalancerTest extends DrivesFixture {
     var drives = open("b");
     await(() -> holders(shard(blob, 2)).size() == 1);
 
+    awaitFurtherPasses();
     DriveSet.await(drives.delete(List.of(shard(blob, 2))));
 
     awaitApart(shard(blob, 0), shard(blob, 1));
@@ -210,9 +211,22 @@ final class RebalancerTest extends DrivesFixture {
     var added = shard(blob, 2);
     send(drives.replace(added, length(), Set.of(surplus.getFirst()))).join();
 
+    awaitFurtherPasses();
     DriveSet.await(drives.delete(List.of(surplus.getLast())));
 
     awaitApart(surplus.getFirst(), added);
+  }
+
+  /** With one blob, each pass asks the throttle for one page. */
+  private void awaitFurtherPasses() {
+    var pages = new CountDownLatch(2);
+    throttle =
+        bytes -> {
+          if (bytes == 0) {
+            pages.countDown();
+          }
+        };
+    await(() -> pages.getCount() == 0);
   }
 
   private void awaitApart(String one, String other) {
