@@ -76,17 +76,17 @@ final class AnswerStream extends InputStream {
 
   /** Reads the size of the next chunk; 0 after the last. */
   private long nextChunk() throws IOException {
-    if (!first && !AnswerHead.line(in).isEmpty()) {
+    if (!first && !HeadLines.line(in).isEmpty()) {
       throw new IOException("a chunk is longer than its size");
     }
     first = false;
     long size;
     try {
-      size = Long.parseUnsignedLong(AnswerHead.line(in), HEX);
+      size = Long.parseUnsignedLong(HeadLines.line(in), HEX);
     } catch (NumberFormatException malformed) {
       throw new IOException("a chunk without a size", malformed);
     }
-    if (size == 0 && !AnswerHead.line(in).isEmpty()) {
+    if (size == 0 && !HeadLines.line(in).isEmpty()) {
       throw new IOException("unexpected bytes after the end of a response");
     }
     return size;

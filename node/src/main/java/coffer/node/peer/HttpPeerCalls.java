@@ -21,7 +21,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client for calls to other nodes, with pooled connections and a virtual thread per call. It
@@ -80,22 +82,39 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   @Override
   public CompletionStage<byte[]> call(
       Member to, String path, byte[] body, Duration timeout, IntFunction<byte[]> array) {
-    requirePath(path);
-    if (body.length > BODY_BYTES_MAX) {
-      throw new IllegalArgumentException("body too long: " + body.length + " bytes");
-    }
-    if (Timeline.current() == null) {
-      return call(link(to), path, body, timeout, array);
-    }
-    return Span.begin(Step.ofPeer(to.nodeId(), Traffic.of(path).label()))
-        .watch(call(link(to), path, body, timeout, array));
+    return stream(to).call(path, body, timeout, array);
   }
 
-  private CompletionStage<byte[]> call(
-      PeerLink link, String path, byte[] body, Duration timeout, IntFunction<byte[]> array) {
+  @Override
+  public PeerStream stream(Member to) {
+    var latest = new AtomicReference<@Nullable PeerExchange>();
+    return (path, body, timeout, array) -> {
+      requirePath(path);
+      if (body.length > BODY_BYTES_MAX) {
+        throw new IllegalArgumentException("body too long: " + body.length + " bytes");
+      }
+      if (Timeline.current() == null) {
+        return start(link(to), latest, path, body, timeout, array);
+      }
+      return Span.begin(Step.ofPeer(to.nodeId(), Traffic.of(path).label()))
+          .watch(start(link(to), latest, path, body, timeout, array));
+    };
+  }
+
+  /**
+   * @param latest the last exchange of the call's stream
+   */
+  private CompletionStage<byte[]> start(
+      PeerLink link,
+      AtomicReference<@Nullable PeerExchange> latest,
+      String path,
+      byte[] body,
+      Duration timeout,
+      IntFunction<byte[]> array) {
     var answer = new CompletableFuture<byte[]>();
     var traffic = Traffic.of(path);
     var exchange = exchange(link, traffic, timeout);
+    var before = latest.getAndSet(exchange);
     long begun = System.nanoTime();
     Timeouts.SHARED.unless(
         answer,
@@ -104,7 +123,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     Runnable calling =
         () -> {
           try {
-            var answered = exchange.call(path, body, array);
+            var answered = exchange.call(before, path, body, array);
             link.ended(traffic, begun);
             answer.complete(answered);
           } catch (PeerException failed) {
@@ -164,7 +183,9 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   /** Its exchange tells the link of the outcome. */
   private void probe(PeerLink link) {
     if (link.pool(Traffic.STATUS).handshakes() < PROBE_HANDSHAKES_MAX) {
-      var _ = call(link, Traffic.PING, new byte[0], PROBE_TIMEOUT, byte[]::new);
+      var _ =
+          start(
+              link, new AtomicReference<>(), Traffic.PING, new byte[0], PROBE_TIMEOUT, byte[]::new);
     }
   }
 

@@ -40,10 +40,15 @@ final class PeerAnswers {
 
   /** For a call that was not carried out. */
   static FullHttpResponse refused(HttpResponseStatus status, String message) {
-    var text = message.getBytes(StandardCharsets.UTF_8);
-    var answer = of(status, Arrays.copyOf(text, Math.min(text.length, MESSAGE_BYTES_MAX)));
+    var answer = of(status, reason(message));
     answer.headers().set(AnswerHead.REFUSED, "1");
     return answer;
+  }
+
+  /** The body of a refusal. */
+  static byte[] reason(String message) {
+    var text = message.getBytes(StandardCharsets.UTF_8);
+    return Arrays.copyOf(text, Math.min(text.length, MESSAGE_BYTES_MAX));
   }
 
   /** For a call that may or may not have been carried out. */

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 
 /**
@@ -54,6 +55,18 @@ public interface PeerCalls {
   default CompletionStage<byte[]> call(
       Member to, String path, byte[] body, Duration timeout, IntFunction<byte[]> array) {
     return call(to, path, body, timeout);
+  }
+
+  /** Starts a stream to a node. By default, each of its calls waits for the previous answer. */
+  default PeerStream stream(Member to) {
+    var latest = new AtomicReference<>(CompletableFuture.completedFuture(true));
+    return (path, body, timeout, array) -> {
+      var ended = new CompletableFuture<Boolean>();
+      return latest
+          .getAndSet(ended)
+          .thenCompose(_ -> call(to, path, body, timeout, array))
+          .whenComplete((_, _) -> ended.complete(true));
+    };
   }
 
   /**

@@ -4,7 +4,6 @@ import coffer.kms.stage.Reason;
 import coffer.kms.stage.RequestScope;
 import coffer.kms.stage.Timeline;
 import coffer.node.peer.Admission.Accepted;
-import coffer.node.peer.Admission.Handling;
 import coffer.node.peer.Admission.Turned;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.BodyWriter;
@@ -44,7 +43,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The server side of a connection from another node, or from an unauthenticated one. It handles one
  * call at a time; clients that pipeline calls are disconnected. Everything runs on the connection's
- * event loop.
+ * event loop, until a call turns the connection into an {@link IncomingStream}.
  */
 final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   private static final Logger LOG = LoggerFactory.getLogger(PeerChannel.class);
@@ -63,6 +62,18 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
 
     void release(Traffic traffic, long bytes);
 
+    /** Hands a body to its handler, and releases its memory with the answer. */
+    default CompletionStage<Answer> handle(
+        Accepted call, Traffic traffic, byte[] body, @Nullable RequestScope timed) {
+      CompletionStage<Answer> stage;
+      try {
+        stage = Timeline.within(timed, () -> call.handling().of(body));
+      } catch (RuntimeException failed) {
+        stage = CompletableFuture.failedFuture(failed);
+      }
+      return stage.whenComplete((_, _) -> release(traffic, body.length));
+    }
+
     /** The loops to which a connection moves after such a call; empty if it stays. */
     Optional<EventLoopGroup> loopsFor(Traffic traffic);
   }
@@ -72,6 +83,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     READING,
     HANDLING,
     ANSWERING,
+    STREAMING,
     CLOSED
   }
 
@@ -89,6 +101,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   private boolean lasting = true;
   private boolean draining;
   private boolean moved;
+  private @Nullable IncomingStream stream;
 
   // State of the current call.
   private Admission admission = new Turned(HttpResponseStatus.BAD_REQUEST, "", false);
@@ -96,6 +109,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   private Traffic traffic = Traffic.BACKGROUND;
   private byte[] body = NO_BYTES;
   private int filled;
+  private boolean asksForStream;
   private @Nullable RequestScope timed;
 
   /**
@@ -163,6 +177,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     since = System.nanoTime();
     path = head.uri();
     traffic = Traffic.of(path);
+    asksForStream = traffic == Traffic.CHUNKS && head.headers().contains(IncomingStream.HEADER);
     timed = TimingHeaders.scope(head.headers().get(TimingHeaders.ASK));
     long length =
         HttpUtil.isTransferEncodingChunked(head) ? -1 : HttpUtil.getContentLength(head, 0L);
@@ -223,7 +238,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
         content.content().readBytes(body, filled, count);
         filled += count;
         if (last) {
-          handle(context, taken.handling());
+          handle(context, taken);
         }
       }
       case Turned away -> {
@@ -234,23 +249,25 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  private void handle(ChannelHandlerContext context, Handling handling) {
+  private void handle(ChannelHandlerContext context, Accepted call) {
     state = State.HANDLING;
     since = System.nanoTime();
-    var whole = body;
-    var kind = traffic;
+    var stage = calls.handle(call, traffic, body, timed);
     body = NO_BYTES;
-    CompletionStage<Answer> stage;
-    try {
-      stage = Timeline.within(timed, () -> handling.of(whole));
-    } catch (RuntimeException failed) {
-      stage = CompletableFuture.failedFuture(failed);
+    if (asksForStream && lasting && context.channel() instanceof DetachableChannel connection) {
+      state = State.STREAMING;
+      // A channel without an event loop is not told of its end.
+      connection.closeFuture().addListener(_ -> ended());
+      stream =
+          new IncomingStream(
+              connection,
+              calls,
+              (head, length) -> admitted(context, head, length),
+              Duration.ofNanos(waitNanosMax));
+      stream.start(call, stage, timed);
+    } else {
+      stage.whenComplete((answer, failure) -> answer(context, answer, failure));
     }
-    stage.whenComplete(
-        (answer, failure) -> {
-          calls.release(kind, whole.length);
-          answer(context, answer, failure);
-        });
   }
 
   private void answer(
@@ -391,7 +408,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
    * answers.
    */
   private void check(ChannelHandlerContext context) {
-    if (System.nanoTime() - since > waitNanosMax) {
+    if (System.nanoTime() - (stream == null ? since : stream.since()) > waitNanosMax) {
       if (state == State.HANDLING) {
         LOG.warn("the handler of {} did not answer in time", called());
       }
@@ -420,7 +437,9 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     }
     draining = true;
     lasting = false;
-    if (state == State.IDLE) {
+    if (stream != null) {
+      stream.drain();
+    } else if (state == State.IDLE) {
       close(context);
     }
   }

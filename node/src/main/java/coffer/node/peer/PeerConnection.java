@@ -2,38 +2,28 @@ package coffer.node.peer;
 
 import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.tls.NodeTls;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLSocket;
 
 /**
- * A client connection to another node, for one exchange at a time. Blocks; {@link #abort} on
- * another thread ends all waits.
+ * A client connection to another node, for one exchange or {@link PeerStream} at a time. Blocks;
+ * {@link #abort} on another thread ends all waits.
  */
 final class PeerConnection {
-  private static final int BUFFER_BYTES = 16 * 1024;
-
   private final SocketChannel channel;
   private final long dialled = System.nanoTime();
   private volatile long idleSince = dialled;
-  private volatile SSLSocket socket;
-  private RecordSocket records;
-  private InputStream in = InputStream.nullInputStream();
-  private OutputStream out = OutputStream.nullOutputStream();
+  private volatile boolean streams;
+  private volatile TlsChannel secured;
 
-  @SuppressWarnings("NullAway.Init") // the socket is there after the handshake
+  @SuppressWarnings("NullAway.Init") // TLS is there after the handshake
   private PeerConnection(SocketChannel channel) {
     this.channel = channel;
   }
@@ -55,22 +45,17 @@ final class PeerConnection {
       throw new UnknownHostException("unknown host");
     }
     channel.socket().connect(address, timeoutMillis);
-    records = new RecordSocket(channel.socket(), channel);
-    var made =
-        (SSLSocket)
-            tls.context().getSocketFactory().createSocket(records, to.host(), to.port(), true);
-    made.setSSLParameters(NodeTls.clientParameters());
-    made.setUseClientMode(true);
-    made.startHandshake();
-    var name = NodeTls.peer(made.getSession());
+    var engine = tls.context().createSSLEngine(to.host(), to.port());
+    engine.setUseClientMode(true);
+    engine.setSSLParameters(NodeTls.clientParameters());
+    secured = new TlsChannel(channel, engine);
+    secured.handshake();
+    var name = NodeTls.peer(engine.getSession());
     if (name.filter(found -> found.node().equals(to.nodeId()) && found.zone().equals(to.zone()))
         .isEmpty()) {
       throw new PeerException(
           Kind.UNREACHED, 0, "the address belongs to another node than " + to.nodeId());
     }
-    socket = made;
-    in = new BufferedInputStream(made.getInputStream(), BUFFER_BYTES);
-    out = new BufferedOutputStream(made.getOutputStream(), BUFFER_BYTES);
   }
 
   /**
@@ -92,38 +77,36 @@ final class PeerConnection {
             + "\r\n"
             + headers
             + "\r\n";
-    if (body.length > BUFFER_BYTES) {
-      records.inBatches(() -> write(head, body));
-    } else {
-      write(head, body);
-    }
-  }
-
-  private void write(String head, byte[] body) throws IOException {
-    out.write(head.getBytes(StandardCharsets.US_ASCII));
-    out.write(body);
-    out.flush();
+    secured.write(head.getBytes(StandardCharsets.US_ASCII), body);
   }
 
   AnswerHead readHead() throws IOException {
-    return AnswerHead.read(in);
+    // What an exchange that failed has left unread must not pass for the next answer.
+    if (!channel.isOpen()) {
+      throw new ClosedChannelException();
+    }
+    var head = AnswerHead.read(secured);
+    streams = head.streams();
+    return head;
+  }
+
+  /** Whether a call may be sent before the previous one is answered. */
+  boolean streams() {
+    return streams;
   }
 
   /** Reads a body of known length. */
   byte[] readBody(byte[] body) throws IOException {
-    if (in.readNBytes(body, 0, body.length) < body.length) {
-      throw new EOFException("truncated response");
-    }
-    return body;
+    return secured.readFully(body);
   }
 
   InputStream in() {
-    return in;
+    return secured;
   }
 
   /** Limits each wait for data; 0 for no limit. */
   void waitAtMost(int millis) throws IOException {
-    socket.setSoTimeout(millis);
+    channel.socket().setSoTimeout(millis);
   }
 
   /** Call at the end of an exchange. */
@@ -143,35 +126,11 @@ final class PeerConnection {
         && silent();
   }
 
-  /**
-   * Whether the server has neither closed the connection nor sent anything except TLS session
-   * tickets (RFC 8446, 4.6.1), which often follow the first answer.
-   */
   private boolean silent() {
     try {
-      return records.getInputStream().available() > 0 ? onlyTickets() : open();
+      return secured.isSilent();
     } catch (IOException closed) {
       return false;
-    }
-  }
-
-  private boolean onlyTickets() throws IOException {
-    waitAtMost(1);
-    try {
-      in.read();
-      return false;
-    } catch (SocketTimeoutException silence) {
-      waitAtMost(0);
-      return open();
-    }
-  }
-
-  private boolean open() throws IOException {
-    channel.configureBlocking(false);
-    try {
-      return channel.read(ByteBuffer.allocate(1)) == 0;
-    } finally {
-      channel.configureBlocking(true);
     }
   }
 

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A handshake outlasts its call, and leaves its connection to the next one. A node that is short
  * of CPU time would otherwise spend it on handshakes that nobody waits for any more, and finish
  * none in time.
+ *
+ * <p>In a {@link PeerStream}, an exchange that has been sent passes its connection and its place in
+ * the pool on to the next one. That one sends at once, and reads when the first has ended.
  */
 final class PeerExchange {
   private static final int CONNECT_MILLIS_MAX = 1_000;
@@ -42,6 +45,13 @@ final class PeerExchange {
   private final Runnable broken;
   private final long deadline;
   private final @Nullable RequestScope timed = Timeline.scope();
+
+  /** Completes when the call has been sent, or never will be. */
+  private final CompletableFuture<Void> written = new CompletableFuture<>();
+
+  /** Completes when this exchange reads no more. */
+  private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
   private boolean entered;
 
   // Guarded by this.
@@ -50,6 +60,7 @@ final class PeerExchange {
   private boolean sent;
   private boolean expired;
   private boolean over;
+  private boolean passedOn;
 
   /**
    * @param broken runs if the connection fails, for another reason than time
@@ -65,10 +76,14 @@ final class PeerExchange {
     this.deadline = deadline;
   }
 
-  /** Sends a call, and returns the answer's body. */
-  byte[] call(String path, byte[] body, IntFunction<byte[]> array) {
+  /**
+   * Sends a call, and returns the answer's body.
+   *
+   * @param before the previous exchange of its stream, if any
+   */
+  byte[] call(@Nullable PeerExchange before, String path, byte[] body, IntFunction<byte[]> array) {
     try {
-      var answering = begin("POST", path, body);
+      var answering = before == null ? begin("POST", path, body) : follow(before, path, body);
       var head = head(answering);
       if (head.length() < 0 || head.length() > PeerCalls.BODY_BYTES_MAX) {
         throw new IOException("the answer is too long");
@@ -78,7 +93,38 @@ final class PeerExchange {
       return answer;
     } catch (IOException | InterruptedException | RuntimeException cause) {
       throw failed(cause);
+    } finally {
+      written.complete(null);
+      finished.complete(null);
     }
+  }
+
+  private PeerConnection follow(PeerExchange before, String path, byte[] body)
+      throws IOException, InterruptedException {
+    before.written.join();
+    // A long stream must not keep others from the pool.
+    var shared = pool.isContended() ? null : before.passOn(pool);
+    if (shared == null) {
+      before.finished.join();
+      return begin("POST", path, body);
+    }
+    entered = true;
+    use(shared, false);
+    send(shared, "POST", path, body);
+    before.finished.join();
+    liveness.awaitAnswer();
+    return shared;
+  }
+
+  /** Null if the next exchange needs a connection of its own. */
+  private synchronized @Nullable PeerConnection passOn(PeerPool within) {
+    passedOn =
+        !over && !expired && pool.equals(within) && connection != null && connection.streams();
+    return passedOn ? connection : null;
+  }
+
+  private synchronized boolean hasPassedOn() {
+    return passedOn;
   }
 
   /**
@@ -121,11 +167,19 @@ final class PeerExchange {
         throw late(Kind.UNREACHED);
       }
       outlasting = false;
+    }
+    send(taken.connection(), method, path, body);
+    return taken.connection();
+  }
+
+  private void send(PeerConnection on, String method, String path, byte[] body) throws IOException {
+    synchronized (this) {
       proceed();
       sent = true;
     }
-    taken.connection().send(method, to, path, TimingHeaders.ask(timed), body);
-    return taken.connection();
+    var stream = traffic == Traffic.CHUNKS ? IncomingStream.HEADER_LINE : "";
+    on.send(method, to, path, TimingHeaders.ask(timed) + stream, body);
+    written.complete(null);
   }
 
   private synchronized void use(PeerConnection taken, boolean outlastsCall) throws IOException {
@@ -190,6 +244,9 @@ final class PeerExchange {
   }
 
   private void leave(PeerConnection used, boolean lasting) {
+    if (hasPassedOn()) {
+      return;
+    }
     if (lasting) {
       pool.giveBack(used);
     } else {
@@ -211,11 +268,11 @@ final class PeerExchange {
       late = expired || cause instanceof SocketTimeoutException;
       mayHaveArrived = sent && !(cause instanceof SSLHandshakeException);
     }
-    if (entered) {
+    if (entered && !hasPassedOn()) {
       pool.leave();
-      if (!late) {
-        report(cause, mayHaveArrived);
-      }
+    }
+    if (entered && !late) {
+      report(cause, mayHaveArrived);
     }
     if (cause instanceof PeerException known) {
       return known;

@@ -154,6 +154,11 @@ final class PeerPool {
     }
   }
 
+  /** Whether an exchange waits for a place. */
+  boolean isContended() {
+    return waiting.get() > 0;
+  }
+
   /** Whether an exchange is in progress. */
   boolean busy() {
     return places.availablePermits() < traffic.connectionsMax();

@@ -9,11 +9,12 @@ import coffer.store.HeapShare;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -71,7 +72,7 @@ public final class PeerServer implements AutoCloseable {
     var bound =
         new ServerBootstrap()
             .group(threads.common())
-            .channel(NioServerSocketChannel.class)
+            .channelFactory((ChannelFactory<ServerChannel>) DetachableChannel.Listener::new)
             .option(ChannelOption.SO_BACKLOG, PeerChannelInitializer.BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)

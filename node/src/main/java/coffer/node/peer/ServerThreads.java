@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The event loops of the port between nodes. A connection begins on the common ones, which do the
- * handshakes and decrypt the chunks. If its first call shows that it carries something more urgent,
- * it moves to loops that do neither.
+ * handshakes and decrypt long bodies. If its first call shows that it carries something more
+ * urgent, it moves to loops that do neither.
  */
 final class ServerThreads {
   private static final int LOOPS = Math.max(2, Runtime.getRuntime().availableProcessors());

@@ -8,12 +8,14 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** A TCP proxy that counts connections. */
+/** A TCP proxy that counts connections, and the bytes that their clients send. */
 final class CountingRelay implements AutoCloseable {
   private final ServerSocket listening;
   private final int port;
   private final Duration each;
+  private final AtomicLong sent = new AtomicLong();
   private final List<Socket> accepted = new CopyOnWriteArrayList<>();
 
   private CountingRelay(ServerSocket listening, int port, Duration each) {
@@ -45,6 +47,10 @@ final class CountingRelay implements AutoCloseable {
     return accepted.size();
   }
 
+  long bytesSent() {
+    return sent.get();
+  }
+
   private void accept() {
     try {
       while (true) {
@@ -54,17 +60,22 @@ final class CountingRelay implements AutoCloseable {
         var to = new Socket(InetAddress.getLoopbackAddress(), port);
         from.setTcpNoDelay(true);
         to.setTcpNoDelay(true);
-        Thread.ofVirtual().start(() -> copy(from, to));
-        Thread.ofVirtual().start(() -> copy(to, from));
+        Thread.ofVirtual().start(() -> copy(from, to, sent));
+        Thread.ofVirtual().start(() -> copy(to, from, new AtomicLong()));
       }
     } catch (IOException | InterruptedException closed) {
       accepted.forEach(CountingRelay::close);
     }
   }
 
-  private static void copy(Socket from, Socket to) {
+  private static void copy(Socket from, Socket to, AtomicLong copied) {
     try {
-      from.getInputStream().transferTo(to.getOutputStream());
+      var in = from.getInputStream();
+      var bytes = new byte[64 << 10];
+      for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+        copied.addAndGet(count);
+        to.getOutputStream().write(bytes, 0, count);
+      }
     } catch (IOException over) {
       close(from);
     }

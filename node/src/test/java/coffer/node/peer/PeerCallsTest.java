@@ -286,7 +286,7 @@ final class PeerCallsTest {
                 CompletableFuture.completedFuture(
                     new Answer.Whole(
                         Thread.currentThread().getName().getBytes(StandardCharsets.UTF_8))));
-    Map.of("/status", "peer-status", "/index/", "peer-index", "/chunks/", "peer-server")
+    Map.of("/status", "peer-status", "/index/", "peer-index", "/chunks/", "peer-stream")
         .forEach(
             (path, expected) -> {
               var thread = "";

@@ -134,24 +134,52 @@ final class PeerServerTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "nonsense\r\n\r\n",
+        "POST /index/ HTTP/1.1\r\n\r\n",
+        "POST /chunks/ HTTP/1.1\r\nHost:",
+        "POST /chunks/ HTTP/1.1\r\nContent-Length: 9\r\n\r\nab",
+        "POST /chunks/ HTTP/1.1\r\nContent-Length: -1\r\n\r\n",
+        "POST /chunks/ HTTP/1.1\r\nContent-Length: 4294967296\r\n\r\n",
+        "POST /chunks/ HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
+      })
+  void streamEndsAtASlowOrMalformedCall(String request) throws IOException {
+    try (var impatient = PeerServer.bind(node.tls(), "127.0.0.1", 0, Duration.ofSeconds(2))) {
+      impatient.register(
+          "/", _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[0])));
+      try (var socket = connect(impatient.port())) {
+        send(socket, "POST /chunks/ HTTP/1.1\r\n" + IncomingStream.HEADER_LINE + "\r\n");
+        assertTrue(AnswerHead.read(socket.getInputStream()).streams());
+        send(socket, request);
+        assertEquals("", readAll(socket.getInputStream()));
+      }
+    }
+  }
+
   private String exchange(String request) throws IOException {
     return exchange(node.server().port(), request);
   }
 
   private String exchange(int port, String request) throws IOException {
-    try (var plain = new Socket("127.0.0.1", port);
-        var socket =
-            (SSLSocket)
-                other
-                    .tls()
-                    .context()
-                    .getSocketFactory()
-                    .createSocket(plain, "127.0.0.1", port, true)) {
-      plain.setSoTimeout(10_000);
-      socket.setSSLParameters(NodeTls.clientParameters());
-      socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+    try (var socket = connect(port)) {
+      send(socket, request);
       return readAll(socket.getInputStream());
     }
+  }
+
+  private Socket connect(int port) throws IOException {
+    var socket =
+        (SSLSocket) other.tls().context().getSocketFactory().createSocket("127.0.0.1", port);
+    socket.setSoTimeout(10_000);
+    socket.setSSLParameters(NodeTls.clientParameters());
+    return socket;
+  }
+
+  private static void send(Socket socket, String request) throws IOException {
+    socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   /** Reads until the other side closes the connection. */
