@@ -78,6 +78,19 @@ final class ChunkSearch {
     return result;
   }
 
+  /** Begins with a way that the reader has chosen, unless that would have to wait for memory. */
+  CompletionStage<Found> start(Way planned) {
+    turns.run(
+        () -> {
+          if (takeMemoryNow(planned.extraBytes())) {
+            follow(planned);
+          } else {
+            next();
+          }
+        });
+    return result;
+  }
+
   private Optional<Way> way(Predicate<PlacedPiece> without) {
     return whereabouts.way(
         range,
@@ -194,7 +207,7 @@ final class ChunkSearch {
             () ->
                 retried || (isShard && doubts.checked())
                     ? parts.pieces().readChecked(node, piece.text(), cell.index())
-                    : parts.pieces().read(node, piece.text(), cell.index(), into))
+                    : whereabouts.read(cell.source(), cell.index(), into))
         .thenApply(
             bytes -> {
               parts.times().record(node, resources.nanoTime().getAsLong() - begun);
@@ -284,7 +297,7 @@ final class ChunkSearch {
         return;
       }
       var chunks = way.chunks(cells, resources.buffers());
-      if (way.decodes()) {
+      if (way instanceof ShardWay && way.decodes()) {
         resources.counts().decodings.increment();
       }
       var spent = cells.stream().filter(cell -> !chunks.contains(cell)).toList();

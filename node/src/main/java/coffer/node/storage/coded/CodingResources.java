@@ -2,12 +2,14 @@ package coffer.node.storage.coded;
 
 import coffer.kms.stage.Timeouts;
 import coffer.node.storage.CiphertextBuffers;
+import coffer.node.storage.erasure.ReedSolomon;
 import coffer.node.storage.replica.Stragglers;
 import coffer.store.HeapShare;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,12 +17,14 @@ import java.util.function.LongSupplier;
  *
  * @param coder computes stripes, which takes too long for the threads of requests; the budgets
  *     limit its queue
+ * @param decodesFast whether a cell takes less to decode than to fetch
  * @param writing the budget for the stripes of uploads
  * @param decoding the budget for reads of several cells
  * @param ahead the budget for chunks that were read or decoded before their download needs them
  */
 record CodingResources(
     Executor coder,
+    BooleanSupplier decodesFast,
     LongSupplier nanoTime,
     Stragglers.Timer timer,
     CiphertextBuffers buffers,
@@ -45,6 +49,7 @@ record CodingResources(
     threads.allowCoreThreadTimeOut(true);
     return new CodingResources(
         threads,
+        ReedSolomon::isNative,
         System::nanoTime,
         (end, nanos, otherwise) ->
             (nanos < SHORT_NANOS ? Timeouts.SHORT : Timeouts.SHARED).unless(end, nanos, otherwise),

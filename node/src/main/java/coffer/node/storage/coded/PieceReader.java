@@ -47,6 +47,8 @@ final class PieceReader implements BlobReader {
   private final long blobBytes;
   private final Map<Integer, Ahead> ahead = new ConcurrentHashMap<>();
   private volatile long askedAt;
+  private volatile boolean fast = true;
+  private volatile boolean distrustsParity;
 
   /** Whether the download has had to wait for another node. */
   private volatile boolean waited;
@@ -84,10 +86,11 @@ final class PieceReader implements BlobReader {
 
   @Override
   public CompletionStage<Reading> read(int chunk, StoredRange wanted) {
-    var reading = take(chunk, wanted);
     long before = askedAt;
     askedAt = parts.resources.nanoTime().getAsLong();
-    if (chunk < wanted.lastChunk() && askedAt - before < CHUNK_TIME_MAX.toNanos()) {
+    fast = askedAt - before < CHUNK_TIME_MAX.toNanos();
+    var reading = take(chunk, wanted);
+    if (chunk < wanted.lastChunk() && fast) {
       if (!waited && !reading.toCompletableFuture().isDone() && whereabouts.needsOtherNodes()) {
         waited = true;
       }
@@ -120,15 +123,34 @@ final class PieceReader implements BlobReader {
 
   /** Starts to read the first chunks of a range, unless they need a decoding or lack memory. */
   private boolean fetch(StoredRange rest) {
-    var way = whereabouts.way(rest, _ -> false, false).filter(found -> !found.decodes());
+    var way = plan(rest).filter(found -> found instanceof LocalParityWay || !found.decodes());
     if (way.isEmpty() || !reserve(way.get().lastChunk() - rest.firstChunk() + 1)) {
       return false;
     }
     var range = rest.within(rest.firstChunk(), way.get().lastChunk());
-    var search = search(range, Doubts.NONE);
+    var search = search(range, Doubts.NONE).start(way.get());
     IntStream.rangeClosed(range.firstChunk(), range.lastChunk())
         .forEach(chunk -> keep(chunk, range, search));
     return true;
+  }
+
+  /** A whole stripe at once is only for a client that takes it soon, and with memory to spare. */
+  private Optional<Way> plan(StoredRange rest) {
+    var resources = parts.resources;
+    var byParity =
+        fast
+                && !distrustsParity
+                && resources.ahead().isHalfFree()
+                && resources.decoding().isHalfFree()
+            ? whereabouts.wayByLocalParity(rest)
+            : Optional.<Way>empty();
+    return byParity
+        .filter(way -> resources.decodesFast().getAsBoolean() && !isUnderWay(rest, way))
+        .or(() -> whereabouts.way(rest, _ -> false, false));
+  }
+
+  private boolean isUnderWay(StoredRange rest, Way way) {
+    return IntStream.rangeClosed(rest.firstChunk(), way.lastChunk()).anyMatch(ahead::containsKey);
   }
 
   private CompletionStage<Reading> take(int chunk, StoredRange wanted) {
@@ -147,15 +169,13 @@ final class PieceReader implements BlobReader {
   /** Reads a chunk, with those that come from the same cells if there is memory to keep them. */
   private CompletionStage<Reading> readOn(int chunk, StoredRange wanted) {
     var rest = wanted.within(chunk, wanted.lastChunk());
-    int last =
-        chunk == rest.lastChunk()
-            ? chunk
-            : whereabouts.way(rest, _ -> false, false).map(Way::lastChunk).orElse(chunk);
-    if (last == chunk || !reserve(last - chunk)) {
+    var way = plan(rest);
+    int last = way.map(Way::lastChunk).orElse(chunk);
+    if (way.isEmpty() || !reserve(last - chunk)) {
       return readAlone(rest.within(chunk, chunk), Doubts.NONE);
     }
     var range = rest.within(chunk, last);
-    var search = search(range, Doubts.NONE);
+    var search = search(range, Doubts.NONE).start(way.get());
     for (int later = chunk + 1; later <= last; later++) {
       keep(later, range, search);
     }
@@ -195,11 +215,12 @@ final class PieceReader implements BlobReader {
 
   private CompletionStage<Reading> readAlone(StoredRange range, Doubts doubts) {
     return search(range, doubts)
+        .start()
         .thenApply(found -> reading(found, range, range.firstChunk(), doubts));
   }
 
-  private CompletionStage<ChunkSearch.Found> search(StoredRange range, Doubts doubts) {
-    return new ChunkSearch(parts, whereabouts, suspects, range, doubts).start();
+  private ChunkSearch search(StoredRange range, Doubts doubts) {
+    return new ChunkSearch(parts, whereabouts, suspects, range, doubts);
   }
 
   private Reading reading(ChunkSearch.Found found, StoredRange range, int chunk, Doubts doubts) {
@@ -221,6 +242,10 @@ final class PieceReader implements BlobReader {
 
       @Override
       public CompletionStage<Reading> another() {
+        if (way instanceof LocalParityWay) {
+          distrustsParity = true;
+          return check(way).thenCompose(_ -> readAlone(range.within(chunk, chunk), doubts));
+        }
         var sources = way.sources();
         if (sources.size() == 1) {
           blame(sources.getFirst());
@@ -231,6 +256,26 @@ final class PieceReader implements BlobReader {
             .orElseGet(() -> CompletableFuture.failedStage(StorageFailures.lost()));
       }
     };
+  }
+
+  /** Blames this node's cells that fail their checksums; the download may never read them again. */
+  private CompletionStage<Void> check(Way way) {
+    return CompletableFuture.allOf(
+        way.cells().stream()
+            .filter(cell -> cell.source().isOn(parts.view.self()))
+            .map(cell -> check(cell.source(), cell.index()).toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletionStage<Void> check(PlacedPiece source, int cell) {
+    return Turns.attempt(() -> parts.pieces.readChecked(source.node(), source.piece().text(), cell))
+        .handle((_, failed) -> failed != null && Pieces.isDamaged(failed))
+        .thenAccept(
+            damaged -> {
+              if (damaged) {
+                blame(source);
+              }
+            });
   }
 
   private void blame(PlacedPiece source) {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The cells on their way to one shard, with one call at a time. Used in the turns of its blob. */
+/** The cells on their way to one shard. Used in the turns of its blob. */
 final class ShardLane {
   final Member node;
   final Stragglers.Patience patience;
@@ -20,7 +20,8 @@ final class ShardLane {
   private final Turns turns;
   private final Consumer<ShardLane> answered;
   private final Deque<Step> waiting = new ArrayDeque<>();
-  private boolean sending;
+  private int unanswered;
+  private int cellsSent;
   private boolean dropped;
   private boolean abandoned;
   private int cells;
@@ -60,7 +61,7 @@ final class ShardLane {
   }
 
   boolean isSending() {
-    return sending;
+    return unanswered > 0;
   }
 
   boolean isLive() {
@@ -82,39 +83,41 @@ final class ShardLane {
   }
 
   private void send() {
-    if (sending || waiting.isEmpty()) {
-      return;
+    while (!waiting.isEmpty() && (!isSending() || writer.takesMore())) {
+      if (unanswered++ == 0) {
+        patience.called();
+      }
+      var step = waiting.remove();
+      Turns.attempt(() -> call(step))
+          .whenComplete((nothing, failed) -> turns.run(() -> answered(step, failed)));
     }
-    sending = true;
-    patience.called();
-    var step = waiting.remove();
-    Turns.attempt(() -> call(step))
-        .whenComplete((nothing, failed) -> turns.run(() -> answered(step, failed)));
   }
 
   private CompletionStage<Void> call(Step step) {
     if (step.cell.isEmpty()) {
-      return writer.finish(cells, step.end.orElseThrow());
+      return writer.finish(cellsSent, step.end.orElseThrow());
     }
     var cell = step.cell.get();
+    int number = cellsSent++;
     return step.end.isPresent()
-        ? writer.writeLast(cells, cell.bytes, cell.length, step.end.get())
-        : writer.write(cells, cell.bytes, cell.length, false);
+        ? writer.writeLast(number, cell.bytes, cell.length, step.end.get())
+        : writer.write(number, cell.bytes, cell.length, false);
   }
 
+  /** Answers that come together may be seen in any order. */
   private void answered(Step step, @Nullable Throwable failed) {
-    sending = false;
+    unanswered--;
     patience.answered();
     if (failed == null) {
       step.release();
     }
     if (abandoned) {
-      writer.abandon();
+      deleteIfIdle();
       return;
     }
     if (failed == null) {
       cells += step.cell.isPresent() ? 1 : 0;
-      flushed = step.end.isPresent();
+      flushed |= step.end.isPresent();
       send();
     } else {
       failure = StageFailure.cause(failed);
@@ -134,14 +137,18 @@ final class ShardLane {
     patience.end();
   }
 
-  /** Deletes the shard, after the call in progress. */
+  /** Deletes the shard, after the calls in progress. */
   void abandon() {
     stop();
     if (!abandoned) {
       abandoned = true;
-      if (!sending) {
-        writer.abandon();
-      }
+      deleteIfIdle();
+    }
+  }
+
+  private void deleteIfIdle() {
+    if (!isSending()) {
+      writer.abandon();
     }
   }
 }

@@ -46,7 +46,7 @@ record ShardWay(
     int data = stripes.code().data();
     int first = wanted.firstChunk();
     int stripe = stripes.stripeOf(first);
-    var rest = wanted.within(first, (stripe + 1) * data - 1);
+    var rest = restOfStripe(stripes, wanted);
     var needed = needed(stripes, rest);
     var missing = needed.stream().filter(number -> !byNumber.containsKey(number)).toList();
     if (!missing.isEmpty() && byNumber.size() >= data) {
@@ -66,8 +66,14 @@ record ShardWay(
         : Optional.empty();
   }
 
+  /** The part of a range that is in its first stripe. */
+  static StoredRange restOfStripe(Stripes stripes, StoredRange wanted) {
+    int first = wanted.firstChunk();
+    return wanted.within(first, (stripes.stripeOf(first) + 1) * stripes.code().data() - 1);
+  }
+
   /** The numbers of the data shards that have the range. */
-  private static List<Integer> needed(Stripes stripes, StoredRange range) {
+  static List<Integer> needed(Stripes stripes, StoredRange range) {
     int stripe = stripes.stripeOf(range.firstChunk());
     long start = (long) stripe * stripes.code().data() * BlobStore.CHUNK_BYTES;
     int cell = stripes.cellBytes(stripe);

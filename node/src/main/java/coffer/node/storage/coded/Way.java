@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The reads that give the first chunk of a range, and perhaps further ones of its stripe. */
-sealed interface Way permits Way.OfCopy, ShardWay {
+sealed interface Way permits Way.OfCopy, ShardWay, LocalParityWay {
 
   /** A chunk of a copy, or a cell of a shard. */
   record Cell(PlacedPiece source, int index, int length) {}

@@ -7,7 +7,9 @@ import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
+import coffer.node.storage.ReadTarget;
 import coffer.node.storage.StoredRange;
+import coffer.node.storage.erasure.Stripes;
 import coffer.node.storage.replica.Pieces;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,6 +36,7 @@ final class Whereabouts {
   private final String blobId;
   private final long blobBytes;
   private final List<PlacedPiece> planned;
+  private final Map<PlacedPiece, Pieces> streams = new ConcurrentHashMap<>();
 
   // Guarded by this.
   private final List<PlacedPiece> known;
@@ -96,6 +100,30 @@ final class Whereabouts {
     }
     var self = view.self();
     return Way.best(good, self, blobBytes, range).or(() -> Way.best(all, self, blobBytes, range));
+  }
+
+  /** The way by this node's parity, while the blob seems to be in its slots, and sound. */
+  synchronized Optional<Way> wayByLocalParity(StoredRange range) {
+    boolean sound =
+        avoided.isEmpty()
+            && answered.isEmpty()
+            && known.size() == planned.size()
+            && known.stream().allMatch(one -> pieces.usable(one.node()));
+    return sound && needsOtherNodes() && known.getFirst().piece() instanceof PieceId.Shard shard
+        ? LocalParityWay.of(Stripes.of(blobId, shard.code(), blobBytes), known, view.self(), range)
+        : Optional.empty();
+  }
+
+  /**
+   * Reads a chunk or cell, which the caller must authenticate. Each shard has one stream. The
+   * chunks of a copy are read side by side, since the last of many in a stream would seem slow.
+   */
+  CompletionStage<byte[]> read(PlacedPiece source, int index, ReadTarget into) {
+    var through =
+        source.piece() instanceof PieceId.Shard
+            ? streams.computeIfAbsent(source, shard -> pieces.streamTo(shard.node()))
+            : pieces;
+    return through.read(source.node(), source.piece().text(), index, into);
   }
 
   /** Until its node lists it again. */

@@ -25,6 +25,11 @@ public final class ReedSolomon {
     this.factors = factors;
   }
 
+  /** Whether ISA-L computes the codes. */
+  public static boolean isNative() {
+    return Kernels.FASTEST instanceof IsalKernel;
+  }
+
   /** From the data shards to the parity shards. */
   public static ReedSolomon encoding(Code code) {
     return new ReedSolomon(

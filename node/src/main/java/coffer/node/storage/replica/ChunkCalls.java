@@ -8,6 +8,7 @@ import coffer.kms.stage.Timeouts;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerStream;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
@@ -56,6 +57,7 @@ public final class ChunkCalls {
   private final long bytesUnansweredMax;
   private final Map<String, Peer> peers;
   private final @Nullable RequestScope timed;
+  private final @Nullable PeerStream stream;
 
   /** The recent state of a node. */
   private static final class Peer {
@@ -77,20 +79,27 @@ public final class ChunkCalls {
     this.bytesUnansweredMax = bytesUnansweredMax;
     peers = new ConcurrentHashMap<>();
     timed = null;
+    stream = null;
   }
 
-  private ChunkCalls(ChunkCalls shared, RequestScope timed) {
+  private ChunkCalls(ChunkCalls shared, @Nullable RequestScope timed, @Nullable PeerStream stream) {
     timer = shared.timer;
     calls = shared.calls;
     nanoTime = shared.nanoTime;
     bytesUnansweredMax = shared.bytesUnansweredMax;
     peers = shared.peers;
     this.timed = timed;
+    this.stream = stream;
   }
 
   /** The same calls, counted for the timeline of a request; these unless there is one. */
   ChunkCalls within(@Nullable RequestScope request) {
-    return request == null ? this : new ChunkCalls(this, request);
+    return request == null ? this : new ChunkCalls(this, request, stream);
+  }
+
+  /** The same calls in a new stream, for one piece. They must all go to this node. */
+  ChunkCalls streamTo(Member node) {
+    return new ChunkCalls(this, timed, calls.stream(node));
   }
 
   /** Uses the system clock; a node like this one gets as much as it takes for new pieces. */
@@ -334,7 +343,8 @@ public final class ChunkCalls {
   private CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
     var peer = peer(to);
     peer.unanswered.addAndGet(body.length);
-    return attempt(() -> calls.call(to, path, body, timeout, CiphertextBuffers.ofHeap()::take))
+    var through = stream == null ? calls.stream(to) : stream;
+    return attempt(() -> through.call(path, body, timeout, CiphertextBuffers.ofHeap()::take))
         .whenComplete(
             (answer, failed) -> {
               peer.unanswered.addAndGet(-body.length);

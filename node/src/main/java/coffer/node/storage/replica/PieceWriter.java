@@ -1,14 +1,12 @@
 package coffer.node.storage.replica;
 
-import coffer.node.peer.Member;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
-/** The writer of one copy or shard. The caller waits for each stage before the next call. */
-public sealed interface PieceWriter {
+/** The writer of one copy or shard. A stage succeeds only if all before it have. */
+public sealed interface PieceWriter permits PieceWriter.Local, RemotePiece {
 
   /** Writes a chunk, and finishes the blob if it is the last. */
   CompletionStage<Void> write(int chunk, byte[] bytes, int length, boolean last);
@@ -30,6 +28,11 @@ public sealed interface PieceWriter {
 
   /** Reads a chunk or cell of the finished piece, verified by its checksum on disk. */
   CompletionStage<byte[]> read(int chunk);
+
+  /** Whether the next call may be made before the stage of the last one has completed. */
+  default boolean takesMore() {
+    return false;
+  }
 
   /** Whether its node is far behind with the chunks of all blobs together. */
   boolean backlogged();
@@ -80,45 +83,6 @@ public sealed interface PieceWriter {
     @Override
     public boolean backlogged() {
       return false;
-    }
-  }
-
-  /** A piece on another node. */
-  record Remote(ChunkCalls calls, Member member, String pieceId, OptionalLong storedBytes)
-      implements PieceWriter {
-    @Override
-    public CompletionStage<Void> write(int chunk, byte[] bytes, int length, boolean last) {
-      return calls.write(member, pieceId, chunk, bytes, length, storedBytes, last);
-    }
-
-    @Override
-    public CompletionStage<Void> finish(int chunks) {
-      return calls.finish(member, pieceId, chunks);
-    }
-
-    @Override
-    public CompletionStage<Void> finish(int cells, ShardSums sums) {
-      return calls.finish(member, pieceId, cells, sums);
-    }
-
-    @Override
-    public CompletionStage<Void> writeLast(int cell, byte[] bytes, int length, ShardSums sums) {
-      return calls.writeLast(member, pieceId, cell, bytes, length, sums);
-    }
-
-    @Override
-    public void abandon() {
-      calls.abandon(member, pieceId);
-    }
-
-    @Override
-    public CompletionStage<byte[]> read(int chunk) {
-      return calls.readChecked(member, pieceId, chunk);
-    }
-
-    @Override
-    public boolean backlogged() {
-      return calls.backlogged(member);
     }
   }
 }

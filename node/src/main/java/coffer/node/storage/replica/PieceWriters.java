@@ -33,7 +33,7 @@ public record PieceWriters(
   public PieceWriter open(Member node, PieceId piece, OptionalLong storedBytes) {
     var id = piece.text();
     if (!Placement.same(node, self)) {
-      return new PieceWriter.Remote(calls.within(timed), node, id, storedBytes);
+      return new RemotePiece(calls.within(timed), node, id, storedBytes);
     }
     var blob = restoring ? local.receive(id, storedBytes) : local.begin(id, storedBytes);
     return new PieceWriter.Local(TimedWriter.of(timed, blob), local);

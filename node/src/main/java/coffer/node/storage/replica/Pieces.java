@@ -46,6 +46,11 @@ public final class Pieces {
     return new Pieces(local, calls.within(request), members, request);
   }
 
+  /** The same pieces, for reads from this node alone, which it answers in order. */
+  public Pieces streamTo(Member node) {
+    return isSelf(node) ? this : new Pieces(local, calls.streamTo(node), members, timed);
+  }
+
   /**
    * The complete pieces of these blobs on a node. Their length is 0 if the node does not tell it.
    */

@@ -20,13 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The writer of a replicated blob, which sends each chunk to several nodes at once, with one call
- * at a time to each. A chunk is acknowledged, and the blob durable, once a quorum confirms it; the
- * other replicas continue. A replica that fails, or lags for longer than {@link Stragglers} allows,
- * is dropped, and later restored by its node; before the second chunk, another node replaces it.
- * Where a node has several copies, the end waits for all of them, with the same patience. Where it
- * has all, a full drive fails the blob. Without a quorum, the replicas that are left are finished
- * as its remains.
+ * The writer of a replicated blob, which sends each chunk to several nodes at once, in one stream
+ * to each. A chunk is acknowledged, and the blob durable, once a quorum confirms it; the other
+ * replicas continue. A replica that fails, or lags for longer than {@link Stragglers} allows, is
+ * dropped, and later restored by its node; before the second chunk, another node replaces it. Where
+ * a node has several copies, the end waits for all of them, with the same patience. Where it has
+ * all, a full drive fails the blob. Without a quorum, the replicas that are left are finished as
+ * its remains.
  */
 final class ReplicatedBlob implements QuorumWriter {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedBlob.class);
@@ -64,7 +64,11 @@ final class ReplicatedBlob implements QuorumWriter {
     private final PieceWriter writer;
     private final Stragglers.Patience patience;
     private final Deque<Delivery> waiting = new ArrayDeque<>();
-    private boolean sending;
+    private final Deque<Delivery> unanswered = new ArrayDeque<>();
+
+    /** Whether a call is about to be made, which the next one must not overtake. */
+    private boolean calling;
+
     private boolean dropped;
     private boolean abandoned;
     private boolean finished;
@@ -190,36 +194,44 @@ final class ReplicatedBlob implements QuorumWriter {
   }
 
   private void send(Copy copy) {
-    var delivery = copy.waiting.peek();
-    if (delivery != null && !copy.sending) {
-      copy.sending = true;
-      copy.patience.called();
-      effects.add(
-          () ->
-              delivery
-                  .sendTo(copy.writer)
-                  .whenComplete((nothing, failed) -> answered(copy, delivery, failed)));
+    boolean idle = copy.unanswered.isEmpty();
+    if (!copy.waiting.isEmpty() && !copy.calling && (idle || copy.writer.takesMore())) {
+      if (idle) {
+        copy.patience.called();
+      }
+      var delivery = copy.waiting.remove();
+      copy.unanswered.add(delivery);
+      copy.calling = true;
+      effects.add(() -> call(copy, delivery));
     }
   }
 
+  private void call(Copy copy, Delivery delivery) {
+    var sent = delivery.sendTo(copy.writer);
+    synchronized (this) {
+      copy.calling = false;
+      send(copy);
+    }
+    sent.whenComplete((nothing, failed) -> answered(copy, delivery, failed));
+  }
+
+  /** Answers that come together may be seen in any order. */
   private void answered(Copy copy, Delivery delivery, @Nullable Throwable failed) {
     synchronized (this) {
-      copy.sending = false;
+      var oldest = copy.unanswered.getFirst();
+      copy.unanswered.remove(delivery);
       copy.patience.answered();
-      if (copy.dropped) {
-        letGo(delivery);
-      }
+      letGo(delivery);
       if (copy.abandoned) {
-        effects.add(copy.writer::abandon);
+        deleteIfIdle(copy);
       } else if (failed != null) {
-        failed(copy, delivery, StageFailure.cause(failed));
+        failed(copy, oldest, StageFailure.cause(failed));
       } else if (!copy.dropped) {
-        letGo(copy.waiting.remove());
         delivery.acks.add(copy.member);
         if (replay == null || delivery.last) {
           delivery.release();
         }
-        copy.finished = delivery.last;
+        copy.finished |= delivery.last;
         send(copy);
       }
       settle();
@@ -253,8 +265,8 @@ final class ReplicatedBlob implements QuorumWriter {
     boolean awaits = false;
     boolean full = !stragglers.hasRoomFor(delivery.length());
     for (var copy : copies) {
-      var oldest = copy.waiting.peek();
-      if (oldest == null) {
+      var oldest = copy.unanswered.peek();
+      if (oldest == null || copy.dropped) {
         continue;
       }
       int lag = delivery.number - oldest.number;
@@ -372,8 +384,7 @@ final class ReplicatedBlob implements QuorumWriter {
 
   private void stop(Copy copy) {
     copy.dropped = true;
-    // The one that is being sent is held until its answer.
-    copy.waiting.stream().skip(copy.sending ? 1 : 0).forEach(this::letGo);
+    copy.waiting.forEach(this::letGo);
     copy.waiting.clear();
     copy.patience.end();
   }
@@ -393,9 +404,13 @@ final class ReplicatedBlob implements QuorumWriter {
   private void abandon(Copy copy) {
     if (!copy.abandoned) {
       copy.abandoned = true;
-      if (!copy.sending) {
-        effects.add(copy.writer::abandon);
-      }
+      deleteIfIdle(copy);
+    }
+  }
+
+  private void deleteIfIdle(Copy copy) {
+    if (copy.unanswered.isEmpty()) {
+      effects.add(copy.writer::abandon);
     }
   }
 

@@ -150,12 +150,13 @@ public final class Stragglers {
       calledAt = nanoTime.getAsLong();
     }
 
-    /** Notes the end of the call, and ends the wait for it. */
+    /** Notes the end of the call, and ends the wait for it. A call behind it counts from now. */
     public void answered() {
       long now = nanoTime.getAsLong();
       all.add(now - calledAt);
       pace.calls.add(now - calledAt);
       pace.answeredAt = now;
+      calledAt = now;
       watch.complete(null);
       end();
     }

@@ -10,6 +10,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerStream;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Code;
@@ -73,6 +74,7 @@ final class CodedCluster {
 
   final CodingResources resources;
   Optional<Layout> layout = Optional.empty();
+  boolean decodesFast = true;
 
   /** Runs before each call is carried out. */
   BiConsumer<Node, String> beforeCall = (node, path) -> {};
@@ -145,6 +147,7 @@ final class CodedCluster {
     resources =
         new CodingResources(
             Runnable::run,
+            () -> decodesFast,
             () -> now,
             this::setAlarm,
             new CiphertextBuffers(32L * CHUNK),
@@ -335,6 +338,15 @@ final class CodedCluster {
 
   private final class Calls implements FakePeerCalls {
     @Override
+    public PeerStream stream(Member to) {
+      var inTurn = FakePeerCalls.super.stream(to);
+      return (path, body, timeout, array) -> {
+        paths.add(path.substring(1 + ChunkHandler.PREFIX.length()));
+        return inTurn.call(path, body, timeout, array);
+      };
+    }
+
+    @Override
     public boolean reachable(Member member) {
       return nodes.stream().noneMatch(node -> node.silent && node.member.equals(member));
     }
@@ -343,7 +355,6 @@ final class CodedCluster {
     public CompletionStage<byte[]> call(Member to, String whole, byte[] body, Duration timeout) {
       var path = whole.substring(1 + ChunkHandler.PREFIX.length());
       var node = nodes.stream().filter(one -> one.member.equals(to)).findAny().orElseThrow();
-      paths.add(path);
       beforeCall.accept(node, path);
       if (node.down) {
         return CompletableFuture.failedFuture(

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.OptionalInt;
@@ -45,6 +47,11 @@ final class ReplicatedBlobTest {
 
   private final class Calls implements FakePeerCalls {
     @Override
+    public PeerStream stream(Member to) {
+      return (path, body, timeout, _) -> call(to, path, body, timeout);
+    }
+
+    @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
       if (!to.equals(NODES.getLast())) {
         return CompletableFuture.completedFuture(new byte[0]);
@@ -60,7 +67,7 @@ final class ReplicatedBlobTest {
         "blob",
         OptionalInt.of(chunks),
         new CopyPlan(NODES, List.of(), new CopyQuorum(3, 2, 1)),
-        node -> new PieceWriter.Remote(calls, node, "blob", OptionalLong.empty()),
+        node -> new RemotePiece(calls, node, "blob", OptionalLong.empty()),
         stragglers,
         /* endsEarly= */ true);
   }
@@ -107,12 +114,49 @@ final class ReplicatedBlobTest {
   }
 
   @Test
+  void chunksFollowEachOtherWithoutAnswersUntilTheNodeHasABacklog() {
+    lagging();
+    assertEquals(ReplicatedBlob.BEHIND_MAX, unanswered.size());
+    lagging();
+    assertEquals(BACKLOG_CHUNKS, unanswered.size());
+  }
+
+  @Test
+  void chunksBehindOneThatFoundNoRoomAreSentAgainInTurn() {
+    var blob = blob(4);
+    Stream.generate(() -> append(blob)).limit(3).forEach(CompletableFuture::join);
+    List.of(ChunkPaths.BUSY, ChunkPaths.OUT_OF_ORDER, ChunkPaths.OUT_OF_ORDER)
+        .forEach(this::refuse);
+    pass(Duration.ofSeconds(1));
+    answer();
+    append(blob);
+    for (int chunk = 1; chunk < 4; chunk++) {
+      assertEquals(1, unanswered.size());
+      answer();
+    }
+    assertEquals(Collections.nCopies(3 + 4, "write"), lateCalls);
+    assertEquals(4, reused.size());
+  }
+
+  @Test
+  void chunksBehindOneThatFailedDoNotCount() {
+    lagging();
+    refuse(ChunkPaths.FULL_OR_CLOSED);
+    answerAll();
+    assertEquals("abandon", lateCalls.getLast());
+    assertEquals(List.of(), reused);
+  }
+
+  @Test
   void hangingNodeIsDroppedAndThenNotWaitedFor() {
     var next = append(lagging());
     pass(Stragglers.PATIENCE);
     assertTrue(next.isDone() && !next.isCompletedExceptionally());
+    lateCalls.clear();
+    answer();
+    assertEquals(List.of(), lateCalls, "a chunk on its way could begin the replica again");
     answerAll();
-    assertEquals(List.of("write", "abandon"), lateCalls);
+    assertEquals(List.of("abandon"), lateCalls);
     assertTrue(append(lagging()).isDone());
     pass(Stragglers.IMPATIENCE);
     assertFalse(append(lagging()).isDone());
@@ -135,9 +179,10 @@ final class ReplicatedBlobTest {
   void replicasThatFailOrAreDroppedGiveTheirMemoryBack() {
     lagging();
     unanswered.remove().completeExceptionally(new IllegalStateException());
+    answerAll();
     append(lagging());
     pass(Stragglers.PATIENCE);
-    assertTrue(stragglers.hasRoomFor((LAGGING_CHUNKS - 1L) * CHUNK_BYTES));
+    assertTrue(stragglers.hasRoomFor((long) (LAGGING_CHUNKS - BACKLOG_CHUNKS) * CHUNK_BYTES));
     assertFalse(stragglers.hasRoomFor(LAGGING_CHUNKS * CHUNK_BYTES));
     answerAll();
     assertTrue(stragglers.hasRoomFor(LAGGING_CHUNKS * CHUNK_BYTES));
@@ -184,7 +229,7 @@ final class ReplicatedBlobTest {
             "blob",
             OptionalInt.of(1),
             new CopyPlan(List.of(node, node, node), List.of(), new CopyQuorum(3, 1, 1)),
-            target -> new PieceWriter.Remote(calls, target, "blob", OptionalLong.empty()),
+            target -> new RemotePiece(calls, target, "blob", OptionalLong.empty()),
             stragglers,
             /* endsEarly= */ true));
   }

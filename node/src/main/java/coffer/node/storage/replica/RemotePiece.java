@@ -1,0 +1,95 @@
+package coffer.node.storage.replica;
+
+import coffer.kms.stage.StageFailure;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerException;
+import coffer.node.storage.ShardSums;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The writer of a piece on another node, through one stream. If the node has no room for a chunk,
+ * it also refuses those that followed it; they are sent again once that chunk is stored.
+ */
+final class RemotePiece implements PieceWriter {
+  private final ChunkCalls calls;
+  private final ChunkCalls stream;
+  private final Member node;
+  private final String pieceId;
+  private final OptionalLong storedBytes;
+
+  private volatile CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
+  private volatile boolean resent;
+
+  RemotePiece(ChunkCalls calls, Member node, String pieceId, OptionalLong storedBytes) {
+    this.calls = calls;
+    this.node = node;
+    this.pieceId = pieceId;
+    this.storedBytes = storedBytes;
+    stream = calls.streamTo(node);
+  }
+
+  @Override
+  public CompletionStage<Void> write(int chunk, byte[] bytes, int length, boolean last) {
+    return inOrder(() -> stream.write(node, pieceId, chunk, bytes, length, storedBytes, last));
+  }
+
+  @Override
+  public CompletionStage<Void> finish(int chunks) {
+    return inOrder(() -> stream.finish(node, pieceId, chunks));
+  }
+
+  @Override
+  public CompletionStage<Void> finish(int cells, ShardSums sums) {
+    return inOrder(() -> stream.finish(node, pieceId, cells, sums));
+  }
+
+  @Override
+  public CompletionStage<Void> writeLast(int cell, byte[] bytes, int length, ShardSums sums) {
+    return inOrder(() -> stream.writeLast(node, pieceId, cell, bytes, length, sums));
+  }
+
+  private CompletionStage<Void> inOrder(Supplier<CompletionStage<Void>> call) {
+    var before = latest;
+    boolean early = !before.isDone();
+    var sent = call.get();
+    var stored =
+        sent.handle((_, failed) -> early && failed != null && isOutOfOrder(failed))
+            .thenCompose(again -> before.thenCompose(_ -> again ? resend(call) : sent));
+    latest = stored.toCompletableFuture();
+    return stored;
+  }
+
+  private static boolean isOutOfOrder(Throwable failed) {
+    return StageFailure.cause(failed) instanceof PeerException refused
+        && refused.status() == ChunkPaths.OUT_OF_ORDER;
+  }
+
+  private CompletionStage<Void> resend(Supplier<CompletionStage<Void>> call) {
+    resent = true;
+    return call.get();
+  }
+
+  /** Not with a backlog, which keeps the link busy anyway, and so limits the memory in flight. */
+  @Override
+  public boolean takesMore() {
+    return !resent && !backlogged();
+  }
+
+  @Override
+  public void abandon() {
+    calls.abandon(node, pieceId);
+  }
+
+  @Override
+  public CompletionStage<byte[]> read(int chunk) {
+    return calls.readChecked(node, pieceId, chunk);
+  }
+
+  @Override
+  public boolean backlogged() {
+    return calls.backlogged(node);
+  }
+}
