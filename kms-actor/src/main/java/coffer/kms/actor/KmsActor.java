@@ -19,6 +19,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -162,13 +165,18 @@ public final class KmsActor {
   }
 
   private void seal(Seal seal) {
-    try {
-      context.pipeToSelf(
-          keys.create(seal.purpose(), seal.keyArn(), seal.context(), seal.caller()),
-          (key, failure) -> new Created(seal, key, failure));
-    } catch (RuntimeException e) {
-      seal.replyTo().tell(StatusReply.error(toKmsException(e)));
-    }
+    context.pipeToSelf(
+        outside(() -> keys.create(seal.purpose(), seal.keyArn(), seal.context(), seal.caller())),
+        (key, failure) -> new Created(seal, key, failure));
+  }
+
+  /**
+   * Without bucket keys each object needs a call to KMS, too many for one actor on a large node.
+   */
+  private <T> CompletionStage<T> outside(Supplier<CompletionStage<T>> call) {
+    var scope = RequestScope.current();
+    return CompletableFuture.completedFuture(call)
+        .thenComposeAsync(_ -> RequestScope.call(scope, call), context.getExecutionContext());
   }
 
   private void created(Created created) {
@@ -223,12 +231,9 @@ public final class KmsActor {
       return;
     }
     waiting.put(slot, new ArrayList<>(List.of(use)));
-    try {
-      context.pipeToSelf(
-          keys.open(use.under(), use.caller()), (key, failure) -> new Fetched(slot, key, failure));
-    } catch (RuntimeException e) {
-      context.getSelf().tell(new Fetched(slot, null, e));
-    }
+    context.pipeToSelf(
+        outside(() -> keys.open(use.under(), use.caller())),
+        (key, failure) -> new Fetched(slot, key, failure));
   }
 
   private void fetched(Fetched fetched) {
