@@ -5,9 +5,12 @@ import coffer.http.error.S3Exception;
 import coffer.http.wire.checksum.BodyDigests;
 import coffer.store.object.Body;
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
@@ -23,9 +26,9 @@ import org.apache.pekko.util.ByteString;
  * A stream stage that computes and verifies the digests of a request body. The future always
  * completes or fails, and does so before the stream.
  *
- * <p>The digests of long bodies are computed by {@link DigestThreads} if one is idle, while the
- * stream encrypts the data: SHA-256 and CRC take half of the CPU time of a large PUT. At most
- * {@value #PENDING_MAX} pieces wait for their digest.
+ * <p>The digests of long bodies are computed side by side, each by one of the {@link DigestThreads}
+ * if one is idle, while the stream encrypts the data: SHA-256 and CRC take half of the CPU time of
+ * a large PUT. At most {@value #PENDING_MAX} pieces wait for their digest.
  */
 final class DigestStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   /** For shorter bodies, waking another thread takes as long as the digests. */
@@ -64,8 +67,29 @@ final class DigestStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     return new Logic();
   }
 
+  /** The pieces on their way to one digest, in order. */
+  private final class Lane {
+    private final Consumer<byte[]> digest;
+    private CompletableFuture<Void> latest = COMPLETED;
+
+    Lane(Consumer<byte[]> digest) {
+      this.digest = digest;
+    }
+
+    CompletableFuture<Void> add(byte[] piece) {
+      if (!latest.isDone() || (concurrent && DigestThreads.SHARED.hasIdle())) {
+        latest = latest.thenRunAsync(() -> digest.accept(piece), DigestThreads.SHARED);
+      } else {
+        digest.accept(piece);
+      }
+      return latest;
+    }
+  }
+
   /** Passes bytes from the inlet to the outlet. */
   private final class Logic extends GraphStageLogic {
+    private final List<Lane> lanes = digests.digests().stream().map(Lane::new).toList();
+
     /** The pending digests, in order. */
     private final ArrayDeque<CompletableFuture<Void>> pending = new ArrayDeque<>();
 
@@ -104,12 +128,9 @@ final class DigestStage extends GraphStage<FlowShape<ByteString, ByteString>> {
     private void forward(ByteString bytes) {
       digests.admit(bytes.size());
       var array = bytes.toArrayUnsafe();
-      var before = pending.isEmpty() ? COMPLETED : pending.getLast();
-      if (!before.isDone() || concurrent && DigestThreads.SHARED.hasIdle()) {
-        pending.add(before.thenRunAsync(() -> digests.digest(array), DigestThreads.SHARED));
-      } else {
-        digests.digest(array);
-      }
+      var added = new CompletableFuture<?>[lanes.size()];
+      Arrays.setAll(added, lane -> lanes.get(lane).add(array));
+      pending.add(CompletableFuture.allOf(added));
       push(out, ByteString.fromArrayUnsafe(array));
     }
 

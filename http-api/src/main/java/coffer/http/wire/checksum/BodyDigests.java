@@ -6,10 +6,13 @@ import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.ChecksumMath;
 import coffer.store.checksum.RunningChecksum;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,11 +64,11 @@ public final class BodyDigests {
   /** Adds plaintext; fails with IncompleteBody if the body exceeds the expected length. */
   public void update(byte[] bytes) {
     admit(bytes.length);
-    digest(bytes);
+    digests().forEach(digest -> digest.accept(bytes));
   }
 
   /**
-   * The length check of {@link #update}, for callers that call {@link #digest} later. The two
+   * The length check of {@link #update}, for callers that feed the {@link #digests} later. The two
    * methods share no state.
    */
   public void admit(int bytes) {
@@ -75,15 +78,15 @@ public final class BodyDigests {
     }
   }
 
-  /** The computation of {@link #update}, which takes most of its time. */
-  public void digest(byte[] bytes) {
-    checksum.update(bytes, 0, bytes.length);
-    if (sha256 != null) {
-      sha256.update(bytes, 0, bytes.length);
+  /** The computations of {@link #update}, the slowest first. Each may run on its own thread. */
+  public List<Consumer<byte[]>> digests() {
+    var all = new ArrayList<Consumer<byte[]>>(3);
+    for (var digest : new @Nullable RunningChecksum[] {md5, sha256, checksum}) {
+      if (digest != null) {
+        all.add(bytes -> digest.update(bytes, 0, bytes.length));
+      }
     }
-    if (md5 != null) {
-      md5.update(bytes, 0, bytes.length);
-    }
+    return all;
   }
 
   /** Sets the declared checksum received in the trailer. */
