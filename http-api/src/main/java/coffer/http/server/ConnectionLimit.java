@@ -8,7 +8,9 @@ import java.lang.management.ManagementFactory;
  * heap, which would end the JVM.
  */
 final class ConnectionLimit {
-  static final int CONNECTIONS_MAX = 4_096;
+  static final int CONNECTIONS_MAX = 16_384;
+
+  private static final int QUEUED_MAX = 4_096;
 
   /**
    * Heap that a connection may need: two reads of the usual size, a request head, some parsed
@@ -33,7 +35,7 @@ final class ConnectionLimit {
   /** The number of further connections that may wait. They need a file descriptor and no heap. */
   static int queued() {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-        ? Math.clamp(unix.getMaxFileDescriptorCount() / 8, 1, CONNECTIONS_MAX)
-        : CONNECTIONS_MAX;
+        ? Math.clamp(unix.getMaxFileDescriptorCount() / 8, 1, QUEUED_MAX)
+        : QUEUED_MAX;
   }
 }

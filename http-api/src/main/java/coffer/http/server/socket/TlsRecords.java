@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
@@ -33,6 +34,9 @@ final class TlsRecords {
   /** A client can provoke handshake messages without reading them. */
   private static final int UNSENT_BYTES_MAX = 2 * BATCH_BYTES;
 
+  /** With TLS 1.2 a client can ask for further ones, which would wait in no queue. */
+  private static final int HANDSHAKES_MAX = 4;
+
   private static final int READ_BYTES_MAX = ReadSize.BYTES_MAX + 2 * RECORD_BYTES_MAX;
   private static final ThreadLocal<Buffers> BUFFERS = ThreadLocal.withInitial(Buffers::new);
 
@@ -43,6 +47,7 @@ final class TlsRecords {
   }
 
   private final SSLEngine engine;
+  private int handshakes;
   private ByteString incomplete;
   private ByteString unsent = ByteString.emptyByteString();
 
@@ -67,11 +72,21 @@ final class TlsRecords {
     records.put(wire).flip();
     var plain = buffers.plain.clear();
     for (var status = Status.OK; status == Status.OK && records.hasRemaining(); ) {
-      status = engine.unwrap(records, plain).getStatus();
+      status = counted(engine.unwrap(records, plain)).getStatus();
       queueMessages();
     }
     incomplete = ByteString.fromByteBuffer(records);
     return ByteString.fromArrayUnsafe(Arrays.copyOf(plain.array(), plain.position()));
+  }
+
+  /** A key update of TLS 1.3 ends like a handshake, but costs little. */
+  private SSLEngineResult counted(SSLEngineResult result) throws SSLException {
+    if (result.getHandshakeStatus() == HandshakeStatus.FINISHED
+        && !session().getProtocol().equals("TLSv1.3")
+        && ++handshakes > HANDSHAKES_MAX) {
+      throw new SSLException("too many renegotiations");
+    }
+    return result;
   }
 
   /** Runs the engine's tasks, and takes the messages that it has to send. */
@@ -84,7 +99,8 @@ final class TlsRecords {
         return;
       }
       var record = BUFFERS.get().record.clear();
-      if (engine.wrap(NOTHING, record).bytesProduced() == 0 || unsent.size() > UNSENT_BYTES_MAX) {
+      if (counted(engine.wrap(NOTHING, record)).bytesProduced() == 0
+          || unsent.size() > UNSENT_BYTES_MAX) {
         throw new SSLException("the handshake cannot go on");
       }
       unsent = unsent.concat(ByteString.fromByteBuffer(record.flip()));

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of clients' TLS against an echo server, whose connections share one thread's buffers. */
@@ -143,6 +144,35 @@ final class TlsSocketTest {
         }
       }
       return true;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TLSv1.2, 3", "TLSv1.3, 10"})
+  void renegotiationsAreLimitedButKeyUpdatesAreNot(String protocol, int expected)
+      throws IOException {
+    int served = 0;
+    try (var wire = connect()) {
+      var tls = over(wire, protocol);
+      while (served < 10 && isServedAfterNewKeys(tls)) {
+        served++;
+      }
+    }
+    assertEquals(expected, served);
+  }
+
+  /** The handshake goes on while the socket is read. */
+  private static boolean isServedAfterNewKeys(SSLSocket tls) {
+    try {
+      tls.startHandshake();
+      int echoed = 1;
+      for (int trip = 0; trip < 3 && echoed == 1; trip++) {
+        tls.getOutputStream().write(1);
+        echoed = tls.getInputStream().read();
+      }
+      return echoed == 1;
+    } catch (IOException closed) {
+      return false;
     }
   }
 
