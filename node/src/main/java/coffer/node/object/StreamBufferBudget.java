@@ -28,6 +28,7 @@ final class StreamBufferBudget {
   private static final Duration BEGIN_MAX = Duration.ofSeconds(2);
 
   private final Duration waitMax;
+  private final long capacity;
   private final AtomicLong left;
   private final Deque<Waiter> waiting = new ArrayDeque<>();
 
@@ -41,6 +42,7 @@ final class StreamBufferBudget {
    * @param waitMax longest wait before SlowDown
    */
   StreamBufferBudget(long bytes, Duration waitMax) {
+    this.capacity = bytes;
     this.left = new AtomicLong(bytes);
     this.waitMax = waitMax;
   }
@@ -161,6 +163,11 @@ final class StreamBufferBudget {
       somebodyWaits = !waiting.isEmpty();
     }
     granted.forEach(waiter -> waiter.granted.complete(null));
+  }
+
+  /** Whether so few transfers are running that one may take more than it was admitted with. */
+  boolean isMostlyFree() {
+    return capacity - left.get() < capacity / 8;
   }
 
   /** The bytes that are not reserved. */

@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sink that encrypts a stream as it arrives and stores the ciphertext. It buffers one segment
- * and one chunk, and at most two further chunks are in flight to the store before it applies
- * back-pressure. A stream of any length thus needs about 3 MiB, or 1 MiB when memory is short, and
- * allocates nothing before that is granted. Short streams stay in memory and become {@link
- * Extent.Inline}.
+ * and one chunk, and a few further chunks are in flight to the store before it applies
+ * back-pressure. A stream of any length thus needs about 3 MiB, up to 7 MiB while most memory is
+ * free, or 1 MiB when memory is short, and allocates nothing before that is granted. Short streams
+ * stay in memory and become {@link Extent.Inline}.
  *
  * <p>A segment is encrypted when the next byte arrives or the stream ends, since the last one is
  * marked as such; it is copied only if it does not arrive in one piece. When the stream fails or is
@@ -52,7 +52,11 @@ final class StreamSink
    */
   static final int INLINE_BYTES_MAX = 16 * 1024;
 
-  private static final int CHUNKS_IN_FLIGHT_MAX = 2;
+  private static final int CHUNKS_IN_FLIGHT = 2;
+
+  /** While most memory is free: enough to fill the round trip to another zone. */
+  private static final int CHUNKS_IN_FLIGHT_MAX = 6;
+
   private static final byte[] NO_BYTES = {};
 
   /** The result of storing a stream. */
@@ -239,7 +243,7 @@ final class StreamSink
     }
 
     private void pullIfRoom() {
-      if (inFlight < CHUNKS_IN_FLIGHT_MAX
+      if (inFlight < (memory.isMostlyFree() ? CHUNKS_IN_FLIGHT_MAX : CHUNKS_IN_FLIGHT)
           && !hasBeenPulled(in)
           && !isClosed(in)
           && reserved > 0
@@ -342,7 +346,7 @@ final class StreamSink
       inFlight--;
       // A slow client keeps no more than the node has admitted it with.
       long spare = reserved - wanted();
-      if (inFlight == 0 && spare > 0) {
+      if (spare > 0) {
         reserved -= spare;
         memory.release(spare);
       }
