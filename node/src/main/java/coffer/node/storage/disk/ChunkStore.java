@@ -167,7 +167,7 @@ final class ChunkStore implements AutoCloseable {
   OpenBlob begin(BlobId id, OptionalLong storedBytes, boolean replaces) {
     return switch (id.lane()) {
       case LARGE -> new LargeBlob(this, id, replaces);
-      case FILE -> new FileBlob(this, id, replaces);
+      case FILE -> new FileBlob(this, id, storedBytes, replaces);
       case PACKED ->
           id.isShard()
               ? new PackedShard(new PackedBlob(this, packed, id, 1))

@@ -7,19 +7,22 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A blob with a file of its own, which becomes visible and durable when it is finished. */
 final class FileBlob implements OpenBlob {
   private final ChunkStore store;
   private final BlobId id;
+  private final OptionalLong storedBytes;
   private final boolean replaces;
   private @Nullable NewBlobFile file;
   private Optional<ShardSums> shards = Optional.empty();
 
-  FileBlob(ChunkStore store, BlobId id, boolean replaces) {
+  FileBlob(ChunkStore store, BlobId id, OptionalLong storedBytes, boolean replaces) {
     this.store = store;
     this.id = id;
+    this.storedBytes = storedBytes;
     this.replaces = replaces;
   }
 
@@ -35,6 +38,9 @@ final class FileBlob implements OpenBlob {
         db -> {
           if (file == null) {
             file = store.createFile(id);
+          }
+          if (storedBytes.isPresent() && !store.isRoomScarce()) {
+            file.allocateAhead(storedBytes.getAsLong());
           }
           file.append(bytes, length);
           return id;

@@ -199,11 +199,17 @@ final class StoredCatalogue implements Catalogue {
         .toList();
   }
 
-  /** The blobs and those of their pieces that have entries so far; a sweep finds any others. */
+  /**
+   * What to delete of these blobs; a sweep finds any other pieces. Most drives of a large node have
+   * no piece of a blob, and a catalogue that is up to date spares them the look for its file.
+   */
   List<BlobId> withPieces(List<BlobId> blobs) {
     var all = new LinkedHashSet<>(blobs);
+    boolean upToDate = !audit.isOwed();
     try {
-      store.use(db -> entries(db, blobs)).forEach(entry -> all.add(entry.blob()));
+      var entries = store.use(db -> entries(db, blobs));
+      all.removeIf(blob -> upToDate && blob.lane() == BlobId.Lane.FILE);
+      entries.forEach(entry -> all.add(entry.blob()));
     } catch (ChunkStoreException unread) {
       LOG.debug("cannot list the pieces of blobs: {}", Reason.of(unread));
     }

@@ -5,37 +5,43 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The request to the kernel to begin writing a part of a file to the disk, while the rest of it is
- * still arriving. Without it everything waits for the final flush. It makes nothing durable, and
- * does nothing on systems other than Linux.
+ * Requests to the kernel about a file that is still arriving. They make nothing durable, and do
+ * nothing where the system lacks them.
  */
 final class EarlyWrites {
   private static final Logger LOG = LoggerFactory.getLogger(EarlyWrites.class);
 
-  /** {@code O_WRONLY} and {@code SYNC_FILE_RANGE_WRITE}. */
+  /** {@code O_WRONLY}, {@code SYNC_FILE_RANGE_WRITE} and {@code FALLOC_FL_KEEP_SIZE}. */
   private static final int WRITE_ONLY = 1;
 
   private static final int START = 2;
+  private static final int KEEP_SIZE = 1;
 
   private static final Optional<EarlyWrites> LINUX = link();
 
   private final MethodHandle open;
   private final MethodHandle start;
+  private final MethodHandle allocate;
   private final MethodHandle close;
 
   private EarlyWrites() {
     var number = ValueLayout.JAVA_INT;
     var offset = ValueLayout.JAVA_LONG;
     open = CLibrary.function("open", FunctionDescriptor.of(number, ValueLayout.ADDRESS, number));
+    var ranged = FunctionDescriptor.of(number, number, offset, offset);
     start =
-        CLibrary.function(
-            "sync_file_range", FunctionDescriptor.of(number, number, offset, offset, number));
+        MethodHandles.insertArguments(
+            CLibrary.function("sync_file_range", ranged.appendArgumentLayouts(number)), 3, START);
+    allocate =
+        MethodHandles.insertArguments(
+            CLibrary.function("fallocate", ranged.insertArgumentLayouts(1, number)), 1, KEEP_SIZE);
     close = CLibrary.function("close", FunctionDescriptor.of(number, number));
   }
 
@@ -48,17 +54,22 @@ final class EarlyWrites {
     }
   }
 
-  /** Starts writing a range, and does not wait for its end. */
+  /** Starts writing a range, which would otherwise wait for the final flush. */
   static void start(Path file, long from, long length) {
-    LINUX.ifPresent(functions -> functions.begin(file, from, length));
+    LINUX.ifPresent(functions -> functions.ask(functions.start, file, from, length));
   }
 
-  private void begin(Path file, long from, long length) {
+  /** Allocates the blocks of a range together, without changing the file's length. */
+  static void allocate(Path file, long from, long length) {
+    LINUX.ifPresent(functions -> functions.ask(functions.allocate, file, from, length));
+  }
+
+  private void ask(MethodHandle request, Path file, long from, long length) {
     try (var arena = Arena.ofConfined()) {
       MemorySegment path = arena.allocateFrom(file.toString());
       int descriptor = (int) open.invokeExact(path, WRITE_ONLY);
       if (descriptor >= 0) {
-        int started = (int) start.invokeExact(descriptor, from, length, START);
+        int started = (int) request.invokeExact(descriptor, from, length);
         int closed = (int) close.invokeExact(descriptor);
         LOG.trace("started {}, closed {}", started, closed);
       }

@@ -21,6 +21,9 @@ import java.util.zip.CRC32C;
  * the page cache.
  */
 public final class NewBlobFile implements AutoCloseable {
+  /** Long enough that a seek counts for little. A stalled upload holds as much in advance. */
+  private static final int ALLOCATED_CHUNKS = 16;
+
   private final BlobId blob;
   private final Path path;
   private final FileChannel channel;
@@ -45,6 +48,18 @@ public final class NewBlobFile implements AutoCloseable {
     this.mode = mode;
     this.buffers = buffers;
     this.channel = mode.open(path);
+  }
+
+  /**
+   * Call before each chunk of a blob whose length is known. Files that grow side by side then still
+   * get long extents.
+   */
+  public void allocateAhead(long storedBytes) {
+    long from = written + restBytes;
+    long length = Math.min(storedBytes - from, (long) ALLOCATED_CHUNKS * BlobStore.CHUNK_BYTES);
+    if (chunks % ALLOCATED_CHUNKS == 0 && length > BlobStore.CHUNK_BYTES) {
+      EarlyWrites.allocate(path, from, length);
+    }
   }
 
   /** Appends the next chunk. */

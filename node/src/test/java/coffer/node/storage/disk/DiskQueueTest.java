@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,9 @@ final class DiskQueueTest {
   }
 
   private static DiskTask.Append firstChunk(Priority priority) {
-    var stream = new WriteStream(new FileBlob(null, BLOB, false), priority, new HashSet<>());
+    var stream =
+        new WriteStream(
+            new FileBlob(null, BLOB, OptionalLong.empty(), false), priority, new HashSet<>());
     return new DiskTask.Append(stream, new byte[1], 1);
   }
 

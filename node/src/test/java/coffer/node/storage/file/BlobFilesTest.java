@@ -121,6 +121,24 @@ final class BlobFilesTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(WriteMode.class)
+  @EnabledOnOs(OS.LINUX)
+  void blocksAreAllocatedALittleAheadAndAreNoPartOfTheBlob(WriteMode mode) throws IOException {
+    var blob = newId();
+    try (var file = files.create(blob, mode)) {
+      file.allocateAhead(1L << 30);
+      file.append(random(CHUNK), CHUNK);
+      files.name(file.complete(Optional.empty()), blob);
+    }
+    assertEquals(1, files.held(blob));
+    assertArrayEquals(random(CHUNK), checked(blob, 0));
+    var stat = new ProcessBuilder("stat", "-c", "%b", file(blob).toString()).start();
+    try (var blocks = stat.inputReader()) {
+      assertEquals(16, Long.parseLong(blocks.readLine()) * 512 / CHUNK);
+    }
+  }
+
   @Test
   void blobIsInvisibleUntilItIsFinished() throws IOException {
     var blob = write(newId(), random(CHUNK), WriteMode.CACHED);
