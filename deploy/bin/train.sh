@@ -74,6 +74,7 @@ ask() {
   for url in "$@"; do
     use_objects "$folder/packed" "$url/training/packed-[1-$((requests / 10))]" &&
       use_objects "$folder/coded" "$url/training/coded-[1-$((requests / 20))]" --header 'x-amz-server-side-encryption: aws:kms' &&
+      fetch_cells "$url/training/coded-[1-$((requests / 20))]" &&
       signed "$url/training?list-type=2" &&
       signed --head "$url/training/inline-[1-10]" &&
       signed -X DELETE "$url/training/{packed,coded}-1" || return
@@ -85,6 +86,14 @@ ask() {
 # use_objects FILE URLS [OPTION OF THE PUT...]
 use_objects() {
   signed --upload-file "$1" "${@:2}" && signed "$2"
+}
+
+# With 2+2, each of the two nodes can decode a whole object alone. Ranges within a cell need the other one.
+fetch_cells() {
+  local cell
+  for cell in 0 1 2 3; do
+    signed --range "$((cell << 20))-$((((cell + 1) << 20) - 1))" "$1" || return
+  done
 }
 
 await_code() {
