@@ -49,7 +49,7 @@ final class ThreadsTest {
           "the proof that virtual threads still run",
           "CarrierWatch",
           "a socket's server",
-          "AdminSocket BackupService PeerChannel",
+          "AdminSocket BackupService PeerChannel IncomingStream",
           "a blocking answer to one request or call",
           """
           AdminApi JobCalls SqsEndpoint ForwardedMessages Webhooks SiteTrial BlobRead Feeds

@@ -71,7 +71,9 @@ final class IncomingStream {
       }
     } catch (IOException | InterruptedException ended) {
       LOG.debug("closing a stream: {}", Reason.of(ended));
-    } catch (ExecutionException | TimeoutException | RuntimeException failed) {
+    } catch (TimeoutException late) {
+      LOG.warn("the handler of a call in a stream did not answer in time");
+    } catch (ExecutionException | RuntimeException failed) {
       LOG.warn("a call in a stream failed", failed);
     } finally {
       connection.close();

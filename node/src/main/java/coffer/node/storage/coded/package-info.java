@@ -18,8 +18,8 @@
  *       wherever they are. Shards of different codes are never mixed ({@code ShardWay}).
  *   <li>A blob is reported as lost only when all nodes and drives have answered. Otherwise it is
  *       unavailable, and the client retries ({@code ChunkSearch}).
- *   <li>The search for a wrong shard ends: each failed tag rules out a piece, or turns on the
- *       checksums ({@code Doubts}).
+ *   <li>The search for a wrong shard ends: each failed tag rules out a piece or the use of local
+ *       parity, or turns on the checksums ({@code Doubts}).
  *   <li>A read has a piece repaired only after other pieces have given authentic bytes ({@code
  *       Suspects}).
  *   <li>Decoding and reading ahead have budgets of memory, and second reads beside slow ones are
