@@ -47,6 +47,9 @@ public final class ChunkCalls {
   /** The pauses before a chunk is sent again to a node that had no room for it. */
   private static final Backoff RESEND = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2));
 
+  /** A call that takes longer shows that the node, not the distance, sets the pace. */
+  static final Duration PROMPT = Duration.ofSeconds(1);
+
   private static final long SLOW_NANOS = Duration.ofSeconds(3).toNanos();
   private static final int SWAMPED_FACTOR = 4;
   private static final byte[] NO_BYTES = {};
@@ -64,6 +67,11 @@ public final class ChunkCalls {
     private final AtomicLong unanswered = new AtomicLong();
     private volatile long slowUntil;
     private volatile boolean slow;
+    private volatile long busyUntil;
+
+    Peer(long now) {
+      busyUntil = now;
+    }
   }
 
   /**
@@ -149,6 +157,16 @@ public final class ChunkCalls {
   }
 
   /**
+   * Whether chunks may be sent ahead of answers. To a busy node they would only hold memory, spend
+   * their time limit behind others, or be refused.
+   */
+  boolean keepsUp(Member member) {
+    return reachable(member)
+        && !backlogged(member)
+        && nanoTime.getAsLong() - peer(member).busyUntil >= 0;
+  }
+
+  /**
    * Sends a chunk.
    *
    * @param storedBytes the blob's length, if known
@@ -202,9 +220,7 @@ public final class ChunkCalls {
     return done(patientCall(to, path, body))
         .exceptionallyCompose(
             failed -> {
-              if (!(StageFailure.cause(failed) instanceof PeerException refused)
-                  || refused.status() != ChunkPaths.BUSY
-                  || nanoTime.getAsLong() - begun >= BUSY_TIMEOUT.toNanos()) {
+              if (!isBusy(failed) || nanoTime.getAsLong() - begun >= BUSY_TIMEOUT.toNanos()) {
                 return CompletableFuture.failedFuture(failed);
               }
               var paused = new CompletableFuture<Void>();
@@ -216,6 +232,11 @@ public final class ChunkCalls {
                     return send(to, path, body, pauses + 1, begun);
                   });
             });
+  }
+
+  private static boolean isBusy(Throwable failed) {
+    return StageFailure.cause(failed) instanceof PeerException refused
+        && refused.status() == ChunkPaths.BUSY;
   }
 
   /** Makes a blob of {@code chunks} chunks durable. */
@@ -343,11 +364,16 @@ public final class ChunkCalls {
   private CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
     var peer = peer(to);
     peer.unanswered.addAndGet(body.length);
+    long begun = nanoTime.getAsLong();
     var through = stream == null ? calls.stream(to) : stream;
     return attempt(() -> through.call(path, body, timeout, CiphertextBuffers.ofHeap()::take))
         .whenComplete(
             (answer, failed) -> {
               peer.unanswered.addAndGet(-body.length);
+              long now = nanoTime.getAsLong();
+              if (now - begun > PROMPT.toNanos() || (failed != null && isBusy(failed))) {
+                peer.busyUntil = now + TIMEOUT.toNanos();
+              }
               if (failed == null) {
                 peer.slow = false;
               } else if (StageFailure.cause(failed) instanceof PeerException failure
@@ -371,7 +397,7 @@ public final class ChunkCalls {
   }
 
   private Peer peer(Member member) {
-    return peers.computeIfAbsent(member.nodeId(), id -> new Peer());
+    return peers.computeIfAbsent(member.nodeId(), id -> new Peer(nanoTime.getAsLong()));
   }
 
   private static CompletionStage<Void> done(CompletionStage<byte[]> call) {

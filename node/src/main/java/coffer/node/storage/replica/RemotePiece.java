@@ -21,7 +21,6 @@ final class RemotePiece implements PieceWriter {
   private final OptionalLong storedBytes;
 
   private volatile CompletableFuture<Void> latest = CompletableFuture.completedFuture(null);
-  private volatile boolean resent;
 
   RemotePiece(ChunkCalls calls, Member node, String pieceId, OptionalLong storedBytes) {
     this.calls = calls;
@@ -57,7 +56,7 @@ final class RemotePiece implements PieceWriter {
     var sent = call.get();
     var stored =
         sent.handle((_, failed) -> early && failed != null && isOutOfOrder(failed))
-            .thenCompose(again -> before.thenCompose(_ -> again ? resend(call) : sent));
+            .thenCompose(again -> before.thenCompose(_ -> again ? call.get() : sent));
     latest = stored.toCompletableFuture();
     return stored;
   }
@@ -67,15 +66,9 @@ final class RemotePiece implements PieceWriter {
         && refused.status() == ChunkPaths.OUT_OF_ORDER;
   }
 
-  private CompletionStage<Void> resend(Supplier<CompletionStage<Void>> call) {
-    resent = true;
-    return call.get();
-  }
-
-  /** Not with a backlog, which keeps the link busy anyway, and so limits the memory in flight. */
   @Override
   public boolean takesMore() {
-    return !resent && !backlogged();
+    return calls.keepsUp(node);
   }
 
   @Override

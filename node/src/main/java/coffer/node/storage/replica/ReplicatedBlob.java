@@ -66,6 +66,9 @@ final class ReplicatedBlob implements QuorumWriter {
     private final Deque<Delivery> waiting = new ArrayDeque<>();
     private final Deque<Delivery> unanswered = new ArrayDeque<>();
 
+    /** Completes when the answer to its latest call has been handled. */
+    private CompletableFuture<Void> handled = CompletableFuture.completedFuture(null);
+
     /** Whether a call is about to be made, which the next one must not overtake. */
     private boolean calling;
 
@@ -208,30 +211,36 @@ final class ReplicatedBlob implements QuorumWriter {
 
   private void call(Copy copy, Delivery delivery) {
     var sent = delivery.sendTo(copy.writer);
+    var handled = new CompletableFuture<Void>();
+    CompletableFuture<Void> before;
     synchronized (this) {
+      before = copy.handled;
+      copy.handled = handled;
       copy.calling = false;
       send(copy);
     }
-    sent.whenComplete((nothing, failed) -> answered(copy, delivery, failed));
+    // In order, or a replica could count for the end and still be dropped as one that lags.
+    before
+        .thenCompose(_ -> sent)
+        .whenComplete((_, failed) -> answered(copy, delivery, failed))
+        .whenComplete((_, _) -> handled.complete(null));
   }
 
-  /** Answers that come together may be seen in any order. */
   private void answered(Copy copy, Delivery delivery, @Nullable Throwable failed) {
     synchronized (this) {
-      var oldest = copy.unanswered.getFirst();
-      copy.unanswered.remove(delivery);
+      copy.unanswered.removeFirst();
       copy.patience.answered();
       letGo(delivery);
       if (copy.abandoned) {
         deleteIfIdle(copy);
       } else if (failed != null) {
-        failed(copy, oldest, StageFailure.cause(failed));
+        failed(copy, delivery, StageFailure.cause(failed));
       } else if (!copy.dropped) {
         delivery.acks.add(copy.member);
         if (replay == null || delivery.last) {
           delivery.release();
         }
-        copy.finished |= delivery.last;
+        copy.finished = delivery.last;
         send(copy);
       }
       settle();

@@ -127,15 +127,36 @@ final class ReplicatedBlobTest {
     Stream.generate(() -> append(blob)).limit(3).forEach(CompletableFuture::join);
     List.of(ChunkPaths.BUSY, ChunkPaths.OUT_OF_ORDER, ChunkPaths.OUT_OF_ORDER)
         .forEach(this::refuse);
-    pass(Duration.ofSeconds(1));
-    answer();
     append(blob);
-    for (int chunk = 1; chunk < 4; chunk++) {
+    pass(Duration.ofSeconds(1));
+    for (int chunk = 0; chunk < 4; chunk++) {
       assertEquals(1, unanswered.size());
       answer();
     }
     assertEquals(Collections.nCopies(3 + 4, "write"), lateCalls);
     assertEquals(4, reused.size());
+  }
+
+  @Test
+  void nodeThatWasSlowGetsOneChunkAtATimeForAWhile() {
+    append(blob(1));
+    pass(ChunkCalls.PROMPT.plusMillis(1));
+    answer();
+    lagging();
+    assertEquals(1, unanswered.size());
+    answerAll();
+    pass(ChunkCalls.TIMEOUT);
+    lagging();
+    assertEquals(ReplicatedBlob.BEHIND_MAX, unanswered.size());
+  }
+
+  @Test
+  void answersThatOvertakeEachOtherCountInOrder() {
+    var blob = blob(3);
+    var chunks = Stream.generate(() -> new byte[CHUNK_BYTES]).limit(3).toList();
+    chunks.forEach(chunk -> blob.append(chunk, CHUNK_BYTES, reused::add));
+    unanswered.reversed().forEach(call -> call.complete(new byte[0]));
+    assertEquals(chunks, reused);
   }
 
   @Test
