@@ -39,7 +39,7 @@ final class FileBlob implements OpenBlob {
           if (file == null) {
             file = store.createFile(id);
           }
-          if (storedBytes.isPresent() && !store.isRoomScarce()) {
+          if (storedBytes.isPresent() && store.freeSpace().isAmple()) {
             file.allocateAhead(storedBytes.getAsLong());
           }
           file.append(bytes, length);

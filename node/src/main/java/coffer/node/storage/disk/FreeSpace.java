@@ -29,6 +29,10 @@ public final class FreeSpace {
   private static final long SCARCE_BYTES_MAX = 64L << 30;
 
   private static final int SCARCE_PART = 10;
+
+  /** More than new files can allocate in advance between two checks. */
+  private static final long AMPLE_BYTES = 16L << 30;
+
   private static final long CHECK_INTERVAL_NANOS = 100_000_000L;
 
   /** What must be freed before a full disk takes objects again, or a quarter of the reserve. */
@@ -117,6 +121,11 @@ public final class FreeSpace {
   /** Whether what can be deleted should be deleted soon, since writes would else be refused. */
   boolean isScarce() {
     return usable() < reserveBytes + scarceBytes;
+  }
+
+  /** Whether files may take their blocks before they need them. */
+  boolean isAmple() {
+    return !isScarce() && usable() > reserveBytes + AMPLE_BYTES;
   }
 
   /** Free bytes on the disk, measured at most 100 ms ago. */
