@@ -53,6 +53,10 @@ final class ErasureCodingIT {
       var damaged =
           shards.stream().filter(file -> piece(file).number() == 2).findAny().orElseThrow();
       BlobDamage.flip(damaged, 1_500_000);
+      // A whole download may do without that shard.
+      var cell =
+          other.getObjectAsBytes(b -> b.bucket(BUCKET).key("large").range("bytes=7500000-7999999"));
+      assertArrayEquals(Arrays.copyOfRange(LARGE, 7_500_000, 8_000_000), cell.asByteArray());
       assertArrayEquals(LARGE, get(other, "large"));
 
       put(s3, "odd", ODD);
