@@ -170,6 +170,11 @@ final class SafetyRule {
     if (together.stream().anyMatch(other -> leavesNoProcessFor(other, added))) {
       return false;
     }
+    if (added.kind() == FaultKind.KMS_DISABLE
+        && together.stream().anyMatch(this::takesTheOnlyNode)) {
+      // DisableKey would find nobody, and its retries would hold up the end of the other fault.
+      return false;
+    }
     if (together.isEmpty() || added.kind().reach() == Reach.NOBODY) {
       // A key cannot be disabled twice.
       return together.stream().noneMatch(other -> other.kind() == added.kind());
@@ -188,6 +193,12 @@ final class SafetyRule {
   private static boolean leavesNoProcessFor(Fault other, Fault added) {
     return Set.of(FaultKind.PAUSE, FaultKind.RESTART).contains(added.kind())
         && Set.of(FaultKind.KILL, FaultKind.KILL_ZONE, FaultKind.POWER_LOSS).contains(other.kind());
+  }
+
+  private boolean takesTheOnlyNode(Fault fault) {
+    return topology.isStandalone()
+        && !Set.of(FaultKind.LOSS, FaultKind.LATENCY, FaultKind.SLOW_LINK, FaultKind.CLOCK_JUMP)
+            .contains(fault.kind());
   }
 
   private boolean survives(Set<NodeId> unavailable, List<Fault> harmful, Fault added) {

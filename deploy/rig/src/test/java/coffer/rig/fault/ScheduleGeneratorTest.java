@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class ScheduleGeneratorTest {
@@ -111,6 +112,25 @@ final class ScheduleGeneratorTest {
         assertEquals(List.of(loss), holding.toList(), "a quorum is lost alone");
       }
     }
+  }
+
+  @Test
+  void keyIsDisabledOnlyWhileSomeNodeCanBeAsked() {
+    for (var kind : List.of(FaultKind.CUT_CLIENTS, FaultKind.PAUSE, FaultKind.KILL)) {
+      assertEquals(0, disablingsDuring(kind, new Topology(1, 1)), kind.word());
+      assertTrue(disablingsDuring(kind, new Topology(1, 3)) > 0, kind.word());
+    }
+    assertTrue(disablingsDuring(FaultKind.LATENCY, new Topology(1, 1)) > 0);
+  }
+
+  private static long disablingsDuring(FaultKind kind, Topology topology) {
+    return LongStream.range(0, SEEDS)
+        .mapToObj(
+            seed ->
+                ScheduleGenerator.rounds(seed, topology, List.of(kind, FaultKind.KMS_DISABLE), 1))
+        .filter(both -> both.getFirst().kind() == kind)
+        .filter(both -> both.getLast().start().compareTo(both.getFirst().end()) < 0)
+        .count();
   }
 
   @Test
