@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +30,8 @@ import org.slf4j.LoggerFactory;
 final class DriveSet {
   private static final Logger LOG = LoggerFactory.getLogger(DriveSet.class);
 
+  private static final int VACATED_MAX = 4096;
+
   final DriveSetup setup;
   final DriveTimeouts timeouts;
   final Hardware hardware;
@@ -41,6 +45,9 @@ final class DriveSet {
 
   /** Set when a piece may be on two drives, or beside a sibling; as after any crash. */
   final AtomicBoolean untidy = new AtomicBoolean(true);
+
+  /** Blobs that have just lost a piece, whose drive a sibling may need. A pass finds any more. */
+  final BlockingQueue<String> vacated = new ArrayBlockingQueue<>(VACATED_MAX);
 
   private volatile List<Drive> drives = List.of();
   private volatile DriveChoice<Drive> choice;

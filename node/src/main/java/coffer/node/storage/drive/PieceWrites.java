@@ -280,7 +280,12 @@ final class PieceWrites {
                 drive.callInParts(
                     Manner.WORK, checked, wholeBlobs ? LocalBlobs::deleteAll : LocalBlobs::delete))
         .whenComplete((_, _) -> search.end())
-        .thenAccept(_ -> {});
+        .thenRun(
+            () -> {
+              if (!wholeBlobs) {
+                checked.stream().map(PieceId::blobOf).distinct().forEach(set.vacated::offer);
+              }
+            });
   }
 
   /** As {@link LocalBlobs#vacancies}. Blocks. */

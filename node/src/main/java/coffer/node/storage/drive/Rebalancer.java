@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.Count;
+import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.drive.DriveStatus.State;
 import coffer.node.storage.drive.KnownDrive.Role;
@@ -11,6 +12,7 @@ import coffer.worker.Worker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +38,9 @@ final class Rebalancer implements AutoCloseable {
 
   /** Passes that move nothing take at most one part in so many of the time. */
   private static final int PAUSES = 50;
+
+  /** So long may a pass over a few blobs take on a node that has just started. */
+  private static final Duration BRIEF = Duration.ofSeconds(2);
 
   /** An operator waits for a drain: its pauses are shorter, and end growing after so many. */
   private static final int DRAIN_PAUSES = 6;
@@ -73,6 +78,7 @@ final class Rebalancer implements AutoCloseable {
   }
 
   private Duration look() throws InterruptedException {
+    settleVacated();
     boolean hasChanged = changed.getAndSet(false);
     idlePasses = hasChanged ? 0 : idlePasses;
     if ((hasChanged || System.nanoTime() - dueAt >= 0) && isNeeded()) {
@@ -84,11 +90,29 @@ final class Rebalancer implements AutoCloseable {
     return set.timeouts.look();
   }
 
+  /** Siblings that wait for a drive must not wait for the next pass, which may be hours away. */
+  private void settleVacated() throws InterruptedException {
+    var blobs = new LinkedHashSet<String>();
+    set.vacated.drainTo(blobs);
+    if (!set.untidy.get() || set.setup.guard().isFrozen()) {
+      return;
+    }
+    var moves = new PieceMoves(set, writes, this::sheds);
+    try {
+      for (var blob : blobs) {
+        moves.settle(catalogue.spread(blob));
+      }
+    } catch (ChunkStoreException unanswered) {
+      LOG.debug("some blobs are left to the next pass: {}", Reason.of(unanswered));
+    }
+  }
+
   private long pauseNanos(long passNanos) {
     boolean drains = set.all().stream().anyMatch(drive -> drive.state() == State.DRAINING);
     int most = drains ? DRAIN_PAUSES : PAUSES;
     return Math.max(
-        set.timeouts.pauseAfter(Math.min(idlePasses, most)).toNanos(), most * passNanos);
+        set.timeouts.pauseAfter(Math.min(idlePasses, most)).toNanos(),
+        most * (passNanos - BRIEF.toNanos()));
   }
 
   private boolean isNeeded() {

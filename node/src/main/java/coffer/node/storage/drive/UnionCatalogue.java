@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,23 @@ final class UnionCatalogue implements Catalogue {
             new Totals(0, 0),
             (one, other) ->
                 new Totals(one.blobs() + other.blobs(), one.storedBytes() + other.storedBytes()));
+  }
+
+  /** The whole pieces of one blob, on the drives that answer. Blocks. */
+  List<Spread> spread(String blobId) {
+    var found =
+        set.askAll(
+            drive -> drive.call(OpenDrive.Manner.LOOKUP, blobId, on -> on.pieces(List.of(blobId))));
+    var pieces = new TreeMap<String, Spread>();
+    for (var answer : DriveSet.await(found).entrySet()) {
+      for (var held : answer.getValue()) {
+        pieces
+            .computeIfAbsent(held.blobId(), id -> new Spread(id, new HashMap<>()))
+            .holders()
+            .put(answer.getKey(), held);
+      }
+    }
+    return List.copyOf(pieces.values());
   }
 
   @Override

@@ -7,6 +7,7 @@ import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -215,6 +216,27 @@ final class RebalancerTest extends DrivesFixture {
     DriveSet.await(drives.delete(List.of(surplus.getLast())));
 
     awaitApart(surplus.getFirst(), added);
+  }
+
+  @Test
+  void siblingsPartWithoutAPass() {
+    openSettled("b");
+    var blob = newBlob(BlobId.Lane.FILE);
+    plant(shard(blob, 0), "b");
+    plant(shard(blob, 1), "b");
+    plant(shard(blob, 2), "data");
+    throttle =
+        bytes -> {
+          if (bytes == 0) {
+            throw new ChunkStoreException(ChunkStoreException.Kind.BUSY, "no pass gets a page");
+          }
+        };
+    var drives = open("b");
+    drives.catalogue().audit();
+
+    DriveSet.await(drives.delete(List.of(shard(blob, 2))));
+
+    awaitApart(shard(blob, 0), shard(blob, 1));
   }
 
   /** With one blob, each pass asks the throttle for one page. */
