@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class DriveSet {
   private static final Logger LOG = LoggerFactory.getLogger(DriveSet.class);
 
-  private static final int VACATED_MAX = 4096;
+  private static final int URGENT_MAX = 4096;
 
   final DriveSetup setup;
   final DriveTimeouts timeouts;
@@ -46,8 +46,11 @@ final class DriveSet {
   /** Set when a piece may be on two drives, or beside a sibling; as after any crash. */
   final AtomicBoolean untidy = new AtomicBoolean(true);
 
-  /** Blobs that have just lost a piece, whose drive a sibling may need. A pass finds any more. */
-  final BlockingQueue<String> vacated = new ArrayBlockingQueue<>(VACATED_MAX);
+  /**
+   * Blobs whose siblings may be able to part now: they have just lost a piece, or a move of theirs
+   * has failed. A pass finds any more.
+   */
+  final BlockingQueue<String> urgent = new ArrayBlockingQueue<>(URGENT_MAX);
 
   private volatile List<Drive> drives = List.of();
   private volatile DriveChoice<Drive> choice;

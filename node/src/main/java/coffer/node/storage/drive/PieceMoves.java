@@ -161,7 +161,11 @@ final class PieceMoves {
       moved.incrementAndGet();
       return Optional.empty();
     } catch (RuntimeException failure) {
-      return Optional.of(obstacle(id, failure));
+      var obstacle = obstacle(id, failure);
+      if (obstacle == Obstacle.FAILURE && isBesideSibling(piece, from, places)) {
+        set.urgent.offer(piece.blobId());
+      }
+      return Optional.of(obstacle);
     } finally {
       if (!finished) {
         writer.abandon();

@@ -283,7 +283,7 @@ final class PieceWrites {
         .thenRun(
             () -> {
               if (!wholeBlobs) {
-                checked.stream().map(PieceId::blobOf).distinct().forEach(set.vacated::offer);
+                checked.stream().map(PieceId::blobOf).distinct().forEach(set.urgent::offer);
               }
             });
   }

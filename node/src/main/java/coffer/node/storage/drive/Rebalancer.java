@@ -78,7 +78,7 @@ final class Rebalancer implements AutoCloseable {
   }
 
   private Duration look() throws InterruptedException {
-    settleVacated();
+    settleUrgent();
     boolean hasChanged = changed.getAndSet(false);
     idlePasses = hasChanged ? 0 : idlePasses;
     if ((hasChanged || System.nanoTime() - dueAt >= 0) && isNeeded()) {
@@ -91,19 +91,21 @@ final class Rebalancer implements AutoCloseable {
   }
 
   /** Siblings that wait for a drive must not wait for the next pass, which may be hours away. */
-  private void settleVacated() throws InterruptedException {
+  private void settleUrgent() throws InterruptedException {
     var blobs = new LinkedHashSet<String>();
-    set.vacated.drainTo(blobs);
+    set.urgent.drainTo(blobs);
     if (!set.untidy.get() || set.setup.guard().isFrozen()) {
       return;
     }
     var moves = new PieceMoves(set, writes, this::sheds);
     try {
-      for (var blob : blobs) {
-        moves.settle(catalogue.spread(blob));
+      while (!blobs.isEmpty()) {
+        moves.settle(catalogue.spread(blobs.getFirst()));
+        blobs.removeFirst();
       }
     } catch (ChunkStoreException unanswered) {
-      LOG.debug("some blobs are left to the next pass: {}", Reason.of(unanswered));
+      LOG.debug("some blobs are left to the next look: {}", Reason.of(unanswered));
+      blobs.forEach(set.urgent::offer);
     }
   }
 

@@ -20,8 +20,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the moves between a node's drives. */
 final class RebalancerTest extends DrivesFixture {
@@ -218,8 +221,10 @@ final class RebalancerTest extends DrivesFixture {
     awaitApart(surplus.getFirst(), added);
   }
 
-  @Test
-  void siblingsPartWithoutAPass() {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void siblingsPartWithoutAPass(int failedMoves) {
+    var failures = new AtomicInteger(failedMoves);
     openSettled("b");
     var blob = newBlob(BlobId.Lane.FILE);
     plant(shard(blob, 0), "b");
@@ -227,8 +232,9 @@ final class RebalancerTest extends DrivesFixture {
     plant(shard(blob, 2), "data");
     throttle =
         bytes -> {
-          if (bytes == 0) {
-            throw new ChunkStoreException(ChunkStoreException.Kind.BUSY, "no pass gets a page");
+          // No pass gets a page.
+          if (bytes == 0 || failures.getAndDecrement() > 0) {
+            throw new ChunkStoreException(ChunkStoreException.Kind.BUSY, "a full queue");
           }
         };
     var drives = open("b");
