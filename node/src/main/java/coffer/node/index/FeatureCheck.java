@@ -177,8 +177,7 @@ public final class FeatureCheck implements PeerHandler {
 
   /** Whether the failure of {@link #ask} says that the node lacks the feature. */
   public static boolean isUnknown(Throwable failure) {
-    return StageFailure.cause(failure) instanceof PeerException refused
-        && refused.status() == NOT_FOUND;
+    return PeerException.hasStatus(failure, NOT_FOUND);
   }
 
   private static void requireRisen(boolean risen) {

@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import coffer.kms.stage.StageFailure;
 import java.io.Serial;
 
 /** Thrown when a call to another node failed or was refused. */
@@ -23,6 +24,11 @@ public final class PeerException extends RuntimeException {
     super(message);
     this.kind = kind;
     this.status = status;
+  }
+
+  /** Whether the failure of a stage is a refusal with this status. */
+  public static boolean hasStatus(Throwable failure, int status) {
+    return StageFailure.cause(failure) instanceof PeerException refused && refused.status == status;
   }
 
   public Kind kind() {

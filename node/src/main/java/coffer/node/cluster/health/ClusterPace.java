@@ -120,7 +120,7 @@ final class ClusterPace implements PeerHandler, Pacing.Peers {
   }
 
   private static boolean isOutdated(Throwable failure) {
-    return StageFailure.cause(failure) instanceof PeerException refused && refused.status() == 404;
+    return PeerException.hasStatus(failure, 404);
   }
 
   private static byte[] json(Object value) {

@@ -235,8 +235,7 @@ public final class ChunkCalls {
   }
 
   private static boolean isBusy(Throwable failed) {
-    return StageFailure.cause(failed) instanceof PeerException refused
-        && refused.status() == ChunkPaths.BUSY;
+    return PeerException.hasStatus(failed, ChunkPaths.BUSY);
   }
 
   /** Makes a blob of {@code chunks} chunks durable. */
@@ -313,8 +312,7 @@ public final class ChunkCalls {
         .thenApply(PieceList::decode)
         .exceptionallyCompose(
             failed ->
-                StageFailure.cause(failed) instanceof PeerException refused
-                        && refused.status() == ChunkPaths.MALFORMED
+                PeerException.hasStatus(failed, ChunkPaths.MALFORMED)
                     ? held(from, blobIds).thenApply(held -> copies(blobIds, held))
                     : CompletableFuture.failedFuture(failed));
   }

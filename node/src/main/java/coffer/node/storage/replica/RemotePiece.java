@@ -1,6 +1,5 @@
 package coffer.node.storage.replica;
 
-import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.storage.ShardSums;
@@ -62,8 +61,7 @@ final class RemotePiece implements PieceWriter {
   }
 
   private static boolean isOutOfOrder(Throwable failed) {
-    return StageFailure.cause(failed) instanceof PeerException refused
-        && refused.status() == ChunkPaths.OUT_OF_ORDER;
+    return PeerException.hasStatus(failed, ChunkPaths.OUT_OF_ORDER);
   }
 
   @Override
