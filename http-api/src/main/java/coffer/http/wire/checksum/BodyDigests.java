@@ -8,6 +8,7 @@ import coffer.store.checksum.ChecksumMath;
 import coffer.store.checksum.RunningChecksum;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,7 @@ public final class BodyDigests {
   private final RunningChecksum checksum;
   private final @Nullable RunningChecksum sha256;
   private final @Nullable RunningChecksum md5;
+  private final List<Consumer<byte[]>> digests = new ArrayList<>(3);
   private @Nullable String trailing;
   private long length;
 
@@ -59,12 +61,17 @@ public final class BodyDigests {
             : null;
     boolean md5Wanted = expected.md5() || expected.declared().md5Base64().isPresent();
     md5 = md5Wanted && algorithm != ChecksumAlgorithm.MD5 ? RunningChecksum.md5() : null;
+    for (var digest : new @Nullable RunningChecksum[] {md5, sha256, checksum}) {
+      if (digest != null) {
+        digests.add(bytes -> digest.update(bytes, 0, bytes.length));
+      }
+    }
   }
 
   /** Adds plaintext; fails with IncompleteBody if the body exceeds the expected length. */
   public void update(byte[] bytes) {
     admit(bytes.length);
-    digests().forEach(digest -> digest.accept(bytes));
+    digests.forEach(digest -> digest.accept(bytes));
   }
 
   /**
@@ -80,13 +87,7 @@ public final class BodyDigests {
 
   /** The computations of {@link #update}, the slowest first. Each may run on its own thread. */
   public List<Consumer<byte[]>> digests() {
-    var all = new ArrayList<Consumer<byte[]>>(3);
-    for (var digest : new @Nullable RunningChecksum[] {md5, sha256, checksum}) {
-      if (digest != null) {
-        all.add(bytes -> digest.update(bytes, 0, bytes.length));
-      }
-    }
-    return all;
+    return Collections.unmodifiableList(digests);
   }
 
   /** Sets the declared checksum received in the trailer. */
