@@ -42,7 +42,11 @@ jvm_options=(
   ${config:+"-Dcoffer.config=$config"}
 )
 [[ ! -d "$node_files/isa-l" ]] || jvm_options+=("-Dcoffer.isal.library=$node_files/isa-l/libisal.so")
-
+# With few cores the compiler takes its time from requests, for minutes after each start. Less inlining saves two thirds
+# of that time, and costs a warm node a few percent.
+if [[ "$(getconf _NPROCESSORS_ONLN 2> /dev/null)" == [1-4] ]]; then
+  jvm_options+=(-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6)
+fi
 # find_share [ROOT]: sets share to the MiB that a node may take, by /proc and /sys below ROOT.
 # The limit of its own cgroup is meant for it. A machine, or a cgroup above, is shared with other programs: of that it
 # takes the usual share, and half of what there is above 32 GiB.
