@@ -41,6 +41,10 @@ final class LauncherTest {
   private String options(String command, String configured) throws Exception {
     var bash = new ProcessBuilder("bash", "-c", SCRIPT, "bash", command, system.toString());
     bash.environment().put("COFFER_MEMORY", configured);
+    return output(bash);
+  }
+
+  private static String output(ProcessBuilder bash) throws IOException {
     try (var out = bash.redirectErrorStream(true).start().getInputStream()) {
       return new String(out.readAllBytes(), StandardCharsets.UTF_8).strip();
     }
@@ -110,6 +114,24 @@ final class LauncherTest {
     machine(262_144, "0::/");
 
     assertEquals(USUAL, options("cluster", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"echo 1, true", "echo 4, true", "echo 5, false", "echo 24, false", "false, false"})
+  void onlyMachinesWithFewCoresInlineLess(String getconf, boolean less) throws Exception {
+    var script =
+        """
+        set -euo pipefail
+        getconf() { $0; }
+        root=..
+        . ../deploy/bin/jvm.sh
+        echo "${jvm_options[*]}"
+        """;
+
+    var options = output(new ProcessBuilder("bash", "-c", script, getconf));
+
+    assertTrue(options.contains("-Xmx"), options);
+    assertEquals(less, options.contains("-XX:FreqInlineSize"), options);
   }
 
   @Test
