@@ -7,6 +7,7 @@ import coffer.iam.directory.IamPrincipals;
 import coffer.iam.record.AccessKey;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.OptimisticWrites;
 import coffer.kms.rootkey.RootKey;
 import coffer.policy.PolicyDocument;
 import java.nio.charset.StandardCharsets;
@@ -16,9 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,9 +28,8 @@ import java.util.stream.Collectors;
  */
 public final class IamService {
   private static final int ATTEMPTS_MAX = 12;
-  private static final int PAUSE_MS = 5;
 
-  private final KeyRing ring;
+  private final OptimisticWrites writes;
   private final IamDirectory directory;
   private final IamPrincipals principals;
   private final RootKey rootKey;
@@ -56,7 +54,8 @@ public final class IamService {
       SecureRandom random,
       Clock clock,
       String region) {
-    this.ring = ring;
+    this.writes =
+        new OptimisticWrites(ring::write, ATTEMPTS_MAX, System::nanoTime, IamService::error);
     this.directory = directory;
     this.principals = new IamPrincipals(directory);
     this.rootKey = rootKey;
@@ -112,7 +111,7 @@ public final class IamService {
   public CompletionStage<Fields> perform(IamOperation operation, IamCall call) {
     if (operation.name().equals(KeyImport.NAME)) {
       authorize(operation, call);
-      return keyImport.support().get().thenCompose(supported -> attempt(operation, call, 1));
+      return keyImport.support().get().thenCompose(supported -> run(operation, call));
     }
     if (operation.area() == IamOperation.Area.TARGETS) {
       authorize(operation, call);
@@ -124,7 +123,7 @@ public final class IamService {
     }
     return operation.area() == IamOperation.Area.TENANTS && !operation.readOnly()
         ? changeAccount(operation, call)
-        : attempt(operation, call, 1);
+        : run(operation, call);
   }
 
   private CompletionStage<Fields> changeAccount(IamOperation operation, IamCall call) {
@@ -136,8 +135,8 @@ public final class IamService {
         .thenCompose(
             supported ->
                 operation.name().equals(TenantDeletion.NAME)
-                    ? deletion.perform(call, step -> attempt(operation, step, 1))
-                    : attempt(operation, call, 1));
+                    ? deletion.perform(call, step -> run(operation, step))
+                    : run(operation, call));
   }
 
   private void authorize(IamOperation operation, IamCall call) {
@@ -149,33 +148,30 @@ public final class IamService {
     access.require(operation, call);
   }
 
-  private CompletionStage<Fields> attempt(IamOperation operation, IamCall call, int number) {
-    authorize(operation, call);
-    var outcome = operation.decision().decide(call);
-    if (outcome.writes().isEmpty()) {
-      return CompletableFuture.completedFuture(outcome.answer());
-    }
-    return ring.write(outcome.writes())
-        .thenCompose(
-            written -> {
-              if (written) {
-                return CompletableFuture.completedFuture(outcome.answer());
-              }
-              if (number == ATTEMPTS_MAX) {
-                throw new IamException(
-                    Code.ConcurrentModification,
-                    "The request was rejected because multiple requests to change this object were"
-                        + " submitted simultaneously. Wait a few minutes and submit your request"
-                        + " again.");
-              }
-              // This node may not have applied the conflicting write yet.
-              var later =
-                  CompletableFuture.delayedExecutor(
-                      (long) PAUSE_MS * number, TimeUnit.MILLISECONDS);
-              return CompletableFuture.supplyAsync(
-                      () -> attempt(operation, call, number + 1), later)
-                  .thenCompose(next -> next);
-            });
+  private CompletionStage<Fields> run(IamOperation operation, IamCall call) {
+    return writes
+        .run(
+            () -> {
+              authorize(operation, call);
+              return operation.decision().decide(call);
+            },
+            IamOperation.Outcome::writes)
+        .thenApply(outcome -> outcome.answer());
+  }
+
+  private static IamException error(OptimisticWrites.Refusal refusal) {
+    return switch (refusal) {
+      case TOO_MANY_CONFLICTS ->
+          new IamException(
+              Code.ConcurrentModification,
+              "The request was rejected because multiple requests to change this object were"
+                  + " submitted simultaneously. Wait a few minutes and submit your request"
+                  + " again.");
+      case TOO_LATE ->
+          new IamException(
+              Code.ServiceUnavailable,
+              "The request was delayed, and another has changed this object. Please try again.");
+    };
   }
 
   /** Opens ImportAccessKey, which no account can call before. */
