@@ -46,6 +46,7 @@ public final class Rebuilder {
   private final Executor coders;
   private final Consumer<Source> damaged;
   private final Window.Memory memory = new Window.Memory(HeapShare.REBUILDING.bytes());
+  private final DamagedSteps damagedSteps = new DamagedSteps();
 
   /**
    * Bytes beyond those expected, of blobs whose length was unknown; the next step pays for them.
@@ -216,6 +217,11 @@ public final class Rebuilder {
         return;
       }
       var recipe = recipes.getFirst().get();
+      var lasting = lastingDamage(recipe, window);
+      if (lasting.isPresent()) {
+        fail(lasting.get());
+        return;
+      }
       var written = CompletableFuture.completedFuture(0L);
       try {
         local.requireRoom(job.pieceBytes());
@@ -250,9 +256,38 @@ public final class Rebuilder {
       return window.start(
           (known == 0 ? CHUNK : length) * recipe.cellsInMemory(),
           () -> {
-            var read = recipe.read(step);
+            var read = read(recipe, step);
             return before.thenCompose(total -> read.thenCompose(cells -> append(cells, total)));
           });
+    }
+
+    /** The failure of the step that ended the last such attempt, if it fails again. Blocks. */
+    private Optional<Throwable> lastingDamage(Recipe recipe, Window window)
+        throws InterruptedException {
+      int step = damagedSteps.take(key(recipe)).orElse(0);
+      if (step == 0 || step >= recipe.steps()) {
+        return Optional.empty();
+      }
+      return window
+          .start((long) CHUNK * recipe.cellsInMemory(), () -> read(recipe, step))
+          .handle((_, failed) -> Optional.ofNullable(failed))
+          .join();
+    }
+
+    private CompletableFuture<Recipe.Step> read(Recipe recipe, int step) {
+      return recipe
+          .read(step)
+          .toCompletableFuture()
+          .whenComplete(
+              (_, failed) -> {
+                if (failed != null && Pieces.isDamaged(failed)) {
+                  damagedSteps.add(key(recipe), step);
+                }
+              });
+    }
+
+    private DamagedSteps.Key key(Recipe recipe) {
+      return new DamagedSteps.Key(job.pieces(), recipe.getClass());
     }
 
     private CompletableFuture<Long> append(Recipe.Step step, long total) {

@@ -29,7 +29,7 @@ sealed interface Recipe permits Copying, Decoding, Cutting {
   /** How many times the length of a cell a step has in memory. */
   int cellsInMemory();
 
-  /** Called in order, without waiting for earlier steps. */
+  /** Called in order, without waiting for earlier steps. Any one may be tried before the first. */
   CompletionStage<Step> read(int step);
 
   /**

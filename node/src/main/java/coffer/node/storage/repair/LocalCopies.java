@@ -56,7 +56,7 @@ public final class LocalCopies implements AutoCloseable {
 
   /** The receiver of findings. Must not block. */
   public interface Listener {
-    /** The copy is damaged; called each time that is seen. */
+    /** The copy is damaged; called when that is found, and by each scrub. */
     default void damaged(String blobId) {}
 
     /**
@@ -147,7 +147,7 @@ public final class LocalCopies implements AutoCloseable {
 
   private void read(String blobId, Runnable ifAbsent) {
     try {
-      if (!local.isOpen(blobId)) {
+      if (!local.isOpen(blobId) && !isStillDamaged(blobId)) {
         var verdict = CopyVerdict.of(local, blobId, limit);
         record(blobId, verdict);
         if (verdict instanceof CopyVerdict.Absent) {
@@ -161,6 +161,15 @@ public final class LocalCopies implements AutoCloseable {
     } finally {
       doubts.remove(blobId);
     }
+  }
+
+  /** That is no news. A repair that fails on it would otherwise cause the next, without a pause. */
+  private boolean isStillDamaged(String blobId) throws InterruptedException {
+    var known = damaged.chunk(blobId);
+    return known.isPresent()
+        && CopyVerdict.of(local, blobId, known.getAsInt(), known.getAsInt() + 1, limit)
+            instanceof CopyVerdict.Damaged
+        && !isGarbage(blobId);
   }
 
   /** Takes note of what reading a whole copy has shown. Blocks. */

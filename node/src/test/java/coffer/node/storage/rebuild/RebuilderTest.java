@@ -185,6 +185,23 @@ final class RebuilderTest {
   }
 
   @Test
+  void furtherAttemptsReadOnlyTheLostStripeUntilItIsBack() throws InterruptedException {
+    put(other, "2+1", 1, 2);
+    other.disk.damagedChunks.put(blob.shard("2+1", 1).text(), 2);
+    var wanted = blob.shard("2+1", 0);
+    build(wanted);
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      long before = reads();
+      assertTrue(assertInstanceOf(Rebuilder.Failed.class, build(wanted).getFirst()).beyondRepair());
+      assertEquals(2, reads() - before);
+    }
+
+    other.disk.damagedChunks.clear();
+    assertBuilds(wanted);
+  }
+
+  @Test
   void wrongResultOfADecodingIsStoredInNoForm() throws InterruptedException {
     put(other, "2+2", 1, 2);
     SampleBlob.falsify(other.disk, blob.shard("2+2", 2));

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests of the repair under layouts: rebuilding, moving, converting, and what is deleted then. */
 final class LayoutRepairTest {
@@ -258,6 +259,34 @@ final class LayoutRepairTest {
     cluster.settle();
 
     cluster.assertInPlace(blob);
+  }
+
+  @Test
+  @Timeout(30)
+  void knownDamageStartsNoFurtherRepair() throws InterruptedException {
+    var node = nodes.getFirst();
+    var shard = cluster.store(LENGTH, false).shard("4+2", 0).text();
+    node.disk.damaged.add(shard);
+    var reports = new AtomicInteger();
+    try (var copies = new LocalCopies(node.disk, Optional.empty(), new Workers())) {
+      copies.reportTo(
+          new LocalCopies.Listener() {
+            @Override
+            public void damaged(String blobId) {
+              reports.incrementAndGet();
+            }
+          });
+
+      for (int doubt = 0; doubt < 3; doubt++) {
+        copies.recheck(shard);
+        while (copies.hasDoubts()) {
+          Thread.sleep(1);
+        }
+      }
+
+      assertEquals(1, reports.get());
+      assertEquals(Set.of(shard), copies.damaged());
+    }
   }
 
   @Test
