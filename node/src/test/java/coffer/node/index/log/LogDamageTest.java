@@ -101,9 +101,10 @@ final class LogDamageTest {
     var directory = killed();
     var segment = find(directory, "log_inprogress_");
     var content = Files.readAllBytes(segment);
-    int end = content.length;
-    while (content[end - 1] == 0) {
-      end--;
+    // By the entries' lengths, since the last checksum may end in a zero.
+    int end = "RaftLog1".length();
+    while (content[end] != 0) {
+      end += 1 + content[end] + Integer.BYTES;
     }
     // A length of 100 and some bytes, which Ratis treats as damage that prevents the start.
     ByteBuffer.wrap(content).position(end + 8).put(new byte[] {100, 1, 2, 3});
