@@ -1,10 +1,17 @@
 package coffer.node.digest;
 
+import coffer.node.config.NodeOptions;
+import coffer.node.config.NodeSettings;
+import coffer.node.folder.mirror.Home;
 import coffer.node.index.RowContents;
 import coffer.node.storage.disk.BlobContents;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The contents of a stopped node's data folder as text, to compare replicas between nodes:
@@ -22,22 +29,37 @@ public final class Digests {
 
   /** Prints the contents; the arguments are the data folder and any further drives. */
   public static void main(String[] arguments) {
-    print(Path.of(arguments[0]), System.out);
-    for (int at = 1; at < arguments.length; at++) {
-      System.out.println("drive " + (at + 1));
-      printPieces(Path.of(arguments[at]), System.out);
+    print(Stream.of(arguments).map(Path::of).toList(), System.out);
+  }
+
+  /** As {@link #main}. */
+  public static void print(List<Path> drives, PrintStream out) {
+    printRows(home(drives), out);
+    printPieces(drives.getFirst(), out);
+    for (int at = 1; at < drives.size(); at++) {
+      out.println("drive " + (at + 1));
+      printPieces(drives.get(at), out);
     }
   }
 
-  static void print(Path data, PrintStream out) {
+  /** The folder that the node ran from. The others have the latest writes only in their logs. */
+  private static Path home(List<Path> drives) {
+    var words = new ArrayList<String>();
+    for (var drive : drives) {
+      words.add(words.isEmpty() ? "--data" : "--drive");
+      words.add(drive.toAbsolutePath().toString());
+    }
+    return Home.find(NodeSettings.of(NodeOptions.parsePlain(words).orElseThrow(), Map.of())).data();
+  }
+
+  private static void printRows(Path home, PrintStream out) {
     for (var group : new String[] {"region", "zone"}) {
-      var folder = data.resolve("index").resolve(group);
+      var folder = home.resolve("index").resolve(group);
       if (Files.isDirectory(folder)) {
         var rows = RowContents.visit(folder, blob -> out.println("refers " + group + " " + blob));
         out.println("rows " + group + " " + rows.applied() + " " + rows.digest());
       }
     }
-    printPieces(data, out);
   }
 
   private static void printPieces(Path drive, PrintStream out) {

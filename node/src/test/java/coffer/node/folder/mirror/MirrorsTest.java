@@ -2,6 +2,7 @@ package coffer.node.folder.mirror;
 
 import static coffer.node.folder.mirror.MirroredStore.await;
 import static coffer.node.folder.mirror.MirroredStore.copy;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,11 +13,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.kms.durable.DurableFile;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.digest.Digests;
 import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.folder.mirror.StoppedMirrors.Change;
 import coffer.node.index.log.standalone.LogExtent;
 import coffer.node.runtime.Folders;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +61,23 @@ final class MirrorsTest extends MirrorsFixture {
       assertTrue(store.has("a") && store.has("b") && store.has("c"));
       assertEquals(List.of(mirror(2), mirror(3)), store.current());
     }
+  }
+
+  @Test
+  void digestsShowTheRowsOfTheFolderThatTheNodeRanFrom() throws IOException {
+    createWith(3, "a");
+    unmount(0);
+    long applied;
+    try (var store = open(3)) {
+      mount(0);
+      await(() -> store.current().contains(drive(0)));
+      store.put("b");
+      applied = store.region.applied().index();
+    }
+    var printed = new ByteArrayOutputStream();
+    Digests.print(List.of(drive(0), drive(1), drive(2)), new PrintStream(printed, true, UTF_8));
+    var text = printed.toString(UTF_8);
+    assertTrue(text.startsWith("rows region " + applied + " "), text);
   }
 
   @Test
