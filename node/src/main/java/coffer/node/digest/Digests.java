@@ -8,7 +8,6 @@ import coffer.node.storage.disk.BlobContents;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -44,12 +43,9 @@ public final class Digests {
 
   /** The folder that the node ran from. The others have the latest writes only in their logs. */
   private static Path home(List<Path> drives) {
-    var words = new ArrayList<String>();
-    for (var drive : drives) {
-      words.add(words.isEmpty() ? "--data" : "--drive");
-      words.add(drive.toAbsolutePath().toString());
-    }
-    return Home.find(NodeSettings.of(NodeOptions.parsePlain(words).orElseThrow(), Map.of())).data();
+    var paths = drives.stream().map(drive -> drive.toAbsolutePath().toString()).toList();
+    var options = NodeOptions.ofFolder(paths.getFirst(), null, paths.subList(1, paths.size()));
+    return Home.find(NodeSettings.of(options, Map.of())).data();
   }
 
   private static void printRows(Path home, PrintStream out) {
