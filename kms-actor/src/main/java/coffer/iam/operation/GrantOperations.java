@@ -146,7 +146,8 @@ final class GrantOperations {
     var stored = of.identity(kind, call);
     var attached = new ArrayList<>(stored.value().grants().attached());
     if (attached.contains(arn)) {
-      return Outcome.answer(new Fields());
+      // The write fails if another node has detached the policy meanwhile.
+      return change(stored, stored.value().grants());
     }
     attached.add(arn);
     if (attached.size() > ATTACHED_MAX) {

@@ -38,6 +38,7 @@ public final class KeyRingTransaction {
       return new Change<>(List.of(write), answer);
     }
 
+    /** Rests on this node's rows alone, which may be stale. */
     public static <R> Change<R> none(R answer) {
       return new Change<>(List.of(), answer);
     }

@@ -12,11 +12,11 @@ public final class KeyChange {
   private KeyChange() {}
 
   /**
-   * Changes a key in a transaction.
+   * Changes a key in a transaction. An unchanged record is written too, since only the write shows
+   * that this node's row is current.
    *
    * @param keyId a valid key ID or key ARN
-   * @param change authorizes the call and returns the changed record, or the same one if nothing
-   *     changes; called again after a conflict
+   * @param change authorizes the call and returns the new record; called again after a conflict
    */
   public static CompletionStage<EmptyResponse> run(
       KmsEnvironment kms, String keyId, KmsCallContext call, UnaryOperator<KeyRecord> change) {
@@ -24,11 +24,8 @@ public final class KeyChange {
         .run(
             () -> {
               var key = kms.keys().findById(keyId, call);
-              var changed = change.apply(key.value());
-              return changed == key.value()
-                  ? KeyRingTransaction.Change.none(new EmptyResponse())
-                  : KeyRingTransaction.Change.of(
-                      kms.table().change(key, changed), new EmptyResponse());
+              return KeyRingTransaction.Change.of(
+                  kms.table().change(key, change.apply(key.value())), new EmptyResponse());
             });
   }
 }

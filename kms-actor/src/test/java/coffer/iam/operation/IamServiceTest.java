@@ -80,6 +80,18 @@ final class IamServiceTest {
   }
 
   @Test
+  void policyThatOnlySeemsAttachedIsAttached() {
+    fixture.call("CreateUser", "UserName", "ann");
+    var arn = fixture.policy("p", READ);
+    fixture.call("AttachUserPolicy", "UserName", "ann", "PolicyArn", arn);
+    fixture.ring.beforeNextWrite(
+        () -> fixture.call("DetachUserPolicy", "UserName", "ann", "PolicyArn", arn));
+    fixture.call("AttachUserPolicy", "UserName", "ann", "PolicyArn", arn);
+    fixture.ring.catchUp();
+    assertEquals(Decision.ALLOW, decision(fixture.user("ann"), "s3:GetObject"));
+  }
+
+  @Test
   void groupWithNewMemberIsNotDeleted() {
     fixture.call("CreateUser", "UserName", "ann");
     fixture.call("CreateGroup", "GroupName", "g");

@@ -91,6 +91,26 @@ final class RotationTest {
   }
 
   @Test
+  void rotationThatOnlySeemsEnabledIsEnabled() {
+    var key = kms.key();
+    kms.call(new EnableKeyRotation.Request(key, null));
+    kms.ring.beforeNextWrite(() -> kms.call(new DisableKeyRotation.Request(key)));
+    kms.call(new EnableKeyRotation.Request(key, null));
+    kms.ring.catchUp();
+    GetKeyRotationStatus.Response status = kms.call(new GetKeyRotationStatus.Request(key));
+    assertTrue(status.keyRotationEnabled());
+  }
+
+  @Test
+  void materialThatOnlySeemsAbsentIsDeleted() {
+    var key = kms.externalKey(null, null);
+    kms.ring.beforeNextWrite(() -> imported(key, 1, NEW));
+    kms.call(new DeleteImportedKeyMaterial.Request(key, null));
+    kms.ring.catchUp();
+    assertEquals("PendingImport", kms.describe(key).keyState());
+  }
+
+  @Test
   void statusIsKnownForAllKeys() {
     for (var key :
         List.of(

@@ -5,12 +5,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** An in-memory key ring. */
 public final class MemoryKeyRing implements KeyRing {
   private final TreeMap<String, Row> rows = new TreeMap<>();
   private volatile long revision;
-  private Runnable beforeNextWrite = () -> {};
+  private final AtomicReference<Runnable> beforeNextWrite = new AtomicReference<>(() -> {});
   private boolean complete = true;
   private Optional<RuntimeException> failure = Optional.empty();
 
@@ -25,8 +26,13 @@ public final class MemoryKeyRing implements KeyRing {
   }
 
   /** Runs once before the next write, to simulate a concurrent write by another node. */
-  public synchronized void beforeNextWrite(Runnable other) {
-    beforeNextWrite = other;
+  public void beforeNextWrite(Runnable other) {
+    beforeNextWrite.set(other);
+  }
+
+  /** Makes that write now, unless it has been made. */
+  public void catchUp() {
+    beforeNextWrite.getAndSet(() -> {}).run();
   }
 
   /** Simulates the loss of the quorum. */
@@ -50,13 +56,15 @@ public final class MemoryKeyRing implements KeyRing {
   }
 
   @Override
-  public synchronized CompletionStage<Boolean> write(List<Write> writes) {
+  public CompletionStage<Boolean> write(List<Write> writes) {
+    catchUp();
+    return apply(writes);
+  }
+
+  private synchronized CompletionStage<Boolean> apply(List<Write> writes) {
     if (failure.isPresent()) {
       return CompletableFuture.failedFuture(failure.get());
     }
-    var other = beforeNextWrite;
-    beforeNextWrite = () -> {};
-    other.run();
     for (var write : writes) {
       var now = rows.get(write.id());
       if ((now == null ? 0 : now.version()) != write.expectedVersion()) {

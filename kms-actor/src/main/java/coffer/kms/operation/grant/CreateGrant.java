@@ -18,6 +18,7 @@ import coffer.kms.ring.KeyRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,13 +81,14 @@ public final class CreateGrant implements KmsOperation<CreateGrant.Request, Crea
   public CompletionStage<Response> perform(Request request, KmsCallContext call) {
     var keyId = Constraints.keyId(request.keyId(), "keyId");
     var rules = GrantRules.checked(request);
+    var conflicted = new AtomicBoolean();
     return kms.transaction()
-        .run(() -> creation(keyId, request, rules, call))
+        .run(() -> creation(keyId, request, rules, call, conflicted.getAndSet(true)))
         .thenApply(grant -> new Response(kms.grantTokens().issue(grant), grant.id()));
   }
 
   private Change<Grant> creation(
-      String keyId, Request request, GrantRules rules, KmsCallContext call) {
+      String keyId, Request request, GrantRules rules, KmsCallContext call, boolean conflicted) {
     var key = kms.keys().findById(keyId, call).value();
     var draft = rules.grant(key, call.account(), kms.clock().millis());
     kms.access().requireGrantCreation(draft, key, call);
@@ -99,7 +101,8 @@ public final class CreateGrant implements KmsOperation<CreateGrant.Request, Crea
       requireRoom(key);
     }
     Constraints.notDryRun(request.dryRun());
-    return existing.isPresent()
+    // Only a conflict shows that another node has not revoked the grant meanwhile.
+    return existing.isPresent() && conflicted
         ? Change.none(existing.get().value())
         : Change.of(kms.grants().creation(grant), grant);
   }

@@ -63,7 +63,9 @@ public final class DeleteImportedKeyMaterial
                     "Key material " + given + " is not associated with " + key.arn() + ".");
               }
               if (given == null && key.materials().isEmpty()) {
-                return KeyRingTransaction.Change.none(new Response(key.arn(), null));
+                // The write fails if another node has imported material meanwhile.
+                return KeyRingTransaction.Change.of(
+                    kms.table().change(stored, key), new Response(key.arn(), null));
               }
               var id = given == null ? key.current().id() : given;
               return KeyRingTransaction.Change.of(

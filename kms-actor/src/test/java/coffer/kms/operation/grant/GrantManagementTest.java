@@ -103,6 +103,16 @@ final class GrantManagementTest {
   }
 
   @Test
+  void grantThatOnlySeemsToExistIsCreated() {
+    var request = constrained(key, ALICE, including(Map.of("a", "1")), "name", "Encrypt");
+    var id = id(request);
+    kms.ring.beforeNextWrite(() -> kms.call(new RevokeGrant.Request(key, id, null)));
+    assertEquals(id, id(request));
+    kms.ring.catchUp();
+    assertEquals(1, list(listing(key)).grants().size());
+  }
+
+  @Test
   void listsArePagedAndFiltered() {
     for (int at = 0; at < 5; at++) {
       id(constrained(key, ALICE, including(Map.of("n", "" + at)), null, "Encrypt"));
