@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,10 +19,12 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
 import org.rocksdb.EnvOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.IngestExternalFileOptions;
@@ -320,6 +323,22 @@ final class ChunkDatabase implements AutoCloseable {
       how.setMoveFiles(true);
       how.setSnapshotConsistency(false);
       rocks.ingestExternalFile(family, files.stream().map(Path::toString).toList(), how);
+    }
+  }
+
+  /** Adds a file with one key to the last level, without reading the files beside it. */
+  void putInOwnFile(ColumnFamilyHandle family, byte[] key) throws RocksDBException {
+    try (var flush = new FlushOptions();
+        var how = new CompactionOptions().setCompression(CompressionType.NO_COMPRESSION)) {
+      rocks.flush(flush, family);
+      rocks.put(family, key, new byte[0]);
+      rocks.flush(flush, family);
+      var flushed =
+          filesOf(family)
+              .filter(file -> Arrays.equals(file.smallestKey(), key))
+              .map(SstFileMetaData::fileName)
+              .toList();
+      rocks.compactFiles(how, family, flushed, rocks.numberLevels(family) - 1, 0, null);
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Slice;
 import org.rocksdb.SstFileWriter;
 
 /**
@@ -87,11 +88,29 @@ final class PackedTables {
       }
       if (weight > 0) {
         writer.finish();
-        db.ingest(db.gathered, List.of(file));
+        ingest(db, file, chunks.getFirst().blob());
       }
       return weight;
     } finally {
       Files.deleteIfExists(file);
+    }
+  }
+
+  /**
+   * RocksDB reads the first block after a file's keys before it ingests the file. For all tables of
+   * the journal that is the same block, of the oldest compacted table. If it is damaged, a table
+   * with one unused key is put before it.
+   */
+  private static void ingest(ChunkDatabase db, Path file, BlobId any) throws RocksDBException {
+    try {
+      db.ingest(db.gathered, List.of(file));
+    } catch (RocksDBException failed) {
+      if (!ChunkStoreException.isDamage(failed)) {
+        throw failed;
+      }
+      drop(db, COMPACTED_FROM);
+      db.putInOwnFile(db.gathered, ChunkLayout.packedKey(COMPACTED_FROM, any, 0));
+      db.ingest(db.gathered, List.of(file));
     }
   }
 
@@ -100,18 +119,23 @@ final class PackedTables {
     var first = ChunkLayout.firstPackedKey(table);
     var next = ChunkLayout.firstPackedKey(table + 1);
     db.rocks.deleteFilesInRanges(db.gathered, List.of(first, next), false);
-    if (firstFrom(db, table) == table) {
+    if (exists(db, table)) {
       // The file was not ingested into the last level, where whole files are deleted.
       db.rocks.deleteRange(db.gathered, first, next);
     }
   }
 
-  /** The lowest table number from {@code table} on, or -1. */
-  private static long firstFrom(ChunkDatabase db, long table) throws RocksDBException {
+  private static boolean exists(ChunkDatabase db, long table) throws RocksDBException {
     try (var keys = db.rocks.newIterator(db.gathered, db.verified)) {
       keys.seek(ChunkLayout.firstPackedKey(table));
       keys.status();
-      return keys.isValid() ? ChunkLayout.tableOf(keys.key()) : -1;
+      return keys.isValid() && ChunkLayout.tableOf(keys.key()) == table;
+    } catch (RocksDBException failed) {
+      // The search for a missing table reads the first block of the next one.
+      if (!ChunkStoreException.isDamage(failed)) {
+        throw failed;
+      }
+      return sizes(db).containsKey(table);
     }
   }
 
@@ -155,11 +179,11 @@ final class PackedTables {
 
   /** Scans a whole table, verifying its checksums. */
   static void visit(ChunkDatabase db, long table, Keys visitor) throws RocksDBException {
-    try (var through = new ReadOptions(db.verified).setReadaheadSize(2L << 20);
+    try (var end = new Slice(ChunkLayout.firstPackedKey(table + 1));
+        var through =
+            new ReadOptions(db.verified).setReadaheadSize(2L << 20).setIterateUpperBound(end);
         var keys = db.rocks.newIterator(db.gathered, through)) {
-      for (keys.seek(ChunkLayout.firstPackedKey(table));
-          keys.isValid() && ChunkLayout.tableOf(keys.key()) == table;
-          keys.next()) {
+      for (keys.seek(ChunkLayout.firstPackedKey(table)); keys.isValid(); keys.next()) {
         visitor.chunk(ChunkLayout.packedChunk(keys.key()));
       }
       keys.status();
