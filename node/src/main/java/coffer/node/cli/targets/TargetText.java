@@ -62,11 +62,13 @@ final class TargetText {
   }
 
   private static String limits(ShownTarget target) {
+    var dropping =
+        target.site() == null ? "events are dropped" : "a scan of the bucket replaces the backlog";
     return "%s or %s, then %s"
         .formatted(
             DurationText.text(target.maxAgeSeconds() * 1000),
             ActivityText.size(target.maxBytes()),
-            target.whenFull().equals("drop") ? "events are dropped" : "writes are refused");
+            target.whenFull().equals("drop") ? dropping : "writes are refused");
   }
 
   private static String backlog(ShownTarget.Waiting backlog) {
