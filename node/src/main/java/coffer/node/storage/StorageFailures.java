@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 public final class StorageFailures {
   private static final Logger LOG = LoggerFactory.getLogger(StorageFailures.class);
   private static final String LOST =
-      "The data of this object is lost: every stored copy is missing or damaged. Restore the object"
-          + " from a backup, or upload it again.";
+      "The data of this object is lost: too many of its copies or shards are missing or damaged."
+          + " Restore the object from a backup, or upload it again.";
 
   /** The message for a write to a full disk. */
   public static final String NO_ROOM = "There is not enough free disk space to store the object.";
@@ -34,11 +34,18 @@ public final class StorageFailures {
         failed -> {
           if (StageFailure.cause(failed) instanceof ChunkStoreException storage
               && (storage.kind() == Kind.MISSING || storage.kind() == Kind.DAMAGED)) {
-            LOG.error("storage: {}", storage.getMessage());
+            log(storage);
             return CompletableFuture.failedStage(lost());
           }
           return CompletableFuture.failedStage(of(failed));
         });
+  }
+
+  private static void log(ChunkStoreException unread) {
+    LOG.error(
+        "stored data is {}: {}",
+        unread.kind() == Kind.MISSING ? "missing" : "damaged",
+        unread.getMessage());
   }
 
   /** The error for data that no replica has. S3 has no code for it; clients know this one. */
@@ -76,7 +83,7 @@ public final class StorageFailures {
       case BUSY -> new StoreException(Failure.BUSY);
       case CLOSED -> new StoreException(Failure.UNAVAILABLE);
       case MISSING, DAMAGED -> {
-        LOG.error("storage: {}", storage.getMessage());
+        log(storage);
         yield new StoreException(Failure.INTERNAL);
       }
       case FAILED -> {
