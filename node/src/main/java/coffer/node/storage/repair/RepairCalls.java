@@ -1,6 +1,5 @@
 package coffer.node.storage.repair;
 
-import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
@@ -102,8 +101,7 @@ final class RepairCalls {
 
   /** It has no handler for the path. No cluster with such a node has a layout. */
   private boolean isEarlierRelease(Throwable failed) {
-    return StageFailure.cause(failed) instanceof PeerException refused
-        && (refused.status() == 404 || refused.status() == 503)
+    return (PeerException.hasStatus(failed, 404) || PeerException.hasStatus(failed, 503))
         && view.map().layouts().isEmpty();
   }
 
