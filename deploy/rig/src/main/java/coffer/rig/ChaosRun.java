@@ -223,7 +223,7 @@ final class ChaosRun {
   private List<String> underFaults(Workload load, Optional<EventRun> events)
       throws InterruptedException {
     var injector = Thread.ofPlatform().name("faults").start(() -> inject(load, events));
-    var failed = load.run(options.duration());
+    var failed = load.run(options.duration(), faults.writePauseMax().isPresent());
     injector.join();
     return failed;
   }

@@ -24,6 +24,9 @@ final class TestBucket {
   /** The prefix of keys that are written before the load, and then only read at the end. */
   private static final String STILL = "still/";
 
+  /** The prefix of keys that only the bucket's steady writer changes. */
+  static final String STEADY = "steady/";
+
   private final String bucket;
   private final boolean directory;
   private final String encryption;
@@ -78,7 +81,7 @@ final class TestBucket {
 
   /** Returns all prefixes used so far. */
   synchronized List<String> groups() {
-    return Stream.concat(Stream.of(STILL), groups.stream()).toList();
+    return Stream.concat(Stream.of(STILL, STEADY), groups.stream()).toList();
   }
 
   /** Returns the keys that the load leaves alone. */

@@ -41,6 +41,8 @@ public final class Workload {
   /** Operations of other clients per read of a read-only client. */
   private static final int OPERATIONS_PER_READ = 4;
 
+  private static final Duration STEADY_PAUSE = Duration.ofMillis(500);
+  private static final int STEADY_BYTES = 1024;
   private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(5);
 
   private static final Duration FINAL_READ_MAX = Duration.ofSeconds(60);
@@ -173,9 +175,11 @@ public final class Workload {
   /**
    * Runs the load for a duration and waits for the last calls.
    *
+   * @param steadily whether each bucket also gets a writer of its own, so that a time without an
+   *     acknowledged write is never one in which nobody tried
    * @return clients that failed, or whose last call did not end within the SDK's timeouts
    */
-  public List<String> run(Duration duration) throws InterruptedException {
+  public List<String> run(Duration duration, boolean steadily) throws InterruptedException {
     long end = System.nanoTime() + duration.toNanos();
     var failures = new ConcurrentLinkedQueue<String>();
     var threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -192,6 +196,10 @@ public final class Workload {
     for (int endpoint = 0; endpoint < cluster.endpoints().size(); endpoint++) {
       int at = endpoint;
       threads.submit(guarded("reader " + endpoint, failures, () -> driveReader(at, end)));
+    }
+    for (var space : steadily ? spaces : List.<TestBucket>of()) {
+      threads.submit(
+          guarded("writer of " + space.bucket(), failures, () -> driveSteadily(space, end)));
     }
     threads.shutdown();
     if (!threads.awaitTermination(duration.plus(LAST_CALLS).toMillis(), TimeUnit.MILLISECONDS)) {
@@ -232,6 +240,19 @@ public final class Workload {
         var calls = new CallRecorder(history, connection, process, endpoint, errors);
         var client = new Client(spaces, new Requests(calls, connection, history, seed), random);
         pace(random, meanNanos, until, client::read);
+      }
+    }
+  }
+
+  private void driveSteadily(TestBucket space, long end) {
+    int number = spaces.indexOf(space);
+    try (var connection = Connection.to(cluster, number)) {
+      var calls = new CallRecorder(history, connection, OWNER - 1 - READERS - number, 0, errors);
+      var requests = new Requests(calls, connection, history, seed);
+      for (int write = 0; System.nanoTime() < end && goesOn(); write++) {
+        var key = space.key(TestBucket.STEADY, write);
+        inTurn(() -> requests.put(space, key, STEADY_BYTES, Condition.NONE));
+        LockSupport.parkNanos(STEADY_PAUSE.toNanos());
       }
     }
   }
