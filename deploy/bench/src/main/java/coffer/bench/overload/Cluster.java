@@ -31,14 +31,14 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /** The processes of a new store with one bucket, in a folder that is removed with them. */
-final class Cluster implements AutoCloseable {
+public final class Cluster implements AutoCloseable {
   private static final Duration START_MAX = Duration.ofMinutes(3);
   private static final Duration POLL = Duration.ofMillis(250);
   private static final int PAGE_MILLIS_MAX = 30_000;
   private static final int PORTS_PER_NODE = 4;
 
   /** The response to a GET without a signature. */
-  record Page(int status, String text) {}
+  public record Page(int status, String text) {}
 
   /** A test of a page's text. */
   @FunctionalInterface
@@ -66,7 +66,7 @@ final class Cluster implements AutoCloseable {
     this.folder = Files.createTempDirectory(setup.parent(), "coffer-overload").toAbsolutePath();
   }
 
-  static Cluster start(Setup setup, Store store, int size)
+  public static Cluster start(Setup setup, Store store, int size)
       throws IOException, InterruptedException {
     var cluster = new Cluster(setup, store, size);
     Runtime.getRuntime().addShutdownHook(cluster.onExit);
@@ -107,11 +107,11 @@ final class Cluster implements AutoCloseable {
     return setup;
   }
 
-  Store store() {
+  public Store store() {
     return store;
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
@@ -127,7 +127,7 @@ final class Cluster implements AutoCloseable {
     return new Certificate(folder.resolve("tls"));
   }
 
-  List<Path> drives(int node) {
+  public List<Path> drives(int node) {
     return IntStream.range(0, Setup.DRIVES)
         .mapToObj(drive -> folder.resolve("node" + node + "-drive" + drive))
         .toList();
@@ -149,7 +149,7 @@ final class Cluster implements AutoCloseable {
     return endpoint(node).port() + 1;
   }
 
-  List<Process> processes() {
+  public List<Process> processes() {
     return List.copyOf(processes);
   }
 
@@ -160,7 +160,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Returns a new client of the node that the number selects. */
-  Client client(int number) {
+  public Client client(int number) {
     return new Client(target(), number, tls);
   }
 
@@ -192,7 +192,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Requests a page over a new connection, as a load balancer does. */
-  Page page(int node, String path) throws IOException {
+  public Page page(int node, String path) throws IOException {
     var url = URI.create(endpoint(node) + path).toURL();
     var connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
     if (connection instanceof HttpsURLConnection secure) {
@@ -228,7 +228,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Fails if the store has taken more of the disk than it may. */
-  void checkSpace() throws IOException {
+  public void checkSpace() throws IOException {
     long free = Files.getFileStore(folder).getUsableSpace();
     if (freeBytesBefore - free > setup.spaceBytes()) {
       throw new IOException(

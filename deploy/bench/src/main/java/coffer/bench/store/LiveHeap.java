@@ -47,13 +47,18 @@ public final class LiveHeap {
   public void collect(Process jvm) throws IOException, InterruptedException {
     // The signal of jcmd would end a launcher that has not become the JVM yet.
     if (Files.exists(log)) {
-      var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-      new ProcessBuilder(jcmd, "-J-XX:TieredStopAtLevel=1", Long.toString(jvm.pid()), "GC.run")
-          .redirectErrorStream(true)
-          .redirectOutput(Redirect.DISCARD)
-          .start()
-          .waitFor();
+      forceCollection(jvm);
     }
+  }
+
+  /** As {@link #collect}, for a process that is known to have become a JVM. */
+  public static void forceCollection(Process jvm) throws IOException, InterruptedException {
+    var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    new ProcessBuilder(jcmd, "-J-XX:TieredStopAtLevel=1", Long.toString(jvm.pid()), "GC.run")
+        .redirectErrorStream(true)
+        .redirectOutput(Redirect.DISCARD)
+        .start()
+        .waitFor();
   }
 
   /** The peak in MiB of a JVM that goes on. */

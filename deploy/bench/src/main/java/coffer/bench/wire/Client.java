@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -197,6 +198,21 @@ public final class Client implements AutoCloseable {
     var read = new ContentSink.Compared();
     call("GET", key, "", headers, Body.EMPTY, read);
     read.require(expected, from, count);
+  }
+
+  /** Begins a download, and closes the connection at its first bytes. */
+  public void abandonGet(String key) throws IOException {
+    try {
+      call(
+          "GET",
+          key,
+          "",
+          target.encryption().whenUsing(),
+          Body.EMPTY,
+          new ContentSink.Cancelling());
+    } catch (CancellationException begun) {
+      close();
+    }
   }
 
   /** Requests the headers of an object. */

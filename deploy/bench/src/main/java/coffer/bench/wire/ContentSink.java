@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CancellationException;
 import java.util.zip.CRC32C;
 
 /** A receiver for the content of a response. */
@@ -15,6 +16,14 @@ public sealed interface ContentSink {
   final class Skipped implements ContentSink {
     @Override
     public void take(ByteBuffer bytes) {}
+  }
+
+  /** Cancels the request at its first bytes. */
+  final class Cancelling implements ContentSink {
+    @Override
+    public void take(ByteBuffer bytes) {
+      throw new CancellationException();
+    }
   }
 
   /** Keeps the content, up to a limit. */
