@@ -1,12 +1,12 @@
 package coffer.bench;
 
 import coffer.bench.endurance.Endurance;
+import coffer.bench.option.Checkout;
 import coffer.bench.option.NumberRange;
 import coffer.bench.overload.Cluster;
 import coffer.bench.overload.Coffer;
 import coffer.bench.overload.Setup;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -40,11 +40,8 @@ final class EnduranceCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var time = Duration.ofMinutes(NumberRange.check("--minutes", minutes, 1, 1_440));
-    if (!Files.isDirectory(folder)) {
-      throw new IllegalArgumentException("--folder " + folder + " is not a folder");
-    }
     var setup = new Setup(folder, "127.0.0.1", true, BUDGET_MIB, SPACE_BYTES);
-    var coffer = new Coffer("coffer", Path.of(System.getProperty("bench.coffer", "coffer")));
+    var coffer = new Coffer("coffer", Checkout.launcher());
     try (var cluster = Cluster.start(setup, coffer, 3)) {
       return new Endurance(cluster, System.out).run(ROUNDS, time.dividedBy(ROUNDS))
           ? 0

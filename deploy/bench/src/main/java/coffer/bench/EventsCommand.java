@@ -5,6 +5,7 @@ import coffer.bench.event.ReplicationSpeed;
 import coffer.bench.event.RuleCost;
 import coffer.bench.event.Servers;
 import coffer.bench.event.WebhookSpeed;
+import coffer.bench.option.Checkout;
 import coffer.bench.option.NumberRange;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ final class EventsCommand implements Callable<Integer> {
     NumberRange.check("--turns", turns, 1, 1_000);
     NumberRange.check("--objects", objects, 1, 1_000);
     NumberRange.check("--events", events, 10_000, 4_000_000);
-    var coffer = Path.of(System.getProperty("bench.coffer", "coffer"));
+    var coffer = Checkout.launcher();
     try (var servers = new Servers(coffer, folder)) {
       switch (what) {
         case "put" -> new RuleCost(warmUp, turn, turns, System.out).run(servers);

@@ -1,5 +1,6 @@
 package coffer.bench;
 
+import coffer.bench.option.Checkout;
 import coffer.bench.option.NumberRange;
 import coffer.bench.store.ObjectGrowth;
 import coffer.bench.store.StoreGrowth;
@@ -55,7 +56,7 @@ final class GrowthCommand implements Callable<Integer> {
     if (!blobs.isEmpty() && !objects.isEmpty()) {
       throw new IllegalArgumentException("--blobs and --objects exclude each other");
     }
-    var coffer = Path.of(System.getProperty("bench.coffer", "coffer"));
+    var coffer = Checkout.launcher();
     boolean holds =
         objects.isEmpty()
             ? StoreGrowth.run(

@@ -3,6 +3,7 @@ package coffer.bench;
 import coffer.bench.event.Servers;
 import coffer.bench.job.JobHeap;
 import coffer.bench.job.JobSpeed;
+import coffer.bench.option.Checkout;
 import coffer.bench.option.NumberRange;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ final class JobsCommand implements Callable<Integer> {
     NumberRange.check("--objects", objects, 1, 10_000_000);
     NumberRange.check("--turns", turns, 1, 1_000);
     NumberRange.check("--tasks", tasks, 10, 10_000_000);
-    try (var servers = new Servers(Path.of(System.getProperty("bench.coffer", "coffer")), folder)) {
+    try (var servers = new Servers(Checkout.launcher(), folder)) {
       switch (what) {
         case "speed" -> new JobSpeed(objects, turns, System.out).run(servers);
         case "heap" -> new JobHeap(objects, tasks, System.out).run(servers);

@@ -1,5 +1,6 @@
 package coffer.bench;
 
+import coffer.bench.option.Checkout;
 import coffer.bench.option.NumberRange;
 import coffer.bench.overload.Coffer;
 import coffer.bench.overload.Minio;
@@ -124,9 +125,6 @@ final class OverloadCommand implements Callable<Integer> {
             Duration.ofSeconds(NumberRange.check("--warmup", warmUpSeconds, 0, 3_600)),
             Duration.ofSeconds(NumberRange.check("--seconds", seconds, 1, 3_600)),
             logs);
-    if (!Files.isDirectory(folder)) {
-      throw new IllegalArgumentException("--folder " + folder + " is not a folder");
-    }
     var host = System.getProperty("bench.host", "127.0.0.1");
     var setup = new Setup(folder, host, tls, ByteSize.parse(memory) >> 20, ByteSize.parse(space));
     return new Overload(plan, setup, System.out).run() ? 0 : Main.FAILED;
@@ -143,7 +141,7 @@ final class OverloadCommand implements Callable<Integer> {
 
   private List<Store> stores() {
     var stores = new ArrayList<Store>();
-    stores.add(new Coffer("coffer", Path.of(System.getProperty("bench.coffer", "coffer"))));
+    stores.add(new Coffer("coffer", Checkout.launcher()));
     for (var word : others.map(text -> List.of(text.split(",", -1))).orElse(List.of())) {
       var launcher = Path.of(word, "deploy/bin/coffer").toAbsolutePath();
       if (word.equals("minio")) {

@@ -45,7 +45,7 @@ public final class ScaleOptions {
             nodes,
             NumberRange.list(
                 "--objects", growth.objects.orElse("1000,10000,100000,1000000"), OBJECTS_MAX),
-            Path.of(System.getProperty("bench.coffer", "coffer")),
+            Checkout.launcher(),
             growth.folder.orElse(Path.of("bench-clusters")),
             NumberRange.check("--cluster-port", growth.port.orElse(9700), 1024, PORT_MAX)));
   }

@@ -1,5 +1,6 @@
 package coffer.bench.overload;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -13,4 +14,10 @@ import java.nio.file.Path;
 public record Setup(Path parent, String host, boolean tls, long budgetMib, long spaceBytes) {
   /** The drives of each node. */
   static final int DRIVES = 3;
+
+  public Setup {
+    if (!Files.isDirectory(parent)) {
+      throw new IllegalArgumentException("--folder " + parent + " is not a folder");
+    }
+  }
 }
