@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -28,7 +29,8 @@ record VersionBlobsReader(String bucketId, Consumer<CorruptRowException> onDamag
     boolean damaged = false;
     try {
       cursor.verify();
-      parts = extents(view, RowKeys.uploadGroup(key, name.uploadId()), blobs);
+      var group = RowKeys.uploadGroup(key, name.uploadId());
+      parts = view.forEach(RowKeys.extents(bucketId, group), addingTo(blobs));
     } catch (CorruptRowException failure) {
       onDamage.accept(failure);
       damaged = true;
@@ -62,7 +64,7 @@ record VersionBlobsReader(String bucketId, Consumer<CorruptRowException> onDamag
         return 1;
       }
       versionId = Optional.of(object.get().versionOrNull().id());
-      extents = extents(view, object.get().group(), blobs);
+      extents = object.get().forEachExtent(view, bucketId, addingTo(blobs));
       damaged = extents < object.get().extents();
     } catch (CorruptRowException failure) {
       onDamage.accept(failure);
@@ -72,17 +74,8 @@ record VersionBlobsReader(String bucketId, Consumer<CorruptRowException> onDamag
     return 1 + extents;
   }
 
-  /** Adds the blobs of a group of extents; returns the number of extents. */
-  private int extents(IndexView view, String group, List<GroupRows.BlobRow> blobs) {
-    var prefix = RowKeys.extents(bucketId, group);
-    int count = 0;
-    try (var cursor = view.cursor()) {
-      for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
-        GroupRows.blobRow(cursor.key(), cursor.value()).ifPresent(blobs::add);
-        count++;
-      }
-    }
-    return count;
+  private static BiConsumer<byte[], byte[]> addingTo(List<GroupRows.BlobRow> blobs) {
+    return (key, extent) -> GroupRows.blobRow(key, extent).ifPresent(blobs::add);
   }
 
   private static String text(byte[] key) {

@@ -55,12 +55,7 @@ public final class GarbageDecisions {
   /** Drops all extents of a group. */
   static void dropGroup(
       IndexView view, RowChanges changes, String bucketId, String group, Instant now) {
-    var prefix = RowKeys.extents(bucketId, group);
-    try (var cursor = view.cursor()) {
-      for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
-        drop(changes, cursor.key(), cursor.value(), now);
-      }
-    }
+    view.forEach(RowKeys.extents(bucketId, group), (key, row) -> drop(changes, key, row, now));
   }
 
   static List<Garbage> oldest(IndexView view, Instant from, int limit) {

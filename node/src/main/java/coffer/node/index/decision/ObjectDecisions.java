@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
 
 /** The decisions about objects. Pure functions from rows to changes; {@code now} dates garbage. */
 final class ObjectDecisions {
@@ -58,31 +57,14 @@ final class ObjectDecisions {
 
   static List<Extent> extents(IndexView view, Bucket bucket, ObjectRow row) {
     var extents = new ArrayList<Extent>(row.extents());
-    forEachExtent(
+    row.forEachExtent(
         view,
-        bucket,
-        row,
+        bucket.id(),
         (key, extent) -> extents.add(ExtentCodec.decode(extent, row.sealedKey())));
     if (extents.size() != row.extents()) {
       throw new CorruptRowException("an object with missing extents");
     }
     return extents;
-  }
-
-  /** Visits keys and values. A point lookup takes a fraction of the time of a seek. */
-  private static void forEachExtent(
-      IndexView view, Bucket bucket, ObjectRow row, BiConsumer<byte[], byte[]> seen) {
-    if (row.extents() == 1) {
-      var key = RowKeys.extent(bucket.id(), row.group(), row.lastNumber());
-      view.get(key).ifPresent(extent -> seen.accept(key, extent));
-    } else if (row.extents() > 1) {
-      var prefix = RowKeys.extents(bucket.id(), row.group());
-      try (var cursor = view.cursor()) {
-        for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
-          seen.accept(cursor.key(), cursor.value());
-        }
-      }
-    }
   }
 
   /** Stores an object; returns the new version's id. */
@@ -160,10 +142,9 @@ final class ObjectDecisions {
       Instant now) {
     replaced.ifPresent(
         row ->
-            forEachExtent(
+            row.forEachExtent(
                 view,
-                bucket,
-                row,
+                bucket.id(),
                 (key, extent) -> GarbageDecisions.drop(changes, key, extent, now)));
   }
 

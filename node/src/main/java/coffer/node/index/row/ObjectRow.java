@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * The row of an object. Its extents have rows of their own, so that a listing reads no inline
@@ -69,6 +70,20 @@ public record ObjectRow(
 
   static ObjectVersion version(RowReader reader) {
     return new ObjectVersion(reader.long64(), reader.long64(), reader.flag());
+  }
+
+  /**
+   * Visits keys and values of the extents, and returns their number. A seek reads a block in each
+   * level of the database, whereas filters lead a point lookup to the only one.
+   */
+  public int forEachExtent(IndexView view, String bucketId, BiConsumer<byte[], byte[]> visitor) {
+    if (extents == 1) {
+      var key = RowKeys.extent(bucketId, group, lastNumber);
+      var found = view.get(key);
+      found.ifPresent(extent -> visitor.accept(key, extent));
+      return found.isPresent() ? 1 : 0;
+    }
+    return extents == 0 ? 0 : view.forEach(RowKeys.extents(bucketId, group), visitor);
   }
 
   /** A random number derived from the group's name, unique to the write. */

@@ -49,7 +49,7 @@ public final class MapView implements IndexView {
         .collect(Collectors.toList());
   }
 
-  int visited() {
+  public int visited() {
     return visited;
   }
 
