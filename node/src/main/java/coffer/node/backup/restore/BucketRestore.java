@@ -20,6 +20,8 @@ import coffer.node.index.SavedBucket;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.SavedVersion;
 import coffer.node.index.record.RestorePlacement;
+import coffer.node.runtime.Count;
+import coffer.node.runtime.pace.Heartbeat;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.node.runtime.scratch.ScratchTable;
 import coffer.store.bucket.BucketNames;
@@ -50,6 +52,7 @@ public final class BucketRestore {
   private final From from;
   private final UnusedIds unused;
   private final Consumer<String> report;
+  private final Heartbeat heartbeat;
 
   /** Whether the cluster has a key, by its ARN. */
   private final Map<String, Boolean> keys = new HashMap<>();
@@ -127,6 +130,7 @@ public final class BucketRestore {
     planned = scratch.table();
     wanted = new BlobIds(scratch);
     this.report = report;
+    heartbeat = new Heartbeat(report);
     from = new From(group, manifest.unbound());
   }
 
@@ -234,6 +238,7 @@ public final class BucketRestore {
           SavedBucket.forEachBatch(
               whole, rows -> refused += ByteBuffer.wrap(node.call(write, rows)).getInt());
           restored += whole.stream().filter(version -> !version.isMarker()).count();
+          heartbeat.offer(() -> Count.of(restored, "object") + " restored so far");
         });
     held.requireHeld();
     return new Result(
@@ -279,6 +284,7 @@ public final class BucketRestore {
       }
       seen++;
     }
+    heartbeat.offer(() -> Count.of(seen, "object") + " of the backup examined so far");
   }
 
   private void count(SavedVersion version, RestorePlacement placement) {

@@ -17,6 +17,7 @@ import coffer.node.backup.service.RestoreMark.Position;
 import coffer.node.backup.service.RestoreMark.Progress;
 import coffer.node.index.SavedIndex;
 import coffer.node.runtime.Count;
+import coffer.node.runtime.pace.Heartbeat;
 import coffer.node.runtime.scratch.Scratch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,10 +49,12 @@ public final class Restore {
   private final BlobRestore blobs;
   private final boolean skipDamaged;
   private final Consumer<String> progress;
+  private final Heartbeat heartbeat;
 
   /** The groups that are restored, the region's first, since it has the keys. */
   private final List<Source> sources = new ArrayList<>();
 
+  private long rowBytes;
   private long missing;
   private long incomplete;
   private long refused;
@@ -90,6 +93,7 @@ public final class Restore {
     this.manifest = manifest;
     this.skipDamaged = skipDamaged;
     this.progress = progress;
+    heartbeat = new Heartbeat(progress);
     blobs = new BlobRestore(files, node, progress);
   }
 
@@ -385,5 +389,7 @@ public final class Restore {
   private void write(Source source, byte[] rows) throws IOException {
     var call = new NodeCall.WriteRows(source.from, source.to, manifest.unbound());
     refused += ByteBuffer.wrap(node.call(call, rows)).getInt();
+    rowBytes += rows.length;
+    heartbeat.offer(() -> "%,d MiB of the index restored so far".formatted(rowBytes >> 20));
   }
 }
