@@ -48,7 +48,7 @@ final class GrowthCommand implements Callable<Integer> {
       paramLabel = "DIR",
       defaultValue = "${sys:java.io.tmpdir}",
       description =
-          "needs 2 GB for each million blobs, or 4 GB for objects (default: ${DEFAULT-VALUE})")
+          "needs 2 GB for each million blobs, or 5 GB for objects (default: ${DEFAULT-VALUE})")
   private Path folder = Path.of("");
 
   @Override

@@ -28,6 +28,8 @@ enum Figure {
   OBJECT_SCRUB("scrub, µs for each object", 2),
   OBJECT_LIST("listing, µs for each object", 2),
   OBJECT_BACKUP("backup, µs for each object", 2),
+  /** It makes a random read for each object, so it depends on the page cache. */
+  OBJECT_CHECK("check, µs for each object", Double.POSITIVE_INFINITY),
   OBJECT_RESTORE("restore, µs for each object", 2);
 
   static final List<Figure> OF_BLOBS = List.copyOf(EnumSet.range(NODE_HEAP, BACKUP_TIME));

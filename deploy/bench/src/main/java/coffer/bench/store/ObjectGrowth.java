@@ -16,13 +16,17 @@ import java.util.UUID;
 
 /**
  * The growth run with real objects. One node with default settings is filled through the S3 API. At
- * each size it is restarted, scrubbed, listed, backed up and restored.
+ * each size it is restarted, scrubbed, listed, backed up, checked and restored.
  */
 public final class ObjectGrowth {
   private static final String BUCKET = "growth";
   private static final List<String> SCRUBS = List.of("scrub-blobs", "scrub-region");
   private static final Duration SCRUB_MAX = Duration.ofHours(12);
   private static final Duration POLL = Duration.ofMillis(100);
+
+  // The fields of a scrub's saved position that describe its last whole pass, or are 0.
+  private static final int PASS_END = 3;
+  private static final int PASS_MILLIS = 4;
 
   private final ServedStore.Launcher store;
   private final int count;
@@ -84,7 +88,7 @@ public final class ObjectGrowth {
     var heap = new LiveHeap(store.log().resolveSibling("node.gc"));
     try (var node = new ServedStore(store, heap.jvmOption())) {
       figures.put(Figure.OBJECT_READY_AFTER_STOP, node.millisToReady());
-      time(Figure.OBJECT_SCRUB, count, () -> awaitScrubs(node));
+      figures.put(Figure.OBJECT_SCRUB, awaitScrubs(node) * 1e3 / count);
       time(Figure.OBJECT_LIST, count, () -> objects(node).list(count));
       time(
           Figure.OBJECT_BACKUP,
@@ -92,7 +96,7 @@ public final class ObjectGrowth {
           () -> command(store, "backup", "--to", backup.toString(), "--limit", "8GiB"));
       noteMemory(node);
       heap.collect(node.process());
-      command(store, "check");
+      time(Figure.OBJECT_CHECK, count, () -> command(store, "check"));
     }
     figures.put(Figure.OBJECT_HEAP, (double) heap.take());
   }
@@ -116,20 +120,26 @@ public final class ObjectGrowth {
     return new MixedObjects(node.target(BUCKET));
   }
 
-  private void awaitScrubs(ServedStore node) throws IOException, InterruptedException {
+  /** Returns the milliseconds of the longest pass, without the rest that follows a start. */
+  private long awaitScrubs(ServedStore node) throws IOException, InterruptedException {
+    long longest = 0;
     long deadline = System.nanoTime() + SCRUB_MAX.toNanos();
     for (var scrub : SCRUBS) {
-      while (!hasEnded(store.data().resolve(scrub))) {
+      var position = store.data().resolve(scrub);
+      while (field(position, PASS_END) == 0) {
         if (node.process().waitFor(POLL) || System.nanoTime() - deadline > 0) {
           throw new IOException(scrub + " did not end; see " + store.log());
         }
       }
+      longest = Math.max(longest, field(position, PASS_MILLIS));
     }
+    return longest;
   }
 
-  /** The fourth field of a saved position is the end of the last whole pass, or 0. */
-  private static boolean hasEnded(Path position) throws IOException {
-    return Files.exists(position) && !Files.readString(position).split(" ", -1)[3].equals("0");
+  private static long field(Path position, int at) throws IOException {
+    return Files.exists(position)
+        ? Long.parseLong(Files.readString(position).split(" ", -1)[at])
+        : 0;
   }
 
   private static void command(ServedStore.Launcher on, String... words)
