@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The long form is in docs/performance.md. */
+/** The long form is in docs/design/layout-simulation.md. */
 final class SimulationTest {
   private static final double YEARS =
       Double.parseDouble(System.getProperty("coffer.simulation.years", "0.5"));
