@@ -106,7 +106,7 @@ final class ConnectionLayers implements Acceptor.Handler {
             .join(messagesOf(session).atop(idleTimeout))
             .watchTermination(Keep.both())
             .join(socket)
-            .addAttributes(attributes.and(socket.readSize()))
+            .addAttributes(attributes.and(socket.readSize()).and(socket.queueTime()))
             .run(materializer);
     var terminator = running.first().second();
     terminators.registerConnection(terminator, materializer.executionContext());

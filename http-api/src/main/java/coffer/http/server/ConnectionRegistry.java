@@ -116,8 +116,10 @@ final class ConnectionRegistry {
     private volatile boolean reading;
     private volatile boolean lost;
     private volatile boolean refused;
+    private volatile long queuedNanos;
 
-    private TrackedConnection(InetSocketAddress client, Peer peer) {
+    private TrackedConnection(InetSocketAddress client, Peer peer, long queuedNanos) {
+      this.queuedNanos = queuedNanos;
       this.client = client;
       this.peer = peer;
       this.address = client.getAddress().getHostAddress();
@@ -147,6 +149,11 @@ final class ConnectionRegistry {
       return lost;
     }
 
+    @Override
+    public long queuedNanos() {
+      return queuedNanos;
+    }
+
     /**
      * This connection as a request sees it that a proxy has passed on. The next one may be another
      * client's, so an anonymous request does not inherit the standing of a signed one.
@@ -164,6 +171,11 @@ final class ConnectionRegistry {
         @Override
         public boolean isClosed() {
           return lost;
+        }
+
+        @Override
+        public long queuedNanos() {
+          return queuedNanos;
         }
 
         @Override
@@ -206,6 +218,7 @@ final class ConnectionRegistry {
       idleSince = nanoTime.getAsLong();
       active = false;
       reading = false;
+      queuedNanos = 0;
     }
 
     /** Closes the connection immediately. */
@@ -221,8 +234,8 @@ final class ConnectionRegistry {
   }
 
   /** Registers a connection until it is {@linkplain TrackedConnection#closed closed}. */
-  TrackedConnection register(InetSocketAddress client, Peer peer) {
-    var connection = new TrackedConnection(client, peer);
+  TrackedConnection register(InetSocketAddress client, Peer peer, long queuedNanos) {
+    var connection = new TrackedConnection(client, peer, queuedNanos);
     connections.put(client, connection);
     scheduleCheck();
     return connection;
@@ -241,7 +254,7 @@ final class ConnectionRegistry {
                     remote.getAddress().map(ip -> new InetSocketAddress(ip, remote.getPort())))
             .orElse(UNKNOWN_CLIENT);
     var connection = connections.get(client);
-    return connection == null ? new TrackedConnection(client, NO_PEER) : connection;
+    return connection == null ? new TrackedConnection(client, NO_PEER, 0) : connection;
   }
 
   private static final InetSocketAddress UNKNOWN_CLIENT = new InetSocketAddress(0);

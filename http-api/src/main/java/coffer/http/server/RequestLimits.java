@@ -1,5 +1,6 @@
 package coffer.http.server;
 
+import coffer.http.server.socket.QueueTime;
 import coffer.http.server.socket.ReadSize;
 import java.time.Duration;
 import java.util.Objects;
@@ -100,13 +101,15 @@ final class RequestLimits
   public GraphStageLogic createLogic(Attributes attributes) {
     var client = attributes.getAttribute(HttpAttributes.RemoteAddress.class);
     var readSize = attributes.getAttribute(ReadSize.class).orElseGet(ReadSize::new);
+    var queued = attributes.getAttribute(QueueTime.class).orElse(QueueTime.NONE);
     var logic =
         new Logic(
             shape,
             memory,
             headTimeMax,
             readSize,
-            peer -> client.map(remote -> connections.register(remote.address(), peer)));
+            peer ->
+                client.map(remote -> connections.register(remote.address(), peer, queued.nanos())));
     logic.handle();
     return logic;
   }

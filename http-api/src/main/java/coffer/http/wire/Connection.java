@@ -26,6 +26,11 @@ public interface Connection {
   /** Whether the connection is known to be closed, so that a response cannot be delivered. */
   boolean isClosed();
 
+  /** How long the request has waited for its connection to be served; only the first does. */
+  default long queuedNanos() {
+    return 0;
+  }
+
   /** Whether a trusted proxy has passed the request on, so that its client is not the peer. */
   default boolean isForwarded() {
     return false;

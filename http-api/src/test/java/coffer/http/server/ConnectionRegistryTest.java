@@ -43,7 +43,8 @@ final class ConnectionRegistryTest {
           public void close() {
             ended.add(number);
           }
-        });
+        },
+        0);
   }
 
   private List<TrackedConnection> register(int count) {

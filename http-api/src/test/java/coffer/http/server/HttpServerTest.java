@@ -95,6 +95,22 @@ class HttpServerTest {
     server.terminate(Duration.ofSeconds(1)).toCompletableFuture().get(10, TimeUnit.SECONDS);
   }
 
+  @Test
+  void onlyTheFirstRequestHasWaitedForItsConnection() throws Exception {
+    var waited = new LinkedBlockingQueue<Boolean>();
+    handler =
+        request -> {
+          waited.add(request.connection().queuedNanos() > 0);
+          return CompletableFuture.completedFuture(S3Response.empty(200));
+        };
+    try (var client = new RawClient(server.port())) {
+      for (int sent = 0; sent < 2; sent++) {
+        client.send("GET /b/k HTTP/1.1\r\nHost: s3.test\r\n\r\n").readHead();
+      }
+    }
+    assertEquals(List.of(true, false), List.copyOf(waited));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -17,7 +17,10 @@ record Applicant(
 
   static Applicant of(S3Request request, String account, long now) {
     int retries = request.headers().first("amz-sdk-request").map(Applicant::retries).orElse(0);
-    return new Applicant(account, request.bucket().orElse(""), retries, now, request.connection());
+    // The client's timeout has run while its connection was waiting.
+    long arrivedAt = now - request.connection().queuedNanos();
+    return new Applicant(
+        account, request.bucket().orElse(""), retries, arrivedAt, request.connection());
   }
 
   /** Reads the header of the AWS SDKs, such as {@code attempt=2; max=3}; 9 counts for all above. */

@@ -28,12 +28,6 @@ public final class Acceptor {
   private static final int PAUSE_MS = 100;
 
   /**
-   * On a busy node each task waits for milliseconds. One connection for each would leave clients
-   * waiting for many seconds, and all at once would make admitted requests time out.
-   */
-  private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
-  /**
    * @param backlog number of connections that may wait to be accepted
    * @param queuedMax number of accepted connections that may wait to be served
    * @param connectionsMax number of connections that are served at a time
@@ -147,19 +141,21 @@ public final class Acceptor {
   private synchronized void serveSoon() {
     if (!serving && places > 0 && queue.size() > 0) {
       serving = true;
-      threads.execute(this::serveBurst);
+      var pace = new AcceptPace(System.nanoTime());
+      threads.execute(() -> serveBurst(pace));
     }
   }
 
   /** Serves connections for a while, and then waits in line with the requests in progress. */
-  private void serveBurst() {
-    long end = System.nanoTime() + BURST_NANOS;
+  private void serveBurst(AcceptPace pace) {
+    pace.beginBurst(System.nanoTime(), queue.size());
+    int served = 0;
     for (var next = next(); next != null; next = next()) {
       serve(next).whenComplete((_, _) -> leave());
-      if (System.nanoTime() - end >= 0) {
+      if (pace.endsBurst(System.nanoTime(), ++served)) {
         // Submitted by this thread, the task could run ahead of those that are waiting.
         CompletableFuture.delayedExecutor(0, TimeUnit.MILLISECONDS, threads)
-            .execute(this::serveBurst);
+            .execute(() -> serveBurst(pace));
         return;
       }
     }

@@ -64,7 +64,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
   private final SocketSelector selector;
   private final SocketChannel socket;
   private final ByteString prefix;
-  private final boolean waitedLong;
+  private final long queuedNanos;
   private final ReadSize readSize = new ReadSize();
   private @Nullable TlsRecords tls;
 
@@ -72,7 +72,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
     this.selector = selector;
     this.socket = accepted.socket;
     this.prefix = accepted.prefix;
-    this.waitedLong = System.nanoTime() - accepted.since >= LATE.toNanos();
+    this.queuedNanos = System.nanoTime() - accepted.since;
   }
 
   /**
@@ -83,6 +83,11 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
   public Supplier<SSLSession> secure(SSLContext context) {
     tls = new TlsRecords(context, prefix);
     return tls::session;
+  }
+
+  /** None with TLS, where the request is sent only after the handshake. */
+  public QueueTime queueTime() {
+    return tls == null ? new QueueTime(queuedNanos) : QueueTime.NONE;
   }
 
   public ReadSize readSize() {
@@ -118,7 +123,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
     private boolean closed;
 
     /** Whether the connection was served {@linkplain #LATE late}, and has got no response yet. */
-    private boolean late = waitedLong;
+    private boolean late = queuedNanos >= LATE.toNanos();
 
     private Logic() {
       super(shape);

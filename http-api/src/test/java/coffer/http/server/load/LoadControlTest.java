@@ -107,6 +107,30 @@ class LoadControlTest {
         account, Samples.request("PUT", "/" + bucket + "/k", headers).with(known, body));
   }
 
+  private Call putOn(Connection connection, Entity.Streamed body) {
+    var head = Samples.request("PUT", "/b/k", Map.of());
+    return new Call(
+        "a",
+        new S3Request(
+            "PUT",
+            head.rawPath(),
+            "",
+            head.query(),
+            head.headers(),
+            head.bucket(),
+            head.key(),
+            body.length(),
+            body,
+            "",
+            false,
+            "id",
+            connection,
+            head.tlsVersion(),
+            head.facts(),
+            head.via(),
+            Strictness.LENIENT));
+  }
+
   private List<Call> puts(String account, int count) {
     return IntStream.range(0, count).mapToObj(_ -> put(account, "b", LARGE, Map.of())).toList();
   }
@@ -181,34 +205,39 @@ class LoadControlTest {
                   return bytes;
                 });
     var body = new Entity.Streamed(known, late, STREAMS);
-    var head = Samples.request("PUT", "/b/k", Map.of());
-    var call =
-        new Call(
-            "a",
-            new S3Request(
-                "PUT",
-                head.rawPath(),
-                "",
-                head.query(),
-                head.headers(),
-                head.bucket(),
-                head.key(),
-                known,
-                body,
-                "",
-                false,
-                "id",
-                connection,
-                head.tlsVersion(),
-                head.facts(),
-                head.via(),
-                Strictness.LENIENT));
+    var call = putOn(connection, body);
     pass(Duration.ofSeconds(1));
     others.getFirst().finish();
 
     var read = call.admitted.entity().bytes().runWith(Sink.ignore(), STREAMS);
 
     assertEquals(leaves, read.handle((_, failed) -> failed != null).toCompletableFuture().get());
+  }
+
+  private record Queued(long queuedNanos) implements Connection {
+    @Override
+    public void admit(boolean signed) {}
+
+    @Override
+    public boolean isClosed() {
+      return false;
+    }
+  }
+
+  @Test
+  void waitOfAConnectionCountsForTheRankAndTheDeadlineOfItsRequest() {
+    var others = puts("a", LARGE_FLOOR + 1);
+    var body = new Entity.Streamed(OptionalLong.of(LARGE), Source.never(), STREAMS);
+    var first = putOn(new Queued(Duration.ofSeconds(25).toNanos()), body);
+    var second = putOn(new Queued(Duration.ofSeconds(19).toNanos()), body);
+    others.getFirst().finish();
+    assertTrue(first.started());
+    assertFalse(second.response.isDone());
+
+    pass(Duration.ofSeconds(1));
+
+    assertEquals(S3Error.SlowDown, second.refusal().error());
+    assertFalse(others.getLast().response.isDone());
   }
 
   @Test

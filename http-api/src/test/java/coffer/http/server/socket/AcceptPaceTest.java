@@ -1,0 +1,47 @@
+package coffer.http.server.socket;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class AcceptPaceTest {
+  private record Served(long nanos, int largestBurst) {}
+
+  private static Served serve(int connections, int turnMillis, int eachMillis) {
+    long now = 0;
+    int largest = 0;
+    var pace = new AcceptPace(now);
+    int waiting = connections;
+    while (waiting > 0) {
+      now += MILLISECONDS.toNanos(turnMillis);
+      pace.beginBurst(now, waiting);
+      int served = 0;
+      do {
+        now += MILLISECONDS.toNanos(eachMillis);
+        served++;
+      } while (served < waiting && !pace.endsBurst(now, served));
+      waiting -= served;
+      largest = Math.max(largest, served);
+    }
+    return new Served(now, largest);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"186, 1000, 12", "1000, 200, 5", "40, 2000, 30"})
+  void starvedNodeServesItsQueueInTimeButNotAtOnce(
+      int connections, int turnMillis, int eachMillis) {
+    var served = serve(connections, turnMillis, eachMillis);
+    long lastTurn = MILLISECONDS.toNanos(2L * turnMillis);
+    assertTrue(served.nanos() <= AcceptPace.QUEUE_NANOS + lastTurn, served::toString);
+    assertTrue(served.largestBurst() <= connections / 5, served::toString);
+  }
+
+  @Test
+  void burstsStayShortWhileTurnsAreFrequent() {
+    assertEquals(10, serve(1000, 50, 1).largestBurst());
+  }
+}
