@@ -84,7 +84,6 @@ final class GroupCheck {
   }
 
   private void unread(String what, RuntimeException failed) throws IOException {
-    LOG.warn("a check cannot read {}: {}", what, Reason.of(failed));
     sink.accept(
         new CheckEvent.Gap(
             "cannot read %s from the index: %s"
@@ -93,6 +92,8 @@ final class GroupCheck {
                     rows.damage() == GroupRows.Damage.NONE
                         ? "see the node's log"
                         : "it is damaged")));
+    // Not reached if the failure was that of the sink, whose client has left.
+    LOG.warn("a check cannot read {}: {}", what, Reason.of(failed));
   }
 
   private void check(Bucket bucket, List<VersionBlobs> versions)
