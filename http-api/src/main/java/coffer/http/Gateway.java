@@ -394,7 +394,7 @@ public final class Gateway {
       var signature = Span.begin(Step.AUTH);
       call = withoutEmptyAcl(authentication.authenticate(request));
       signature.end();
-      dependencies.load().admit(request.connection(), !(call.caller() instanceof Caller.Anonymous));
+      dependencies.load().admit(request, !(call.caller() instanceof Caller.Anonymous));
       var service = call.service();
       route = files.find(call.request()).orElseGet(() -> router.route(call.request(), service));
     } catch (RuntimeException failure) {

@@ -11,6 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -82,12 +83,15 @@ public final class LoadControl {
   }
 
   /** As {@link Connection#admit}; a refusal is a sign of overload. */
-  public void admit(Connection connection, boolean signed) {
+  public void admit(S3Request request, boolean signed) {
     try {
-      connection.admit(signed);
+      request.connection().admit(signed);
     } catch (S3Exception refused) {
       watch.report(Overload.Cause.CONNECTIONS, true);
-      throw refused;
+      // The AWS SDK for Java allows CreateSession 10 s, which a long Retry-After would use up.
+      throw request.query().has("session")
+          ? new S3Exception(refused.error(), Objects.requireNonNull(refused.getMessage()))
+          : refused;
     }
   }
 

@@ -8,8 +8,11 @@ import java.time.Duration;
  * once would make admitted requests time out. Not thread-safe.
  */
 final class AcceptPace {
-  /** However rare the turns are, the queue is served in this time: half of a client's timeout. */
-  static final long QUEUE_NANOS = Duration.ofSeconds(15).toNanos();
+  /**
+   * However rare the turns are, the queue is served in this time. The AWS SDK for Java waits 10 s
+   * for a session.
+   */
+  static final long QUEUE_NANOS = Duration.ofSeconds(7).toNanos();
 
   private static final long BURST_NANOS = Duration.ofMillis(10).toNanos();
 

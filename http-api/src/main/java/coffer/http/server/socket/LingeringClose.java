@@ -59,7 +59,7 @@ final class LingeringClose {
     }
     var discarding = new Discarding(socket, key, ended);
     Timeouts.SHARED.unless(ended, TIME_MAX.toNanos(), () -> ended.complete(null));
-    discarding.endIfSlow();
+    discarding.endIfSlow(1);
     key.attach(discarding);
     selector.await(key, SelectionKey.OP_READ);
   }
@@ -77,18 +77,18 @@ final class LingeringClose {
       this.ended = ended;
     }
 
-    private void endIfSlow() {
-      int before = bytes.get();
+    /** Goes by the average, since a busy client pauses for seconds within an upload. */
+    private void endIfSlow(int periods) {
       Timeouts.SHARED.unless(
           ended,
           PERIOD.toNanos(),
           () -> {
             // On a busy node, the selector may not have come to this socket in all that time.
             discard(1);
-            if (bytes.get() - before < BYTES_PER_PERIOD_MIN) {
+            if (bytes.get() < periods * BYTES_PER_PERIOD_MIN) {
               ended.complete(null);
             } else {
-              endIfSlow();
+              endIfSlow(periods + 1);
             }
           });
     }

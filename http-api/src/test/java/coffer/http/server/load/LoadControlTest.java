@@ -2,6 +2,7 @@ package coffer.http.server.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Error;
@@ -109,26 +110,28 @@ class LoadControlTest {
 
   private Call putOn(Connection connection, Entity.Streamed body) {
     var head = Samples.request("PUT", "/b/k", Map.of());
-    return new Call(
-        "a",
-        new S3Request(
-            "PUT",
-            head.rawPath(),
-            "",
-            head.query(),
-            head.headers(),
-            head.bucket(),
-            head.key(),
-            body.length(),
-            body,
-            "",
-            false,
-            "id",
-            connection,
-            head.tlsVersion(),
-            head.facts(),
-            head.via(),
-            Strictness.LENIENT));
+    return new Call("a", on(connection, head.with(body.length(), body)));
+  }
+
+  private static S3Request on(Connection connection, S3Request head) {
+    return new S3Request(
+        head.method(),
+        head.rawPath(),
+        head.rawQuery(),
+        head.query(),
+        head.headers(),
+        head.bucket(),
+        head.key(),
+        head.contentLength(),
+        head.entity(),
+        "",
+        false,
+        "id",
+        connection,
+        head.tlsVersion(),
+        head.facts(),
+        head.via(),
+        Strictness.LENIENT);
   }
 
   private List<Call> puts(String account, int count) {
@@ -212,6 +215,27 @@ class LoadControlTest {
     var read = call.admitted.entity().bytes().runWith(Sink.ignore(), STREAMS);
 
     assertEquals(leaves, read.handle((_, failed) -> failed != null).toCompletableFuture().get());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/b/k, 12", "/b?session, 1"})
+  void refusedConnectionLeavesTimeToRetryASession(String target, String retryAfter) {
+    var full =
+        new Connection() {
+          @Override
+          public void admit(boolean signed) {
+            throw new S3Exception(S3Error.SlowDown, "full", Map.of("Retry-After", "12"));
+          }
+
+          @Override
+          public boolean isClosed() {
+            return false;
+          }
+        };
+    var request = on(full, Samples.request("GET", target, Map.of()));
+    var refusal = assertThrows(S3Exception.class, () -> load.admit(request, true));
+    assertEquals(
+        retryAfter, ErrorResponse.of(refusal, false, "/b", "1").headers().get("Retry-After"));
   }
 
   private record Queued(long queuedNanos) implements Connection {

@@ -147,12 +147,12 @@ final class SocketStageTest {
   }
 
   @Test
-  void refusedUploadMayTakeSeconds() throws Exception {
+  void refusedUploadMayPauseForSeconds() throws Exception {
     try (var client = connect()) {
       serve(Source.empty(), Sink.ignore());
-      for (int write = 0; write < 25; write++) {
+      for (int write = 0; write < 8; write++) {
         assertDoesNotThrow(() -> client.getOutputStream().write(new byte[256 << 10]));
-        Thread.sleep(100);
+        Thread.sleep(write == 3 ? 4_500 : 20);
       }
     }
   }
