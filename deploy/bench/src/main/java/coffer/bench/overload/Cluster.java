@@ -176,7 +176,9 @@ public final class Cluster implements AutoCloseable {
 
   /** Starts the process of the next node. */
   void launch(List<String> words, Map<String, String> environment) throws IOException {
-    var command = new ProcessBuilder(words).redirectErrorStream(true);
+    // Linux shares the CPU among sessions, so that a node gets its part with few threads too.
+    var command = new ProcessBuilder("setsid").redirectErrorStream(true);
+    command.command().addAll(words);
     command.environment().putAll(environment);
     processes.add(command.redirectOutput(log(processes.size()).toFile()).start());
   }

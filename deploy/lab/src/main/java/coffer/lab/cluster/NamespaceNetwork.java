@@ -218,6 +218,9 @@ final class NamespaceNetwork implements NodeNetwork {
     // Not "ip netns exec": its copy of the mounts would keep disks mounted that are unmounted
     // here.
     var words = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + namespace(node), "--"));
+    // Linux shares the CPU among sessions. In a common one, the thread that collects a node's
+    // garbage would take turns with all threads of the other nodes.
+    words.add("setsid");
     words.addAll(command);
     return words;
   }
