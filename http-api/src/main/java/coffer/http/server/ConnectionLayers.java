@@ -114,6 +114,10 @@ final class ConnectionLayers implements Acceptor.Handler {
     return running.first().first();
   }
 
+  boolean hasTls() {
+    return tls.isPresent();
+  }
+
   /** Waits for requests in progress, and closes the remaining connections at the deadline. */
   CompletionStage<Void> terminate(Duration hardDeadline) {
     connections.flush();

@@ -4,6 +4,7 @@ import coffer.http.server.socket.Acceptor;
 import coffer.http.server.socket.SocketSelector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
@@ -26,6 +27,12 @@ final class LimitedHttp extends HttpExt {
   private static final String SELECTOR = "coffer.selector-dispatcher";
 
   private static final String OWN_THREAD = "pekko.io.pinned-dispatcher";
+
+  /** The AWS SDK for Java waits 10 s for a session. */
+  private static final Duration QUEUE_TIME = Duration.ofSeconds(7);
+
+  /** Faster, a thousand handshakes make the requests in progress on a small node time out. */
+  private static final Duration TLS_QUEUE_TIME = Duration.ofSeconds(20);
 
   private final ReadBufferBudget memory = ReadBufferBudget.ofHeap();
   private final ConnectionRegistry connections;
@@ -85,7 +92,10 @@ final class LimitedHttp extends HttpExt {
       throws IOException {
     var limits =
         new Acceptor.Limits(
-            settings.backlog(), ConnectionLimit.queued(), settings.maxConnections());
+            settings.backlog(),
+            ConnectionLimit.queued(),
+            settings.maxConnections(),
+            layers.hasTls() ? TLS_QUEUE_TIME : QUEUE_TIME);
     return Acceptor.bind(selector, address, limits, actors.getDispatcher(), layers);
   }
 }

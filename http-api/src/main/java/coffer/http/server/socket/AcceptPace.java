@@ -8,28 +8,25 @@ import java.time.Duration;
  * once would make admitted requests time out. Not thread-safe.
  */
 final class AcceptPace {
-  /**
-   * However rare the turns are, the queue is served in this time. The AWS SDK for Java waits 10 s
-   * for a session.
-   */
-  static final long QUEUE_NANOS = Duration.ofSeconds(7).toNanos();
-
   private static final long BURST_NANOS = Duration.ofMillis(10).toNanos();
 
+  private final long queueNanos;
   private long burstAt;
   private int longestQueue;
   private long due;
 
   /**
+   * @param queueTime in which the queue is served, however rare the turns are
    * @param now when connections began to wait for a turn
    */
-  AcceptPace(long now) {
+  AcceptPace(Duration queueTime, long now) {
+    queueNanos = queueTime.toNanos();
     burstAt = now;
   }
 
   void beginBurst(long now, int waiting) {
     longestQueue = Math.max(longestQueue, waiting);
-    due = Math.ceilDiv(longestQueue * (now - burstAt), QUEUE_NANOS);
+    due = Math.ceilDiv(longestQueue * (now - burstAt), queueNanos);
     burstAt = now;
   }
 

@@ -9,6 +9,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -31,8 +32,9 @@ public final class Acceptor {
    * @param backlog number of connections that may wait to be accepted
    * @param queuedMax number of accepted connections that may wait to be served
    * @param connectionsMax number of connections that are served at a time
+   * @param queueTime in which a busy node serves those that wait, if it has places for them
    */
-  public record Limits(int backlog, int queuedMax, int connectionsMax) {}
+  public record Limits(int backlog, int queuedMax, int connectionsMax, Duration queueTime) {}
 
   /** The server of connections. */
   @FunctionalInterface
@@ -52,6 +54,7 @@ public final class Acceptor {
   private final Executor threads;
   private final AcceptQueue queue;
   private final int queuedMax;
+  private final Duration queueTime;
 
   // Guarded by this.
   private int places;
@@ -70,6 +73,7 @@ public final class Acceptor {
     this.threads = threads;
     this.queue = new AcceptQueue(selector);
     this.queuedMax = limits.queuedMax();
+    this.queueTime = limits.queueTime();
     this.places = limits.connectionsMax();
     this.key = selector.register(port, _ -> accept());
   }
@@ -141,7 +145,7 @@ public final class Acceptor {
   private synchronized void serveSoon() {
     if (!serving && places > 0 && queue.size() > 0) {
       serving = true;
-      var pace = new AcceptPace(System.nanoTime());
+      var pace = new AcceptPace(queueTime, System.nanoTime());
       threads.execute(() -> serveBurst(pace));
     }
   }

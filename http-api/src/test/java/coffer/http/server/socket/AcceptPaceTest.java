@@ -4,17 +4,20 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class AcceptPaceTest {
+  private static final Duration QUEUE_TIME = Duration.ofSeconds(7);
+
   private record Served(long nanos, int largestBurst) {}
 
   private static Served serve(int connections, int turnMillis, int eachMillis) {
     long now = 0;
     int largest = 0;
-    var pace = new AcceptPace(now);
+    var pace = new AcceptPace(QUEUE_TIME, now);
     int waiting = connections;
     while (waiting > 0) {
       now += MILLISECONDS.toNanos(turnMillis);
@@ -36,7 +39,7 @@ final class AcceptPaceTest {
       int connections, int turnMillis, int eachMillis) {
     var served = serve(connections, turnMillis, eachMillis);
     long lastTurn = MILLISECONDS.toNanos(turnMillis + (long) eachMillis * served.largestBurst());
-    assertTrue(served.nanos() <= AcceptPace.QUEUE_NANOS + lastTurn, served::toString);
+    assertTrue(served.nanos() <= QUEUE_TIME.toNanos() + lastTurn, served::toString);
     assertTrue(served.largestBurst() <= connections / 4, served::toString);
   }
 

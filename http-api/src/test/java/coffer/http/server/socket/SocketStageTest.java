@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -64,7 +65,7 @@ final class SocketStageTest {
     return Acceptor.bind(
         selector,
         new InetSocketAddress(LOOPBACK, port),
-        new Acceptor.Limits(16, 4, 2),
+        new Acceptor.Limits(16, 4, 2, Duration.ofSeconds(7)),
         SYSTEM.getDispatcher(),
         (client, socket) -> {
           var connection = new Accepted(socket, new CompletableFuture<>());

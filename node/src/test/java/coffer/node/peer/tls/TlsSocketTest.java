@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -70,7 +71,7 @@ final class TlsSocketTest {
         Acceptor.bind(
             selector,
             new InetSocketAddress(LOOPBACK, 0),
-            new Acceptor.Limits(64, 64, 64),
+            new Acceptor.Limits(64, 64, 64, Duration.ofSeconds(7)),
             system.getDispatcher(),
             (_, socket) -> {
               socket.secure(server);
