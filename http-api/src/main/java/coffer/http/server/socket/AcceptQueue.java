@@ -13,12 +13,17 @@ import org.jspecify.annotations.Nullable;
  * The connections that are accepted and not yet served. In the kernel's backlog, a health check
  * would wait behind every client that came before it. Here the clients' addresses take turns, and
  * health checks over plain HTTP count as one more address: so a client that poses as one gains a
- * turn, and no more. Thread-safe.
+ * turn, and no more. So do requests for a session, which clients give little time. Thread-safe.
  */
 final class AcceptQueue {
   private static final Pattern HEALTH_CHECK =
       Pattern.compile("(GET|HEAD) /(-/(ready|live|status|metrics)|minio/health/)");
-  private static final int PREFIX_BYTES = 24;
+  private static final Pattern SESSION = Pattern.compile("GET /[^ /?]*/*\\?session");
+
+  /** Enough for a session of a bucket with the longest name. */
+  private static final int PREFIX_BYTES = 80;
+
+  private static final String SESSIONS = "sessions";
   private static final String HEALTH_CHECKS = "health checks";
 
   private final SocketSelector selector;
@@ -62,8 +67,11 @@ final class AcceptQueue {
       return;
     }
     waiting.prefix = ByteString.fromByteBuffer(prefix.flip());
-    if (HEALTH_CHECK.matcher(waiting.prefix.utf8String()).lookingAt()) {
+    var text = waiting.prefix.utf8String();
+    if (HEALTH_CHECK.matcher(text).lookingAt()) {
       queue.put(HEALTH_CHECKS, waiting);
+    } else if (SESSION.matcher(text).lookingAt()) {
+      queue.put(SESSIONS, waiting);
     }
   }
 

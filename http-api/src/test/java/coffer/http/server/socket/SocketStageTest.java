@@ -301,6 +301,16 @@ final class SocketStageTest {
   }
 
   @Test
+  void sessionPassesTheCrowdOfItsAddress() throws Exception {
+    var served = fillPlaces();
+    var session = "GET /" + "b".repeat(63) + "?session HTTP/1.1";
+    for (var text : List.of("a1", "a2", "GET /b/key?session", session)) {
+      send("127.0.0.1", text);
+    }
+    assertServedInOrder(served, "a1", session, "a2", "GET /b/key?session");
+  }
+
+  @Test
   void addressesTakeTurnsAndAFullQueueLeavesTheRestInTheBacklog() throws Exception {
     var served = fillPlaces();
     for (var text : List.of("a1", "a2", "a3", "b1", "a4", "a5")) {
