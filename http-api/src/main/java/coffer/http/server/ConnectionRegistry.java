@@ -70,7 +70,12 @@ final class ConnectionRegistry {
     /** Closes the connection after pending output has been written. */
     void close();
 
-    /** Passes on a request that is held back until its short body is complete. */
+    /** Whether a request is held back until its short body is complete. */
+    default boolean holdsRequest() {
+      return false;
+    }
+
+    /** Passes on a request that is held back. */
     default void flush() {}
   }
 
@@ -109,13 +114,14 @@ final class ConnectionRegistry {
     private final InetSocketAddress client;
     private final Peer peer;
     private final String address;
-    private final long since = nanoTime.getAsLong();
+    private volatile long since = nanoTime.getAsLong();
     private volatile long idleSince = since;
     private volatile boolean authenticated;
     private volatile boolean active;
     private volatile boolean reading;
     private volatile boolean lost;
     private volatile boolean refused;
+    private volatile boolean reprieved;
     private volatile long queuedNanos;
 
     private TrackedConnection(InetSocketAddress client, Peer peer, long queuedNanos) {
@@ -221,6 +227,23 @@ final class ConnectionRegistry {
       queuedNanos = 0;
     }
 
+    /**
+     * Passes on a request that is held back, whose signature nobody has seen, and restarts the
+     * connection's time. An unauthenticated connection gets this once.
+     *
+     * @return whether the connection should stay open
+     */
+    private boolean reprieve(long now) {
+      if ((reprieved && !authenticated) || !peer.holdsRequest()) {
+        return false;
+      }
+      reprieved = true;
+      since = now;
+      idleSince = now;
+      peer.flush();
+      return true;
+    }
+
     /** Closes the connection immediately. */
     void abort() {
       peer.abort();
@@ -310,7 +333,7 @@ final class ConnectionRegistry {
     }
   }
 
-  private void closeExcess() {
+  private synchronized void closeExcess() {
     long now = nanoTime.getAsLong();
     var unauthenticated = new ArrayList<TrackedConnection>();
     var idle = new ArrayList<TrackedConnection>();
@@ -330,8 +353,10 @@ final class ConnectionRegistry {
       if (!crowded()) {
         return;
       }
-      connections.remove(connection.client, connection);
-      connection.peer.close();
+      if (!connection.reprieve(now)) {
+        connections.remove(connection.client, connection);
+        connection.peer.close();
+      }
     }
   }
 
@@ -345,9 +370,11 @@ final class ConnectionRegistry {
       boolean isExcess = excess > 0 && now - connection.since >= grace.toNanos();
       if (isExcess || now - connection.idleSince >= SILENCE_MAX.toNanos()) {
         excess--;
-        // No longer counted, although closing takes a moment.
-        connections.remove(connection.client, connection);
-        connection.peer.abort();
+        if (!connection.reprieve(now)) {
+          // No longer counted, although closing takes a moment.
+          connections.remove(connection.client, connection);
+          connection.peer.abort();
+        }
       }
     }
   }

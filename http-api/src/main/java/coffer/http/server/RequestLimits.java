@@ -135,7 +135,7 @@ final class RequestLimits
     private TLSProtocol.@Nullable SessionBytes last;
     private byte[] pending = NO_BYTES;
     private int sent;
-    private @Nullable BufferedRequest buffered;
+    private volatile @Nullable BufferedRequest buffered;
     private boolean refused;
     private boolean ended;
     private boolean timerActive;
@@ -376,6 +376,11 @@ final class RequestLimits
     @Override
     public void abort() {
       cutOff.invoke(Done.getInstance());
+    }
+
+    @Override
+    public boolean holdsRequest() {
+      return buffered != null;
     }
 
     @Override

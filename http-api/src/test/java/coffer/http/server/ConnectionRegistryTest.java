@@ -23,6 +23,8 @@ final class ConnectionRegistryTest {
   private final Queue<Runnable> later = new ArrayDeque<>();
   private final List<Integer> cutOff = new ArrayList<>();
   private final List<Integer> ended = new ArrayList<>();
+  private final List<Integer> flushed = new ArrayList<>();
+  private boolean requestsHeld;
   private long now;
   private boolean busy;
   private final ConnectionRegistry room =
@@ -42,6 +44,16 @@ final class ConnectionRegistryTest {
           @Override
           public void close() {
             ended.add(number);
+          }
+
+          @Override
+          public boolean holdsRequest() {
+            return requestsHeld;
+          }
+
+          @Override
+          public void flush() {
+            flushed.add(number);
           }
         },
         0);
@@ -96,6 +108,31 @@ final class ConnectionRegistryTest {
     assertEquals(0, cutOff.getFirst());
     assertEquals(PLACES / 4, room.size());
     assertTrue(soon.isEmpty());
+  }
+
+  @Test
+  void heldRequestsGetOneChanceToShowTheirSignature() {
+    requestsHeld = true;
+    var signed = register(PLACES).getFirst();
+    after(Duration.ofMillis(300));
+    assertEquals(PLACES * 3 / 4, flushed.size());
+    after(Duration.ofMillis(100));
+    assertEquals(List.of(), cutOff);
+    signed.admit(true);
+    after(Duration.ofMillis(300));
+    assertEquals(PLACES * 3 / 4 - 1, cutOff.size());
+    assertFalse(cutOff.contains(0));
+  }
+
+  @Test
+  void connectionWithAHeldRequestIsNotIdle() {
+    requestsHeld = true;
+    var known = register(PLACES - 10);
+    known.forEach(place -> place.admit(true));
+    known.forEach(TrackedConnection::requestCompleted);
+    after(Duration.ofSeconds(10));
+    assertEquals(known.size(), flushed.size());
+    assertEquals(List.of(), ended);
   }
 
   @Test
