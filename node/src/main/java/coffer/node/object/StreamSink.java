@@ -134,7 +134,6 @@ final class StreamSink
   private final class Logic extends GraphStageLogic {
     private final CompletableFuture<Written> written = new CompletableFuture<>();
     private final long lengthMax = announced.orElse(segments.plainLengthMax());
-    private final int segmentLength = (int) Math.min(lengthMax, segments.plainBytes());
     private byte[] segment = NO_BYTES;
     private final AsyncCallback<Done> stored = createAsyncCallback(signal -> onStored());
     private final AsyncCallback<Throwable> failed = createAsyncCallback(this::fail);
@@ -192,7 +191,7 @@ final class StreamSink
 
     private void begin() {
       reserved = asked;
-      segment = new byte[segmentLength];
+      segment = new byte[segments.plainBytes()];
       pullIfRoom();
     }
 
@@ -267,7 +266,7 @@ final class StreamSink
     }
 
     private long wanted() {
-      return segmentLength
+      return segments.plainBytes()
           + Math.min(
               storedLength().orElse(Long.MAX_VALUE), (inFlight + 1L) * BlobStore.CHUNK_BYTES);
     }

@@ -11,13 +11,15 @@ import coffer.node.object.StreamSink.Written;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.CiphertextBuffers;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Body;
 import coffer.store.object.Objects.EtagRule;
 import coffer.store.object.Requester;
+import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -92,15 +94,41 @@ final class StreamWriter {
 
   private CompletionStage<Proved> stored(Bucket bucket, Body body, StreamEncryptor encryptor) {
     boolean isShort = body.length().orElse(Long.MAX_VALUE) <= encryptor.segments().plainBytes();
-    var whole = isShort ? body.whole() : Optional.<ByteString>empty();
     var written =
-        whole.isPresent()
-            ? segment(bucket, whole.get(), encryptor)
+        isShort
+            ? whole(body).thenCompose(plain -> segment(bucket, plain, encryptor))
             : body.bytes()
                 .runWith(
                     new StreamSink(encryptor, blobs, bucket, body.length(), memory, buffers),
                     materializer);
     return Timeline.keep(proved(Scope.of(bucket), body, written));
+  }
+
+  /**
+   * Collects a short body before it takes memory from the budget. Admission reserves none for it,
+   * so stalled clients would take that of admitted transfers. A connection has one at a time.
+   */
+  private CompletionStage<ByteString> whole(Body body) {
+    var received = body.whole();
+    if (received.isPresent()) {
+      return CompletableFuture.completedFuture(received.get());
+    }
+    var buffer = ByteBuffer.allocate((int) body.length().orElseThrow());
+    return Timeline.keep(body.bytes().runFold(buffer, StreamWriter::append, materializer))
+        .thenApply(
+            filled -> {
+              if (filled.hasRemaining()) {
+                throw new StoreException(Failure.INCOMPLETE_BODY);
+              }
+              return ByteString.fromArrayUnsafe(filled.array());
+            });
+  }
+
+  private static ByteBuffer append(ByteBuffer buffer, ByteString bytes) {
+    if (bytes.copyToBuffer(buffer) < bytes.size()) {
+      throw new StoreException(Failure.INCOMPLETE_BODY);
+    }
+    return buffer;
   }
 
   /**

@@ -19,6 +19,7 @@ import coffer.node.storage.BlobStore;
 import coffer.node.storage.SuspectChunks;
 import coffer.policy.Principal;
 import coffer.store.Failure;
+import coffer.store.HeapShare;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
@@ -41,6 +42,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.NotUsed;
@@ -258,6 +260,33 @@ final class StoredObjectsTest {
       assertEquals(Failure.INCOMPLETE_BODY, refused(() -> get(objects.put(put("key", body)))));
     }
     assertNothingStored();
+  }
+
+  @Test
+  void stalledShortBodiesLeaveTheMemoryToOthers() throws Exception {
+    // With a segment and its ciphertext each, they would exceed the budget.
+    int count = (int) (HeapShare.TRANSFERS.bytes() / (2 * SEGMENT)) + 1;
+    var reading = new CountDownLatch(count);
+    var rest = new CompletableFuture<ByteString>();
+    var stalled =
+        Source.lazyCompletionStage(
+            () -> {
+              reading.countDown();
+              return rest;
+            });
+    try {
+      for (int i = 0; i < count; i++) {
+        objects.put(
+            put(
+                "stalled",
+                new FakeBody(stalled, OptionalLong.of(SEGMENT), new CompletableFuture<>())));
+      }
+      assertTrue(reading.await(30, TimeUnit.SECONDS), "some wait for memory");
+      var large = body(random(CHUNK), OptionalLong.of(CHUNK), SEGMENT);
+      assertEquals(CHUNK, get(objects.put(put("key", large))).size());
+    } finally {
+      rest.complete(ByteString.emptyByteString());
+    }
   }
 
   @Test
