@@ -97,6 +97,7 @@ public final class PackWriter implements AutoCloseable {
       pieces.add(new Piece(high, low, storedBytes, chunk, length, count));
     }
     length += count;
+    packBytes += count;
   }
 
   private void writePack() throws IOException {
@@ -149,7 +150,6 @@ public final class PackWriter implements AutoCloseable {
   private void awaitPack() throws IOException {
     var pack = done(writing.removeFirst());
     directory.add(pack, pack.pieces());
-    packBytes += pack.bytes();
     written.file(pack.file(), pack.bytes());
   }
 
@@ -178,7 +178,7 @@ public final class PackWriter implements AutoCloseable {
     listedAt = System.nanoTime();
   }
 
-  /** Length of the packs written so far. */
+  /** Length of the chunks added so far, written or not. */
   public long bytes() {
     return packBytes;
   }

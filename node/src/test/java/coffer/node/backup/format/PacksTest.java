@@ -72,6 +72,16 @@ final class PacksTest {
   }
 
   @Test
+  void bytesCountBeforeTheirPackIsFull() throws Exception {
+    try (var writer = new PackWriter(new FolderPlace(folder), (file, bytes) -> {})) {
+      writer.add(SHORT, 5, 0, bytes(5), 0, 5);
+      assertEquals(5, writer.bytes());
+      writer.finish();
+      assertEquals(5, writer.bytes());
+    }
+  }
+
+  @Test
   void idsAreASortedSet() throws Exception {
     try (var scratch = Scratch.in(folder)) {
       var ids = new BlobIds(scratch);
