@@ -144,6 +144,11 @@ final class HostileConnectionIT {
         channel.configureBlocking(false);
         unsent.put(channel, bytes.duplicate());
       }
+      // Once this one is answered, the node has accepted those before it.
+      try (var last = connect()) {
+        send(last, GET + "\r\n");
+        assertEquals('H', last.getInputStream().read());
+      }
       long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();
       while (System.nanoTime() < deadline
           && unsent.values().stream().anyMatch(Buffer::hasRemaining)) {

@@ -5,6 +5,9 @@ import coffer.http.server.socket.ReadSize;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.impl.engine.server.HttpAttributes;
@@ -43,6 +46,16 @@ final class RequestLimits
 
   /** Maximum number of requests or chunks passed to the parser at once. */
   static final int STOPS_MAX = 16;
+
+  /** One request is at most so many pieces of a read: two of its head, and one of its body. */
+  private static final int PIECES_PER_TURN = 3;
+
+  /**
+   * Further pieces wait behind other connections. A client that pipelines requests never waits for
+   * its socket, and would keep a thread for thousands of them.
+   */
+  private static final Executor NEXT_TURN =
+      CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
   /** Maximum size of a buffered body: one segment of plaintext and its aws-chunked framing. */
   static final int BUFFERED_BODY_BYTES_MAX = 68 * 1024;
@@ -127,6 +140,7 @@ final class RequestLimits
     private final AsyncCallback<Done> cutOff = createAsyncCallback(this::fail);
     private final AsyncCallback<Done> end = createAsyncCallback(signal -> completeStage());
     private final AsyncCallback<Done> flush = createAsyncCallback(signal -> stopBuffering());
+    private final AsyncCallback<TLSProtocol.SessionBytes> resume = createAsyncCallback(this::next);
     private final Function<ConnectionRegistry.Peer, Optional<ConnectionRegistry.TrackedConnection>>
         register;
     private final RequestFraming framing;
@@ -135,6 +149,7 @@ final class RequestLimits
     private TLSProtocol.@Nullable SessionBytes last;
     private byte[] pending = NO_BYTES;
     private int sent;
+    private int pieces;
     private volatile @Nullable BufferedRequest buffered;
     private boolean refused;
     private boolean ended;
@@ -186,6 +201,7 @@ final class RequestLimits
                 last = bytes;
                 pending = bytes.bytes().toArrayUnsafe();
                 sent = 0;
+                pieces = 0;
                 if (buffered != null) {
                   buffer(buffered, framing.skip(Math.min(pending.length, buffered.missing())));
                 } else {
@@ -202,7 +218,7 @@ final class RequestLimits
             @Override
             public void onPull() {
               if (last != null && sent < pending.length) {
-                next(last);
+                nextInTurn(last);
               } else {
                 release();
                 if (!hasBeenPulled(in)) {
@@ -234,7 +250,16 @@ final class RequestLimits
           && memory.hasAmpleSpace(ReadSize.BYTES_MAX);
     }
 
+    private void nextInTurn(TLSProtocol.SessionBytes bytes) {
+      if (pieces < PIECES_PER_TURN) {
+        next(bytes);
+      } else {
+        NEXT_TURN.execute(() -> resume.invoke(bytes));
+      }
+    }
+
     private void next(TLSProtocol.SessionBytes bytes) {
+      pieces++;
       int length = framing.scan(pending, sent);
       if (framing.headTooLong()) {
         refuse(bytes, length, OVERSIZED_HEADER);
