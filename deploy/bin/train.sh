@@ -20,8 +20,9 @@ train() (
     serve --data "$scratch/1" --drive "$scratch/1b" --port 0 --tls > "$scratch/1.out" &
   first=$!
   await_ready "$scratch/1.out" $first || exit
+  # Its learning is not kept, but ciphers are slow without the second compiler.
   COFFER_JOIN_TOKEN=$(sed -n 's/^token //p' "$scratch/init") \
-    node "${untrained[@]}" serve --data "$scratch/2" --drive "$scratch/2b" --port 0 --cluster-host 127.0.0.1 --cluster-port $((port + 10)) \
+    node -Dcoffer.warming-rounds=0 serve --data "$scratch/2" --drive "$scratch/2b" --port 0 --cluster-host 127.0.0.1 --cluster-port $((port + 10)) \
     --join 127.0.0.1:$port --cluster-id "$(sed -n 's/^cluster //p' "$scratch/init")" > "$scratch/2.out" &
   await_ready "$scratch/2.out" $! &&
     { ask "$scratch" "$(url "$scratch/1.out")" "$(url "$scratch/2.out")" > /dev/null || echo "prepare: the training is incomplete: $(grep -m 1 ^curl: "$scratch/errors")" >&3; }
@@ -106,7 +107,7 @@ await_code() {
   return 1
 }
 
-# For JVMs that need not learn, or whose learning is not kept.
+# For JVMs that need not learn.
 untrained=(-Dcoffer.warming-rounds=0 -XX:TieredStopAtLevel=1)
 if [[ "${COFFER_TRAIN:-}" == brief ]]; then
   # A cache with the profiles of a JVM without the second compiler would keep ciphers and digests from it for good.
