@@ -42,11 +42,24 @@ jvm_options=(
   ${config:+"-Dcoffer.config=$config"}
 )
 [[ ! -d "$node_files/isa-l" ]] || jvm_options+=("-Dcoffer.isal.library=$node_files/isa-l/libisal.so")
-# With few cores the compiler takes its time from requests, for minutes after each start. Less inlining saves two thirds
-# of that time, and costs a warm node a few percent.
+# AES-GCM uses the processor's instructions only once C2 has compiled these methods. The JVM ranks methods by calls, not by
+# bytes, so they would stay at the end of its queue. A method goes first if its caller waits for it.
+jvm_options+=(-XX:CompileCommand=quiet)
+for method in com.sun.crypto.provider.{GHASH::processBlocks,GHASH::update,CounterMode::crypt}; do
+  jvm_options+=("-XX:CompileCommand=CompileThresholdScaling,$method,0.02" "-XX:CompileCommand=BackgroundCompilation,$method,false")
+done
+# Overrides for the commands that run no node.
+command_options=()
 if [[ "$(getconf _NPROCESSORS_ONLN 2> /dev/null)" == [1-4] ]]; then
+  # With few cores the compiler takes its time from requests, for minutes after each start. Less inlining saves two thirds
+  # of that time, and costs a warm node a few percent.
   jvm_options+=(-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6)
+  # Linux shares the CPU among threads. Two compiler threads among dozens of busy ones would leave a node that restarts
+  # under load in the interpreter for minutes. The JVM ends those that are idle.
+  jvm_options+=(-XX:CICompilerCount=12)
+  command_options+=(-XX:CICompilerCount=2)
 fi
+
 # find_share [ROOT]: sets share to the MiB that a node may take, by /proc and /sys below ROOT.
 # The limit of its own cgroup is meant for it. A machine, or a cgroup above, is shared with other programs: of that it
 # takes the usual share, and half of what there is above 32 GiB.
@@ -141,6 +154,7 @@ add_s3_client() {
 start_jvm() {
   local prepared=()
   size_jvm "${1:-}"
+  [[ "${1:-}" =~ ^(serve|cluster)$ ]] || jvm_options+=("${command_options[@]}")
   [[ ! -e "$cache" ]] || prepared+=(-XX:AOTCache="$cache" -Xlog:aot*=off,cds*=off)
   [[ ! -d "$native" ]] || prepared+=("-Djava.library.path=$native")
   # Two arenas: native memory of RocksDB would otherwise be kept once for each thread.
