@@ -89,11 +89,6 @@
         <configuration>
           <skip>${slow.skip}</skip>
           <argLine>${jvm.flags} ${test.flags} -Xmx1g</argLine>
-          <environmentVariables>
-            <!-- Five JVMs share the cores. The compiler of a restarted node would get the share of one thread among all theirs,
-                 and leave the node interpreting for a minute. Only root may raise a priority. -->
-            <COFFER_JAVA_OPTS>${node.flags} -XX:ThreadPriorityPolicy=1 -XX:CompilerThreadPriority=-10</COFFER_JAVA_OPTS>
-          </environmentVariables>
           <forkCount>${forks}</forkCount>
           <systemPropertyVariables>
             <rig.checkout>${project.basedir}/../..</rig.checkout>

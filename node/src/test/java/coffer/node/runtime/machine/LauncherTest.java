@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,7 +119,7 @@ final class LauncherTest {
 
   @ParameterizedTest
   @CsvSource({"echo 1, true", "echo 4, true", "echo 5, false", "echo 24, false", "false, false"})
-  void onlyMachinesWithFewCoresInlineLess(String getconf, boolean less) throws Exception {
+  void onlyMachinesWithFewCoresTuneTheCompilers(String getconf, boolean few) throws Exception {
     var script =
         """
         set -euo pipefail
@@ -131,7 +132,40 @@ final class LauncherTest {
     var options = output(new ProcessBuilder("bash", "-c", script, getconf));
 
     assertTrue(options.contains("-Xmx"), options);
-    assertEquals(less, options.contains("-XX:FreqInlineSize"), options);
+    assertEquals(few, options.contains("-XX:FreqInlineSize"), options);
+    assertEquals(few, options.contains("-XX:CICompilerCount"), options);
+  }
+
+  /** The JVM ignores options for methods that a later JDK has renamed. */
+  @Test
+  void loopsOfTheCipherAreCompiledFirst() throws Exception {
+    write(
+        "Encrypt.java",
+        """
+        void main() throws Exception {
+          var cipher = javax.crypto.Cipher.getInstance("AES/GCM/NoPadding");
+          var key = javax.crypto.KeyGenerator.getInstance("AES").generateKey();
+          for (int i = 0; i < 1000; i++) {
+            cipher.init(javax.crypto.Cipher.ENCRYPT_MODE, key);
+            cipher.doFinal(new byte[4096]);
+          }
+        }
+        """);
+    var script =
+        """
+        set -euo pipefail
+        root=..
+        . ../deploy/bin/jvm.sh
+        "$0/bin/javac" -J-XX:TieredStopAtLevel=1 "$1/Encrypt.java"
+        "$0/bin/java" "${jvm_options[@]}" -XX:+PrintCompilation -cp "$1" Encrypt | grep ' b '
+        """;
+    var jdk = System.getProperty("java.home");
+
+    var blocking = output(new ProcessBuilder("bash", "-c", script, jdk, system.toString()));
+
+    for (var method : List.of("GHASH::processBlocks", "GHASH::update", "CounterMode::crypt")) {
+      assertTrue(blocking.contains(method), blocking);
+    }
   }
 
   @Test
