@@ -255,9 +255,12 @@ final class StoredObjectsTest {
 
   @Test
   void bodyWithWrongLengthIsIncomplete() throws Exception {
-    for (int length : List.of(99, 101)) {
-      var body = body(random(length), OptionalLong.of(100), 1000);
-      assertEquals(Failure.INCOMPLETE_BODY, refused(() -> get(objects.put(put("key", body)))));
+    // A short body is collected first, and a long one is streamed.
+    for (int declared : List.of(100, 100_000)) {
+      for (int length : List.of(declared - 1, declared + 1)) {
+        var body = body(random(length), OptionalLong.of(declared), 1000);
+        assertEquals(Failure.INCOMPLETE_BODY, refused(() -> get(objects.put(put("key", body)))));
+      }
     }
     assertNothingStored();
   }
