@@ -17,7 +17,9 @@ record NodeUse(Cluster cluster, int node) {
     return switch (resource) {
       case RESIDENT -> mib(ServerProcesses.of(List.of(process.pid())).residentBytes());
       case HEAP -> {
-        LiveHeap.forceCollection(process);
+        if (!LiveHeap.forceCollection(process)) {
+          throw new IOException("jcmd could not force a collection in process " + process.pid());
+        }
         yield mib(metric("jvm_memory_used_bytes{area=\"heap\"}"));
       }
       case DIRECT -> mib(metric("jvm_buffer_pool_used_bytes{pool=\"direct\"}"));

@@ -51,14 +51,19 @@ public final class LiveHeap {
     }
   }
 
-  /** As {@link #collect}, for a process that is known to have become a JVM. */
-  public static void forceCollection(Process jvm) throws IOException, InterruptedException {
+  /**
+   * As {@link #collect}, for a process that is known to have become a JVM.
+   *
+   * @return false if the JVM has ended or did not answer
+   */
+  public static boolean forceCollection(Process jvm) throws IOException, InterruptedException {
     var jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    new ProcessBuilder(jcmd, "-J-XX:TieredStopAtLevel=1", Long.toString(jvm.pid()), "GC.run")
-        .redirectErrorStream(true)
-        .redirectOutput(Redirect.DISCARD)
-        .start()
-        .waitFor();
+    var call =
+        new ProcessBuilder(jcmd, "-J-XX:TieredStopAtLevel=1", Long.toString(jvm.pid()), "GC.run")
+            .redirectErrorStream(true)
+            .redirectOutput(Redirect.DISCARD)
+            .start();
+    return call.waitFor() == 0;
   }
 
   /** The peak in MiB of a JVM that goes on. */
