@@ -112,8 +112,9 @@
     <cipher.flags>-XX:CompileCommand=quiet ${compile.early}GHASH::processBlocks,0.02 ${compile.early}GHASH::update,0.02 ${compile.early}CounterMode::crypt,0.02</cipher.flags>
     <compile.early>-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.</compile.early>
     <test.flags>${short-lived.flags} ${cipher.flags} -XX:+UseSerialGC -XX:+DisplayVMOutputToStderr "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.ci/short-lived.json"</test.flags>
-    <!-- For the nodes and commands that tests start. The launcher splits at spaces, so the path is relative to the module. -->
-    <node.flags>${short-lived.flags} -XX:CompilerDirectivesFile=${checkout.path}/.ci/short-lived.json</node.flags>
+    <!-- For the nodes and commands that tests start. They compile only what they use often, not all that the training did.
+         The launcher splits at spaces, so the path is relative to the module. -->
+    <node.flags>${short-lived.flags} -XX:-AOTReplayTraining -XX:CompilerDirectivesFile=${checkout.path}/.ci/short-lived.json</node.flags>
     <checkout.path>../..</checkout.path>
   </properties>
 

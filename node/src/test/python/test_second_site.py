@@ -50,7 +50,8 @@ class SecondSiteTest(unittest.TestCase):
             "AWS_EC2_METADATA_DISABLED": "true",
             "COFFER_BUILD": "never",
             "COFFER_JAVA_OPTS": "-XX:TieredStopAtLevel=1 -Dcoffer.warming-rounds=0"
-            " -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:+UseTransparentHugePages",
+            " -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:+UseTransparentHugePages"
+            " -XX:-AOTReplayTraining",
             "COFFER_ROOT_ACCESS_KEY_ID": KEY,
             "COFFER_ROOT_SECRET_ACCESS_KEY": SECRET,
         }
