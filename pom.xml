@@ -105,9 +105,9 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- What the JVM needs for Pekko, RocksDB and Ratis to start without a warning; deploy/bin/coffer sets the same. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.flags>
-    <!-- The JVMs of tests end before the second compiler would pay, except for the loops in .ci/short-lived.json. Nothing warms up
-         for its first requests. -->
-    <short-lived.flags>-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages -Dcoffer.warming-rounds=0 -Dcoffer.mount.wait.ms=0</short-lived.flags>
+    <!-- The JVMs of tests end before the second compiler would pay, except for the loops in .ci/short-lived.json. Those need no
+         profile, so the first compiler's code collects none. Nothing warms up for its first requests. -->
+    <short-lived.flags>-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-C1UpdateMethodData -XX:MetaspaceSize=256m -XX:+UseTransparentHugePages -Dcoffer.warming-rounds=0 -Dcoffer.mount.wait.ms=0</short-lived.flags>
     <!-- The JVM counts calls, not bytes: AES-GCM would run without the processor's instructions for its first hundreds of megabytes. -->
     <cipher.flags>-XX:CompileCommand=quiet ${compile.early}GHASH::processBlocks,0.02 ${compile.early}GHASH::update,0.02 ${compile.early}CounterMode::crypt,0.02</cipher.flags>
     <compile.early>-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.</compile.early>
