@@ -182,7 +182,9 @@ public final class Workload {
   public List<String> run(Duration duration, boolean steadily) throws InterruptedException {
     long end = System.nanoTime() + duration.toNanos();
     var failures = new ConcurrentLinkedQueue<String>();
-    var threads = Executors.newVirtualThreadPerTaskExecutor();
+    // Virtual threads are not preempted: behind clients that sign megabytes, a writer would seem
+    // to wait for the store.
+    var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory());
     for (int number = 0; number < clients; number++) {
       int process = number;
       threads.submit(guarded("client " + process, failures, () -> drive(process, end)));
