@@ -34,6 +34,9 @@ final class ChaosRun {
   /** Faults start after the clients and stop before them, so that the load covers the recovery. */
   private static final Duration WARM_UP = Duration.ofSeconds(5);
 
+  /** About the time that a new cluster needs to reach its full rate. */
+  private static final Duration BEFORE_UPGRADE = Duration.ofMinutes(2);
+
   private static final Duration COOL_DOWN = Duration.ofSeconds(10);
 
   /** Shorter than the cool-down, since the last fault of a round has ended when it begins. */
@@ -93,10 +96,11 @@ final class ChaosRun {
           });
       faults.readWith(load::readThrough);
       faults.prepare();
+      var failed = new ArrayList<>(beforeUpgrade(load));
       say("load and faults for " + options.length());
       long begin = history.now();
       events.ifPresent(beside -> beside.begin(Math.max(1, options.rate() / EVENTS_ONE_IN)));
-      var failed = underFaults(load, events);
+      failed.addAll(underFaults(load, events));
       long end = history.now();
       if (events.isPresent()) {
         events.get().end();
@@ -218,6 +222,18 @@ final class ChaosRun {
 
   private static void say(String phase) {
     System.out.println("rig: " + phase);
+  }
+
+  /**
+   * Lets the earlier release serve the load first, as it has in a cluster that is upgraded. Its
+   * pauses in that time say nothing about this release; all other checks include it.
+   */
+  private List<String> beforeUpgrade(Workload load) throws InterruptedException {
+    if (options.upgradeFrom().isEmpty()) {
+      return List.of();
+    }
+    say("load on the earlier release for " + BEFORE_UPGRADE);
+    return load.run(BEFORE_UPGRADE, false);
   }
 
   private List<String> underFaults(Workload load, Optional<EventRun> events)
