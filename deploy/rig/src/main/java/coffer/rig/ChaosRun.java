@@ -226,7 +226,7 @@ final class ChaosRun {
 
   /**
    * Lets the earlier release serve the load first, as it has in a cluster that is upgraded. Its
-   * pauses in that time say nothing about this release; all other checks include it.
+   * pauses in that time say nothing about this release; errors and the history still count.
    */
   private List<String> beforeUpgrade(Workload load) throws InterruptedException {
     if (options.upgradeFrom().isEmpty()) {
