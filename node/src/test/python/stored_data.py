@@ -18,7 +18,10 @@ block public access.
 data-d4fd2f4.tar.gz and data-d4fd2f4.json are from an unchanged build of commit d4fd2f4, after `fill` and `fill-more`. That
 node had `new-buckets-unblocked = true` and six drives: the folders data and drive1 to drive5.
 
-All three gave a key's ID in its rotation status. The descriptions have its ARN, which AWS returns.
+Those three gave a key's ID in its rotation status. The descriptions have its ARN, which AWS returns.
+
+data-0.4.0.tar.gz and data-0.4.0.json were made like those of d4fd2f4, with the archive of release 0.4.0. There the object
+"table" has packed shards. Jobs and ended sessions are left out, because a node deletes them after some time.
 """
 
 import base64

@@ -21,8 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data folders of earlier releases, which open with everything that is in them. */
 final class UpgradeIT {
-  private static final String SIX_DRIVES = "d4fd2f4";
-
   @ParameterizedTest
   @ValueSource(strings = {"7904da4", "3bcc319"})
   void dataOfEarlierReleaseIsReadable(String release, @TempDir Path folder) throws Exception {
@@ -57,24 +55,27 @@ final class UpgradeIT {
     }
   }
 
-  @Test
-  void codedObjectsQueueAndQuotaOnSixDrivesAreKept(@TempDir Path folder) throws Exception {
-    try (var server = startWithDrives(StoredData.unpack(SIX_DRIVES, folder))) {
-      StoredData.assertHeldBy(SIX_DRIVES, server);
+  @ParameterizedTest
+  @ValueSource(strings = {"d4fd2f4", "0.4.0"})
+  void codedObjectsQueueAndQuotaOnSixDrivesAreKept(String release, @TempDir Path folder)
+      throws Exception {
+    try (var server = startWithDrives(StoredData.unpack(release, folder))) {
+      StoredData.assertHeldBy(release, server);
       new HealthPages(server.endpoint()).await(status -> status.healthy());
       server.restart();
-      StoredData.assertHeldBy(SIX_DRIVES, server);
+      StoredData.assertHeldBy(release, server);
     }
   }
 
-  /** They are lost before the first start, so the mirror and the parity are those of 0.3.0. */
-  @Test
-  void fourOfSixDrivesHaveEverything(@TempDir Path folder) throws Exception {
-    var data = StoredData.unpack(SIX_DRIVES, folder);
+  /** They are lost before the first start, so that release wrote the mirror and the parity. */
+  @ParameterizedTest
+  @ValueSource(strings = {"d4fd2f4", "0.4.0"})
+  void fourOfSixDrivesHaveEverything(String release, @TempDir Path folder) throws Exception {
+    var data = StoredData.unpack(release, folder);
     Folders.delete(data);
     Folders.delete(folder.resolve("drive4"));
     try (var server = startWithDrives(data)) {
-      StoredData.assertHeldBy(SIX_DRIVES, server);
+      StoredData.assertHeldBy(release, server);
       assertTrue(server.metric("coffer_decoded_reads_total") >= 2);
     }
   }

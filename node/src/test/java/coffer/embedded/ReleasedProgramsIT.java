@@ -14,6 +14,7 @@ final class ReleasedProgramsIT {
   public static void main(String[] folder) throws Exception {
     ProgramFor020.run(Path.of(folder[0], "0.2.0"));
     ProgramFor030.run(Path.of(folder[0], "0.3.0"));
+    ProgramFor040.run(Path.of(folder[0], "0.4.0"));
   }
 
   @Test
