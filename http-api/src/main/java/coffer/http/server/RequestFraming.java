@@ -25,15 +25,12 @@ final class RequestFraming {
   private static final int BODY_TOGETHER_BYTES = 8 * 1024;
 
   private static final int LENGTH_DIGITS_MAX = 18;
-  private static final int CHUNK_DIGITS_MAX = 15;
 
   private enum State {
     HEAD,
     BODY,
-    CHUNK_SIZE,
-    CHUNK_DATA,
-    CHUNK_END,
-    TRAILER
+    /** A {@link ChunkedBody} takes the bytes until the body ends. */
+    CHUNKED
   }
 
   private final int headBytesMax;
@@ -57,8 +54,8 @@ final class RequestFraming {
   private @Nullable String capitalHost;
 
   /**
-   * @param headBytesMax maximum size of a request line with its headers, and of a trailer
-   * @param stopsMax maximum number of ends of heads and chunks in one piece
+   * @param headBytesMax maximum size of a request line with its headers
+   * @param stopsMax maximum number of ends of heads in one piece
    * @param waitsFor whether to buffer a body of the given length, up to 2 GiB, and pass it to the
    *     parser together with its head
    */
@@ -69,7 +66,7 @@ final class RequestFraming {
   }
 
   /**
-   * Scans the next bytes. Stops early after many requests or chunks, at the beginning of a long
+   * Scans the next bytes. Stops early after many requests, at the beginning of a long or chunked
    * body, before and after a request that is to be passed on together with its body, and after a
    * Host header {@linkplain #takeCapitalHost with capitals} or a header with an {@linkplain
    * #isLengthInvalid invalid length}.
@@ -85,7 +82,7 @@ final class RequestFraming {
     ahead = 0;
     together = state == State.BODY ? together : 0;
     while (at < bytes.length) {
-      if (state == State.BODY || state == State.CHUNK_DATA) {
+      if (state == State.BODY) {
         at += skip(bytes.length - at);
         if (state == State.HEAD) {
           if (together > 0) {
@@ -109,7 +106,9 @@ final class RequestFraming {
           ahead = at - begun;
           return begun - from;
         }
-        if (++stops >= stopsMax || isBodySeparate() && bytes.length - at > BODY_TOGETHER_BYTES) {
+        if (++stops >= stopsMax
+            || isInChunkedBody()
+            || isBodySeparate() && bytes.length - at > BODY_TOGETHER_BYTES) {
           return at - from;
         }
         begun = state == State.HEAD ? at : begun;
@@ -120,9 +119,18 @@ final class RequestFraming {
     return at - from;
   }
 
-  /** The number of bytes that are still to come of the current body, or of its current chunk. */
+  /** The number of bytes that are still to come of a body whose length is known. */
   long bodyBytesLeft() {
-    return state == State.BODY || state == State.CHUNK_DATA ? left : 0;
+    return state == State.BODY ? left : 0;
+  }
+
+  /** Whether a chunked body follows. No scan is allowed before {@link #endChunkedBody}. */
+  boolean isInChunkedBody() {
+    return state == State.CHUNKED;
+  }
+
+  void endChunkedBody() {
+    begin(State.HEAD);
   }
 
   /** The number of missing bytes of a body that is to be passed on together with its head. */
@@ -152,14 +160,14 @@ final class RequestFraming {
     int skipped = (int) Math.min(left, count);
     left -= skipped;
     if (left == 0) {
-      state = state == State.BODY ? State.HEAD : State.CHUNK_END;
+      state = State.HEAD;
     }
     return skipped;
   }
 
   /** Whether the body is passed on separately; valid after the line that ends a head. */
   private boolean isBodySeparate() {
-    return state == State.BODY && together == 0 || state == State.CHUNK_SIZE;
+    return state == State.BODY && together == 0;
   }
 
   /** Whether a head has exceeded its limit; the scanner must not be used after that. */
@@ -180,34 +188,14 @@ final class RequestFraming {
     return state == State.HEAD && headBytes > 0;
   }
 
-  /** Handles the end of a line. Returns whether it ended a head, a chunk or a trailer. */
+  /** Handles the end of a line. Returns whether it ended a head. */
   private boolean endLine() {
     boolean empty = lineLength == 0 || lineLength == 1 && line[0] == '\r';
     int length = isHost() ? lineLength : Math.min(lineLength, LINE_BYTES_READ);
     var text = new String(line, 0, length, StandardCharsets.ISO_8859_1);
     boolean whole = length == lineLength;
     lineLength = 0;
-    return switch (state) {
-      case HEAD -> empty ? endHead() : header(text, whole);
-      case CHUNK_SIZE -> {
-        left = number(sizeOf(text), 16, CHUNK_DIGITS_MAX);
-        state = left > 0 ? State.CHUNK_DATA : State.TRAILER;
-        headBytes = 0;
-        yield true;
-      }
-      case CHUNK_END -> {
-        state = State.CHUNK_SIZE;
-        headBytes = 0;
-        yield false;
-      }
-      case TRAILER -> {
-        if (empty) {
-          begin(State.HEAD);
-        }
-        yield empty;
-      }
-      case BODY, CHUNK_DATA -> throw new IllegalStateException("no line expected within a body");
-    };
+    return empty ? endHead() : header(text, whole);
   }
 
   private boolean isHost() {
@@ -251,7 +239,7 @@ final class RequestFraming {
         separate |= left > 0; // the parser rejects duplicates
         var length = value(text, colon);
         lengthInvalid = !whole || !isLength(length);
-        left = number(length, 10, LENGTH_DIGITS_MAX);
+        left = lengthInvalid ? 0 : Long.parseLong(length);
       } else if (name.equalsIgnoreCase("host") && hasCapitals(text.substring(colon))) {
         capitalHost = value(text, colon);
       }
@@ -285,7 +273,7 @@ final class RequestFraming {
     long length = left;
     boolean separateBody = separate;
     var next =
-        inHeaders && chunked ? State.CHUNK_SIZE : inHeaders && length > 0 ? State.BODY : State.HEAD;
+        inHeaders && chunked ? State.CHUNKED : inHeaders && length > 0 ? State.BODY : State.HEAD;
     begin(next);
     if (next == State.BODY) {
       left = length;
@@ -301,27 +289,5 @@ final class RequestFraming {
     chunked = false;
     separate = false;
     left = 0;
-  }
-
-  private static String sizeOf(String text) {
-    int end = text.indexOf(';');
-    return (end < 0 ? text : text.substring(0, end)).strip();
-  }
-
-  /** Parses a number; 0 if it is invalid or too long. */
-  private static long number(String text, int radix, int digitsMax) {
-    if (text.isEmpty() || text.length() > digitsMax) {
-      return 0;
-    }
-    long value = 0;
-    for (int at = 0; at < text.length(); at++) {
-      char c = text.charAt(at);
-      int digit = c < 0x80 ? Character.digit(c, radix) : -1;
-      if (digit < 0) {
-        return 0;
-      }
-      value = value * radix + digit;
-    }
-    return value;
   }
 }

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * read overflow the stack, and hundreds of incomplete heads fill the heap. Both end the process.
  * This stage limits the total size of a head and the time to receive it, passes data on in pieces
  * of a few requests, and limits the {@linkplain ReadBufferBudget memory} for data that has been
- * read but not requested. It also refuses requests whose body has no unambiguous length. The data
- * itself is not changed.
+ * read but not requested. It also refuses requests whose body has no unambiguous length. Chunks of
+ * any size are passed on as they arrive, by {@link ChunkedBody}.
  *
  * <p>Short bodies are buffered, if there is memory, and passed on together with their heads. A
  * complete request needs no stream for its body, and running one takes longer than all other work
@@ -44,7 +44,7 @@ final class RequestLimits
   /** S3 allows 8 KiB of headers; the rest is for the request line, which has its own limit. */
   static final int HEAD_BYTES_MAX = 40 * 1024;
 
-  /** Maximum number of requests or chunks passed to the parser at once. */
+  /** Maximum number of requests passed to the parser at once. */
   static final int STOPS_MAX = 16;
 
   /** One request is at most so many pieces of a read: two of its head, and one of its body. */
@@ -151,6 +151,7 @@ final class RequestLimits
     private int sent;
     private int pieces;
     private volatile @Nullable BufferedRequest buffered;
+    private @Nullable ChunkedBody chunked;
     private boolean refused;
     private boolean ended;
     private boolean timerActive;
@@ -222,7 +223,7 @@ final class RequestLimits
               } else {
                 release();
                 if (!hasBeenPulled(in)) {
-                  readSize.expect(mayReadMuch() ? framing.bodyBytesLeft() : 0);
+                  readSize.expect(mayReadMuch() ? bodyBytesLeft() : 0);
                   pull(in);
                 }
               }
@@ -260,6 +261,10 @@ final class RequestLimits
 
     private void next(TLSProtocol.SessionBytes bytes) {
       pieces++;
+      if (framing.isInChunkedBody()) {
+        nextChunk(bytes);
+        return;
+      }
       int length = framing.scan(pending, sent);
       if (framing.headTooLong()) {
         refuse(bytes, length, OVERSIZED_HEADER);
@@ -298,6 +303,24 @@ final class RequestLimits
       afterPush();
     }
 
+    private void nextChunk(TLSProtocol.SessionBytes bytes) {
+      var body = chunked == null ? new ChunkedBody() : chunked;
+      var decoded = body.decode(pending, sent);
+      chunked = body.isComplete() ? null : body;
+      if (body.isComplete()) {
+        framing.endChunkedBody();
+      }
+      refused = body.isInvalid();
+      sent = refused ? pending.length : sent + decoded.consumed();
+      push(out, bytes.copy(bytes.session(), decoded.encoded()));
+      afterPush();
+    }
+
+    /** The number of bytes that are known to follow of the current body. */
+    private long bodyBytesLeft() {
+      return chunked == null ? framing.bodyBytesLeft() : chunked.chunkBytesLeft();
+    }
+
     private void afterPush() {
       if (sent == pending.length) {
         forget();
@@ -313,7 +336,7 @@ final class RequestLimits
     }
 
     private boolean hasPassedBody() {
-      return connection != null && connection.readsSignedBody() && framing.bodyBytesLeft() == 0;
+      return connection != null && connection.readsSignedBody() && bodyBytesLeft() == 0;
     }
 
     /** Adds the next bytes to the buffered request. */

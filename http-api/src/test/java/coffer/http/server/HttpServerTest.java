@@ -516,6 +516,32 @@ class HttpServerTest {
     }
   }
 
+  /** The larger chunk does not fit into the heap of this test. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 1024})
+  void chunksOfAnySizeAreStreamed(int mebibytes) throws Exception {
+    handler =
+        request ->
+            request
+                .entity()
+                .bytes()
+                .runFold(0L, (sum, piece) -> sum + piece.size(), system)
+                .thenApply(sum -> S3Response.empty(200).with("x-length", sum.toString()));
+    int length = (mebibytes << 20) + 10;
+    var mebibyte = "x".repeat(1 << 20);
+    try (var client = new RawClient(server.port())) {
+      client.send(
+          "PUT /b/k HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n"
+              .formatted(length));
+      for (int sent = 0; sent < mebibytes; sent++) {
+        client.send(mebibyte);
+      }
+      client.send("0123456789\r\n0\r\n\r\nGET /b/k HTTP/1.1\r\nHost: h\r\n\r\n");
+      assertTrue(client.readHead().contains("x-length: " + length + "\r\n"));
+      assertTrue(client.readHead().contains("x-length: 0\r\n"));
+    }
+  }
+
   @Test
   void refusalWithinABodyBreaksTheConnectionAndLogsNoError() throws Exception {
     var errors =

@@ -92,13 +92,6 @@ final class RequestFramingTest {
   }
 
   @Test
-  void smallChunksAreLimitedPerPass() {
-    followWhole("PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
-    assertEquals(
-        "1\r\nx\r\n".length() * (STOPS_MAX - 1) + "1\r\n".length(), scan("1\r\nx\r\n".repeat(100)));
-  }
-
-  @Test
   void totalHeadSizeIsLimited() {
     followWhole(HEAD);
     for (int header = 0; header < 20 && !framing.headTooLong(); header++) {
@@ -110,13 +103,6 @@ final class RequestFramingTest {
   @Test
   void unterminatedLineIsLimited() {
     assertEquals(HEAD_BYTES_MAX + 1, scan("G".repeat(1000)));
-    assertTrue(framing.headTooLong());
-  }
-
-  @Test
-  void trailerSizeIsLimited() {
-    followWhole("PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n");
-    scan("x-trailer: value\r\n".repeat(100));
     assertTrue(framing.headTooLong());
   }
 
@@ -137,10 +123,12 @@ final class RequestFramingTest {
   }
 
   @Test
-  void chunkedBodyDataIsNotCountedAsHead() {
-    followWhole("PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
-    followWhole("3E8;ext=1\r\n" + "\r\n".repeat(500) + "\r\n");
-    followWhole("0\r\n\r\n" + HEAD);
+  void scanStopsBeforeAChunkedBody() {
+    var head = "PUT / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n";
+    assertEquals(head.length(), scan(head + "0\r\n\r\n"));
+    assertTrue(framing.isInChunkedBody());
+    framing.endChunkedBody();
+    followWhole(HEAD);
     assertTrue(framing.isInHead());
   }
 

@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the limits for unauthenticated clients. Pinned to Pekko HTTP 1.3.0. */
 final class RequestLimitsTest {
-  private static final ByteString CHUNKS = ByteString.fromString("3\r\nabc\r\n0\r\n\r\n");
+  /** A read cannot divide a chunk of one byte, so the parser gets the same bytes. */
+  private static final ByteString CHUNKS = ByteString.fromString("1\r\na\r\n0\r\n\r\n");
 
   private static final ConnectionRegistry CONNECTIONS = new ConnectionRegistry(1);
 
