@@ -36,6 +36,11 @@ public enum HeapShare {
     return heapBytes / 8;
   }
 
+  /** What connections may hold for clients that have stopped reading, beyond a segment each. */
+  public static long ofStalledResponses(long heapBytes) {
+    return heapBytes / 16;
+  }
+
   /** The budget in this process. */
   public long bytes() {
     return of(Runtime.getRuntime().maxMemory());

@@ -2,26 +2,26 @@ package coffer.http.server;
 
 import coffer.http.server.socket.Acceptor;
 import coffer.http.server.socket.SocketStage;
+import coffer.kms.stage.Timeouts;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
-import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.http.impl.engine.HttpConnectionIdleTimeoutBidi;
-import org.apache.pekko.http.impl.engine.server.GracefulTerminatorStage;
 import org.apache.pekko.http.impl.engine.server.HttpAttributes;
-import org.apache.pekko.http.impl.engine.server.MasterServerTerminator;
-import org.apache.pekko.http.impl.engine.server.ServerTerminator;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.Connection;
 import org.apache.pekko.http.scaladsl.Http$;
 import org.apache.pekko.http.scaladsl.settings.ServerSettings;
-import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SystemMaterializer;
@@ -31,28 +31,33 @@ import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.scaladsl.TLSPlacebo$;
 import org.apache.pekko.util.ByteString;
 import scala.Option;
-import scala.jdk.javaapi.DurationConverters;
-import scala.jdk.javaapi.FutureConverters;
 
 /**
  * The stream of each connection of a port, from the socket through Pekko HTTP's layers to the
  * handler of requests. Pekko HTTP itself stacks them only on the sockets of Pekko's TCP actors.
  */
 final class ConnectionLayers implements Acceptor.Handler {
-  /** The materialized value: the end of the requests, and the means to bring it about. */
-  private final Flow<SslTlsInbound, SslTlsOutbound, Pair<CompletionStage<Done>, ServerTerminator>>
-      layers;
+  /** A feed that begins while the server stops is found after this time. */
+  private static final Duration FEED_CHECK = Duration.ofMillis(250);
 
-  private final BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> idleTimeout;
+  private final BidiFlow<
+          org.apache.pekko.http.scaladsl.model.HttpResponse,
+          SslTlsOutbound,
+          SslTlsInbound,
+          org.apache.pekko.http.scaladsl.model.HttpRequest,
+          NotUsed>
+      protocol;
+  private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
+  private final Traffic traffic;
   private final Optional<SSLContext> tls;
   private final Attributes cancellation;
   private final ConnectionRegistry connections;
   private final Materializer materializer;
-  private final MasterServerTerminator terminators;
+  private final Map<SocketStage, OutgoingResponses> open = new ConcurrentHashMap<>();
+  private volatile boolean stopping;
 
   ConnectionLayers(
       LimitedHttp http,
@@ -65,28 +70,31 @@ final class ConnectionLayers implements Acceptor.Handler {
     cancellation =
         Http$.MODULE$.cancellationStrategyAttributeForDelay(settings.streamCancellationDelay());
     materializer = SystemMaterializer.get(system).materializer();
-    terminators = new MasterServerTerminator(system.log());
-    var protocol =
-        GracefulTerminatorStage.apply(system, settings)
-            .atop(http.serverLayer(settings, Option.empty(), system.log(), tls.isPresent()))
-            .atop(http.limits());
-    idleTimeout =
+    this.handler = handler;
+    traffic = http.traffic();
+    protocol =
         new BidiFlow<>(
-            HttpConnectionIdleTimeoutBidi.apply(settings.timeouts().idleTimeout(), Option.empty()));
-    layers = requests(handler).joinMat(new BidiFlow<>(protocol), Keep.both());
+            http.serverLayer(settings, Option.empty(), system.log(), tls.isPresent())
+                .atop(http.limits()));
   }
 
-  /** One request at a time; ends when requests and responses have ended. */
-  private static Flow<
-          org.apache.pekko.http.scaladsl.model.HttpRequest,
-          org.apache.pekko.http.scaladsl.model.HttpResponse,
-          CompletionStage<Done>>
-      requests(Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
+  /** Pekko HTTP's layers with the handler on top, which gets one request at a time. */
+  private Flow<SslTlsInbound, SslTlsOutbound, NotUsed> layers(OutgoingResponses responses) {
     return Flow.of(org.apache.pekko.http.scaladsl.model.HttpRequest.class)
-        .watchTermination(Keep.<NotUsed, CompletionStage<Done>>right())
-        .mapAsync(1, handler::apply)
-        .map(org.apache.pekko.http.scaladsl.model.HttpResponse.class::cast)
-        .watchTermination((requests, responses) -> requests.thenCompose(ended -> responses));
+        .mapAsync(
+            1,
+            request ->
+                handler.apply(
+                    ((HttpRequest) request).addAttribute(OutgoingResponses.KEY, responses)))
+        .map(
+            response ->
+                (org.apache.pekko.http.scaladsl.model.HttpResponse)
+                    (stopping ? closing(response) : response))
+        .join(protocol);
+  }
+
+  private static HttpResponse closing(HttpResponse response) {
+    return response.removeHeader("Connection").addHeader(Connection.create("close"));
   }
 
   /** Pekko HTTP speaks to a TLS layer, from which requests learn their version and cipher. */
@@ -98,31 +106,62 @@ final class ConnectionLayers implements Acceptor.Handler {
   }
 
   @Override
-  public CompletionStage<Done> serve(InetSocketAddress client, SocketStage socket) {
+  public CompletionStage<Void> serve(InetSocketAddress client, SocketStage socket) {
     var session = tls.map(socket::secure).orElse(TLSPlacebo$.MODULE$::dummySession);
     var attributes = cancellation.and(new HttpAttributes.RemoteAddress(client));
-    var running =
-        layers
-            .join(messagesOf(session).atop(idleTimeout))
-            .watchTermination(Keep.both())
-            .join(socket)
-            .addAttributes(attributes.and(socket.readSize()).and(socket.queueTime()))
-            .run(materializer);
-    var terminator = running.first().second();
-    terminators.registerConnection(terminator, materializer.executionContext());
-    running.second().whenComplete((ended, failed) -> terminators.removeConnection(terminator));
-    return running.first().first();
+    var responses = new OutgoingResponses(traffic, socket.window());
+    socket.reportTo(responses);
+    layers(responses)
+        .join(messagesOf(session))
+        .join(socket)
+        .addAttributes(attributes.and(socket.readSize()).and(socket.queueTime()))
+        .run(materializer);
+    open.put(socket, responses);
+    if (stopping) {
+      socket.closeWhenIdle();
+    }
+    return socket
+        .closed()
+        .thenRun(
+            () -> {
+              responses.close();
+              open.remove(socket);
+            });
   }
 
   boolean hasTls() {
     return tls.isPresent();
   }
 
-  /** Waits for requests in progress, and closes the remaining connections at the deadline. */
+  /**
+   * Closes each connection once the kernel has taken its last response, and the remaining ones at
+   * the deadline. Pekko HTTP's own termination is not used, because it cuts downloads off at once.
+   */
   CompletionStage<Void> terminate(Duration hardDeadline) {
+    stopping = true;
     connections.flush();
-    var deadline = DurationConverters.toScala(hardDeadline);
-    return FutureConverters.asJava(terminators.terminate(deadline, materializer.executionContext()))
-        .thenAccept(terminated -> {});
+    var sockets = List.copyOf(open.keySet());
+    sockets.forEach(SocketStage::closeWhenIdle);
+    var closed =
+        CompletableFuture.allOf(
+            sockets.stream()
+                .map(socket -> socket.closed().toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
+    Timeouts.SHARED.unless(
+        closed,
+        hardDeadline.toNanos(),
+        () -> sockets.forEach(socket -> socket.abort("the server has stopped")));
+    abortFeedsUntil(closed);
+    return closed;
+  }
+
+  private void abortFeedsUntil(CompletableFuture<Void> closed) {
+    open.forEach(
+        (socket, responses) -> {
+          if (responses.isSendingFeed()) {
+            socket.abort("the server is stopping");
+          }
+        });
+    Timeouts.SHARED.unless(closed, FEED_CHECK.toNanos(), () -> abortFeedsUntil(closed));
   }
 }

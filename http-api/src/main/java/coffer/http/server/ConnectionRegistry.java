@@ -2,6 +2,7 @@ package coffer.http.server;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.http.server.socket.SendWindow;
 import coffer.http.wire.Connection;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -10,16 +11,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The registry of open connections, which closes the least useful ones when the server approaches
@@ -28,9 +32,9 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
  * <p>A connection is unauthenticated until a request with a valid signature arrives on it.
  * Unauthenticated connections are closed after 20 seconds of silence. When the server is crowded,
  * those without a request in progress may take up a quarter of the limit; beyond that, the oldest
- * are closed. Anonymous requests are served on at most half of the limit. Authenticated connections
- * are closed only when idle, longest idle first, as clients expect of HTTP servers. If all are
- * busy, a sixteenth of the limit is reserved for health checks and metrics, which need no
+ * are closed. Anonymous requests are served on at most three quarters of the limit. Authenticated
+ * connections are closed only when idle, longest idle first, as clients expect of HTTP servers. If
+ * all are busy, a sixteenth of the limit is reserved for health checks and metrics, which need no
  * admission, and other requests fail with SlowDown.
  *
  * <p>Admitting a request costs one look-up. All connections are checked every 100 ms while the
@@ -123,6 +127,8 @@ final class ConnectionRegistry {
     private volatile boolean refused;
     private volatile boolean reprieved;
     private volatile long queuedNanos;
+    private volatile @Nullable SendWindow window;
+    private final AtomicInteger responsesUnsent = new AtomicInteger();
 
     private TrackedConnection(InetSocketAddress client, Peer peer, long queuedNanos) {
       this.queuedNanos = queuedNanos;
@@ -160,6 +166,16 @@ final class ConnectionRegistry {
       return queuedNanos;
     }
 
+    void sendsThrough(SendWindow ofSocket) {
+      window = ofSocket;
+    }
+
+    @Override
+    public int sendWindow(boolean bySpeed) {
+      var known = window;
+      return known == null ? Integer.MAX_VALUE : known.bytes(bySpeed);
+    }
+
     /**
      * This connection as a request sees it that a proxy has passed on. The next one may be another
      * client's, so an anonymous request does not inherit the standing of a signed one.
@@ -182,6 +198,11 @@ final class ConnectionRegistry {
         @Override
         public long queuedNanos() {
           return queuedNanos;
+        }
+
+        @Override
+        public int sendWindow(boolean bySpeed) {
+          return TrackedConnection.this.sendWindow(bySpeed);
         }
 
         @Override
@@ -216,10 +237,27 @@ final class ConnectionRegistry {
       idleSince = nanoTime.getAsLong();
     }
 
-    /**
-     * Called when the last request has been processed, though its response may still be in the
-     * write buffer.
-     */
+    /** Keeps the connection in use until the response to an admitted request has been sent. */
+    void keepUntil(CompletionStage<?> sent) {
+      if (active) {
+        responsesUnsent.incrementAndGet();
+        if (lost) {
+          connections.putIfAbsent(client, this);
+        }
+        sent.thenRun(
+            () -> {
+              idleSince = nanoTime.getAsLong();
+              responsesUnsent.decrementAndGet();
+              removeIfOver();
+            });
+      }
+    }
+
+    private boolean isInUse() {
+      return active || responsesUnsent.get() > 0;
+    }
+
+    /** Called when the response to the last request is ready to be sent. */
     void requestCompleted() {
       idleSince = nanoTime.getAsLong();
       active = false;
@@ -252,7 +290,14 @@ final class ConnectionRegistry {
     /** Called when the connection has been closed. */
     void closed() {
       lost = true;
-      connections.remove(client, this);
+      removeIfOver();
+    }
+
+    /** A client that has closed only its own side still occupies a place while it downloads. */
+    private void removeIfOver() {
+      if (lost && responsesUnsent.get() == 0) {
+        connections.remove(client, this);
+      }
     }
   }
 
@@ -295,8 +340,10 @@ final class ConnectionRegistry {
     return signed
         ? atLeast(
             connectionsMax - reserved(),
-            connection -> connection.authenticated || connection.active)
-        : atLeast(connectionsMax / 2, connection -> !connection.authenticated && connection.active);
+            connection -> connection.authenticated || connection.isInUse())
+        : atLeast(
+            connectionsMax * 3 / 4,
+            connection -> !connection.authenticated && connection.isInUse());
   }
 
   /**
@@ -341,9 +388,9 @@ final class ConnectionRegistry {
     boolean behind = crowded() && busy.getAsBoolean();
     long idleNanos = (behind ? SILENCE_MAX : IDLE_MIN).toNanos();
     for (var connection : connections.values()) {
-      if (!connection.authenticated && !connection.active) {
+      if (!connection.authenticated && !connection.isInUse()) {
         unauthenticated.add(connection);
-      } else if (!connection.active && now - connection.idleSince >= idleNanos) {
+      } else if (!connection.isInUse() && now - connection.idleSince >= idleNanos) {
         idle.add(connection);
       }
     }

@@ -87,6 +87,9 @@ final class Exchange {
   CompletionStage<HttpResponse> handle(HttpRequest request) {
     var requestId = newRequestId();
     var connection = connections.of(request);
+    var outgoing = request.getAttribute(OutgoingResponses.KEY);
+    outgoing.ifPresent(OutgoingResponses::requestArrived);
+    outgoing.map(OutgoingResponses::window).ifPresent(connection::sendsThrough);
     var entity = new IncomingEntity(request, materializer, connection::bodyOpened);
     var received = receive(request, entity, connection, requestId);
     var observed =
@@ -101,40 +104,36 @@ final class Exchange {
                 response.status() < 400 || connection.isRefused()
                     ? CompletableFuture.completedFuture(response)
                     : entity.drained(drains).thenApply(drained -> response))
-        .thenApply(response -> observed.map(one -> one.observed(response)).orElse(response))
-        .thenApply(response -> Responses.toPekko(tracked(response, connection), requestId))
         .thenApply(
-            response ->
-                entity.expectsContinueForEmptyBody() || connection.isRefused()
-                    ? response.addHeader(Connection.create("close"))
-                    : response);
+            response -> {
+              var rendered = Responses.toPekko(abortable(response, connection), requestId);
+              var sent =
+                  outgoing
+                      .map(all -> all.add(request, rendered, isFeed(response)))
+                      .orElseGet(() -> CompletableFuture.completedFuture(0L));
+              // An error is no reason to keep the connection of a client that does not read.
+              if (response.status() < 400) {
+                connection.keepUntil(sent);
+              }
+              connection.requestCompleted();
+              observed.ifPresent(one -> one.endWith(response, sent));
+              return entity.expectsContinueForEmptyBody() || connection.isRefused()
+                  ? rendered.addHeader(Connection.create("close"))
+                  : rendered;
+            });
   }
 
-  /**
-   * Marks the request as completed when the response has been streamed, so that the connection does
-   * not count as idle before.
-   */
-  private static S3Response tracked(
+  /** Whether a response is a stream of events or lines, rather than a document that takes long. */
+  private static boolean isFeed(S3Response response) {
+    return response.content() instanceof S3Response.Chunked
+        && !"application/xml".equals(response.headers().get("Content-Type"));
+  }
+
+  private static S3Response abortable(
       S3Response response, ConnectionRegistry.TrackedConnection connection) {
-    return switch (response.content()) {
-      case S3Response.Streamed(var length, var bytes) when length > 0 ->
-          response.with(new S3Response.Streamed(length, tracked(bytes, connection)));
-      case S3Response.Chunked(var bytes) ->
-          response.with(new S3Response.Chunked(tracked(abortable(bytes, connection), connection)));
-      default -> {
-        connection.requestCompleted();
-        yield response;
-      }
-    };
-  }
-
-  private static Source<ByteString, NotUsed> tracked(
-      Source<ByteString, NotUsed> bytes, ConnectionRegistry.TrackedConnection connection) {
-    return bytes.watchTermination(
-        (nothing, ended) -> {
-          ended.whenComplete((done, failure) -> connection.requestCompleted());
-          return nothing;
-        });
+    return response.content() instanceof S3Response.Chunked(var bytes)
+        ? response.with(new S3Response.Chunked(abortable(bytes, connection)))
+        : response;
   }
 
   /**

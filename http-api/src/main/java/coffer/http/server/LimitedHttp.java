@@ -34,6 +34,9 @@ final class LimitedHttp extends HttpExt {
   /** Faster, a thousand handshakes make the requests in progress on a small node time out. */
   private static final Duration TLS_QUEUE_TIME = Duration.ofSeconds(20);
 
+  /** Longer than any pause of a slow operation, but short enough to remove dead connections. */
+  private static final Duration IDLE_TIME = Duration.ofMinutes(2);
+
   private final ReadBufferBudget memory = ReadBufferBudget.ofHeap();
   private final ConnectionRegistry connections;
   private final Traffic traffic = new Traffic();
@@ -76,7 +79,7 @@ final class LimitedHttp extends HttpExt {
   /** The layers below the HTTP parser. */
   BidiFlow<SslTlsOutbound, SslTlsOutbound, SslTlsInbound, SslTlsInbound, NotUsed> limits() {
     return BidiFlow.fromFlows(
-        Flow.of(SslTlsOutbound.class).map(traffic::sending).asScala(),
+        Flow.of(SslTlsOutbound.class).asScala(),
         Flow.of(SslTlsInbound.class)
             .map(traffic::receiving)
             .via(new RequestLimits(memory, connections))
@@ -95,7 +98,8 @@ final class LimitedHttp extends HttpExt {
             settings.backlog(),
             ConnectionLimit.queued(),
             settings.maxConnections(),
-            layers.hasTls() ? TLS_QUEUE_TIME : QUEUE_TIME);
+            layers.hasTls() ? TLS_QUEUE_TIME : QUEUE_TIME,
+            IDLE_TIME);
     return Acceptor.bind(selector, address, limits, actors.getDispatcher(), layers);
   }
 }

@@ -21,12 +21,9 @@ public final class Traffic {
     return inbound;
   }
 
-  /** Counts and returns what a connection sends. */
-  TLSProtocol.SslTlsOutbound sending(TLSProtocol.SslTlsOutbound outbound) {
-    if (outbound instanceof TLSProtocol.SendBytes bytes) {
-      sent.add(bytes.bytes().size());
-    }
-    return outbound;
+  /** Counts bytes that the kernel has taken. */
+  void sending(int bytes) {
+    sent.add(bytes);
   }
 
   public long received() {

@@ -1,6 +1,5 @@
 package coffer.http.server;
 
-import java.time.Duration;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.javadsl.model.Uri;
@@ -9,7 +8,6 @@ import org.apache.pekko.http.javadsl.model.headers.Server;
 import org.apache.pekko.http.javadsl.settings.ParserSettings;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.http.scaladsl.settings.ParserSettings.ErrorLoggingVerbosity$;
-import scala.concurrent.duration.FiniteDuration;
 
 /**
  * The settings of Pekko HTTP that keep S3 requests unmodified. They are set in code, so that
@@ -31,18 +29,13 @@ final class WireSettings {
   /** Linux's default maximum. A client that finds it full tries again only after a second. */
   private static final int BACKLOG = 4_096;
 
-  /** Longer than any pause of a slow operation, but short enough to remove dead connections. */
-  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
-
   private WireSettings() {}
 
   static ServerSettings of(ActorSystem system) {
     var settings = ServerSettings.create(system);
+    // Exchange limits the time for a response, and SocketStage the time without progress.
     var timeouts =
-        settings
-            .getTimeouts()
-            .withRequestTimeout(seconds(Duration.ZERO)) // Exchange applies its own
-            .withIdleTimeout(seconds(IDLE_TIMEOUT));
+        settings.getTimeouts().withRequestTimeout(scala.concurrent.duration.Duration.Zero());
     return settings
         .withTimeouts(timeouts)
         .withServerHeader(Optional.of(Server.create(ProductVersion.create("Coffer", ""))))
@@ -69,10 +62,5 @@ final class WireSettings {
         .withMaxHeaderValueLength(HEADER_VALUE_CHARS_MAX)
         .withMaxContentLength(Long.MAX_VALUE)
         .withErrorLoggingVerbosity(ErrorLoggingVerbosity$.MODULE$.apply("off"));
-  }
-
-  private static FiniteDuration seconds(Duration duration) {
-    return scala.concurrent.duration.Duration.create(
-        duration.toSeconds(), java.util.concurrent.TimeUnit.SECONDS);
   }
 }

@@ -35,4 +35,13 @@ public interface Connection {
   default boolean isForwarded() {
     return false;
   }
+
+  /**
+   * The number of bytes that a download should hand to this connection at a time.
+   *
+   * @param bySpeed whether the size must be justified by what the client has taken lately
+   */
+  default int sendWindow(boolean bySpeed) {
+    return Integer.MAX_VALUE;
+  }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class ConnectionRegistryTest {
@@ -152,13 +153,13 @@ final class ConnectionRegistryTest {
   }
 
   @Test
-  void anonymousClientsOfAProxyGetHalfOfThePlacesWhoeverUsedThemBefore() {
-    var shared = register(PLACES / 2 + 1);
+  void anonymousClientsOfAProxyGetTheirShareWhoeverUsedThemBefore() {
+    var shared = register(PLACES * 3 / 4 + 1);
     for (var place : shared) {
       place.forwarded().admit(true);
       place.requestCompleted();
     }
-    shared.subList(0, PLACES / 2).forEach(place -> place.forwarded().admit(false));
+    shared.subList(0, PLACES * 3 / 4).forEach(place -> place.forwarded().admit(false));
     var last = shared.getLast().forwarded();
     assertThrows(S3Exception.class, () -> last.admit(false));
     last.admit(true);
@@ -203,11 +204,40 @@ final class ConnectionRegistryTest {
   }
 
   @Test
-  void anonymousRequestsUseAtMostHalfOfLimit() {
-    register(PLACES / 2).forEach(place -> place.admit(false));
-    register(PLACES / 4).forEach(place -> place.admit(true));
+  void anonymousRequestsUseAtMostThreeQuartersOfLimit() {
+    register(PLACES * 3 / 4).forEach(place -> place.admit(false));
+    register(PLACES / 8).forEach(place -> place.admit(true));
     var oneMore = register();
     assertThrows(S3Exception.class, () -> oneMore.admit(false));
     oneMore.admit(true);
+  }
+
+  @Test
+  void anonymousDownloadIsNotSilentUntilItsLastByteIsSent() {
+    var sent = new CompletableFuture<Void>();
+    var download = register();
+    download.admit(false);
+    download.keepUntil(sent);
+    download.requestCompleted();
+    var neverAdmitted = register();
+    neverAdmitted.keepUntil(sent);
+    after(Duration.ofHours(1));
+    sent.complete(null);
+    after(Duration.ofSeconds(19));
+    assertEquals(List.of(1), cutOff);
+    after(Duration.ofSeconds(1));
+    assertEquals(List.of(1, 0), cutOff);
+  }
+
+  @Test
+  void halfClosedConnectionCountsWhileItDownloads() {
+    var sent = new CompletableFuture<Void>();
+    var download = register();
+    download.admit(false);
+    download.closed();
+    download.keepUntil(sent);
+    assertEquals(1, room.size());
+    sent.complete(null);
+    assertEquals(0, room.size());
   }
 }

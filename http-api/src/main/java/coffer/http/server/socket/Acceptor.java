@@ -33,8 +33,10 @@ public final class Acceptor {
    * @param queuedMax number of accepted connections that may wait to be served
    * @param connectionsMax number of connections that are served at a time
    * @param queueTime in which a busy node serves those that wait, if it has places for them
+   * @param idleTime after which a connection is closed if no byte has moved on it
    */
-  public record Limits(int backlog, int queuedMax, int connectionsMax, Duration queueTime) {}
+  public record Limits(
+      int backlog, int queuedMax, int connectionsMax, Duration queueTime, Duration idleTime) {}
 
   /** The server of connections. */
   @FunctionalInterface
@@ -55,6 +57,7 @@ public final class Acceptor {
   private final AcceptQueue queue;
   private final int queuedMax;
   private final Duration queueTime;
+  private final Duration idleTime;
 
   // Guarded by this.
   private int places;
@@ -74,6 +77,7 @@ public final class Acceptor {
     this.queue = new AcceptQueue(selector);
     this.queuedMax = limits.queuedMax();
     this.queueTime = limits.queueTime();
+    this.idleTime = limits.idleTime();
     this.places = limits.connectionsMax();
     this.key = selector.register(port, _ -> accept());
   }
@@ -98,6 +102,8 @@ public final class Acceptor {
       port.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, limits.backlog());
       var acceptor = new Acceptor(selector, port, limits, threads, handler);
       acceptor.awaitClient();
+      // Linking the C library takes a tenth of a second, which the start need not wait for.
+      CompletableFuture.runAsync(() -> UnsentLimit.applyTo(acceptor.port()));
       return acceptor;
     } catch (IOException | RuntimeException failed) {
       port.close();
@@ -181,7 +187,7 @@ public final class Acceptor {
 
   private CompletionStage<?> serve(AcceptQueue.Waiting next) {
     try {
-      return handler.serve(next.client, new SocketStage(selector, next));
+      return handler.serve(next.client, new SocketStage(selector, next, idleTime));
     } catch (RuntimeException failed) {
       LOG.error("cannot serve a connection", failed);
       selector.close(next.socket);

@@ -1,5 +1,6 @@
 package coffer.http.server.socket;
 
+import coffer.store.HeapShare;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
@@ -8,10 +9,14 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
+import org.apache.pekko.Done;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
@@ -33,22 +38,29 @@ import org.slf4j.LoggerFactory;
  * materialized once.
  *
  * <p>The end of its input closes the connection after the last write, see {@link LingeringClose}; a
- * failure on either side resets it. When the client has closed its side, the output ends and
- * writing goes on. To notice that without demand, the stage reads once ahead.
+ * failure on either side resets it, unless the kernel has all responses, which a reset would
+ * discard. A connection on which no byte moves for too long ends in the same way. When the client
+ * has closed its side, the output ends and writing goes on. To notice that without demand, the
+ * stage reads once ahead.
  *
  * <p>With {@link TlsRecords}, its elements are plaintext.
  */
 public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   private static final Logger LOG = LoggerFactory.getLogger(SocketStage.class);
 
-  /** Each write wakes the reader: with half of this, large downloads are a tenth slower. */
-  private static final int WRITE_BYTES = 512 * 1024;
-
   /** After so many bytes a fast download gives its thread to other connections. */
   private static final int ROW_BYTES_MAX = 2 << 20;
 
-  /** How long the last write waits for a client that takes none of it. */
-  private static final Duration LINGER_MAX = Duration.ofMinutes(2);
+  /**
+   * The bytes for a socket that is full after this time count against the budget of stalled
+   * connections.
+   */
+  private static final Duration STALL_TIME = Duration.ofMillis(250);
+
+  private static final AtomicLong STALLED_BYTES_LEFT =
+      new AtomicLong(HeapShare.ofStalledResponses(Runtime.getRuntime().maxMemory()));
+
+  private static final int CHECKS_PER_IDLE_TIME = 12;
 
   /** After a longer wait, a client that has closed its side is taken to have given up. */
   static final Duration LATE = Duration.ofMillis(250);
@@ -56,7 +68,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
   /** The kernel copies from and to memory outside the heap; no connection keeps any. */
   private static final ThreadLocal<ByteBuffer> PASSAGE =
       ThreadLocal.withInitial(
-          () -> ByteBuffer.allocateDirect(Math.max(WRITE_BYTES, ReadSize.BYTES_MAX)));
+          () -> ByteBuffer.allocateDirect(Math.max(SendWindow.BYTES_MAX, ReadSize.BYTES_MAX)));
 
   private final Inlet<ByteString> in = Inlet.create("Socket.write");
   private final Outlet<ByteString> out = Outlet.create("Socket.read");
@@ -66,9 +78,16 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
   private final ByteString prefix;
   private final long queuedNanos;
   private final ReadSize readSize = new ReadSize();
+  private final Duration idleTime;
+  private final SendWindow window = new SendWindow(STALLED_BYTES_LEFT, System::nanoTime);
+  private final CompletableFuture<Done> draining = new CompletableFuture<>();
+  private final CompletableFuture<Throwable> aborting = new CompletableFuture<>();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private SendListener listener = SendListener.NONE;
   private @Nullable TlsRecords tls;
 
-  SocketStage(SocketSelector selector, AcceptQueue.Waiting accepted) {
+  SocketStage(SocketSelector selector, AcceptQueue.Waiting accepted, Duration idleTime) {
+    this.idleTime = idleTime;
     this.selector = selector;
     this.socket = accepted.socket;
     this.prefix = accepted.prefix;
@@ -90,6 +109,30 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
     return tls == null ? new QueueTime(queuedNanos) : QueueTime.NONE;
   }
 
+  /** Sets the listener; call before the stage is materialized. */
+  public void reportTo(SendListener responses) {
+    listener = responses;
+  }
+
+  /** Closes the connection as soon as its listener is idle. Any thread may call it. */
+  public void closeWhenIdle() {
+    draining.complete(Done.done());
+  }
+
+  /** Ends the connection now. Any thread may call it. */
+  public void abort(String reason) {
+    aborting.complete(new StreamTcpException(reason));
+  }
+
+  /** Completes when nothing more is read or written. */
+  public CompletionStage<Void> closed() {
+    return closed;
+  }
+
+  public SendWindow window() {
+    return window;
+  }
+
   public ReadSize readSize() {
     return readSize;
   }
@@ -105,10 +148,11 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
   }
 
   private final class Logic extends TimerGraphStageLogic {
-    private static final String LINGER = "linger";
+    private static final String IDLE = "idle";
+    private static final String STALL = "stall";
 
     private @Nullable SelectionKey key;
-    private ByteString unwritten = ByteString.emptyByteString();
+    private final SocketOutput output = new SocketOutput(socket, tls, window, listener);
     private @Nullable ByteString ahead = prefix.isEmpty() || tls != null ? null : prefix;
 
     /** Whether the socket probably has more, so that trying is cheaper than asking the selector. */
@@ -120,7 +164,10 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
     /** Whether the client has closed its side, or the connection is reset. */
     private boolean inputEnded;
 
-    private boolean closed;
+    private boolean closesWhenIdle;
+
+    /** The number of checks since a byte was last read or written. */
+    private int idleChecks;
 
     /** Whether the connection was served {@linkplain #LATE late}, and has got no response yet. */
     private boolean late = queuedNanos >= LATE.toNanos();
@@ -133,9 +180,9 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
           new AbstractInOutHandler() {
             @Override
             public void onPush() {
-              unwritten = grab(in);
-              if (writtenInRow >= ROW_BYTES_MAX && !unwritten.isEmpty()) {
-                await(SelectionKey.OP_WRITE);
+              output.offer(grab(in));
+              if (writtenInRow >= ROW_BYTES_MAX && output.isPending()) {
+                awaitRoom();
               } else {
                 write();
               }
@@ -167,7 +214,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
               ahead = null;
               if (!(cause instanceof NonFailureCancellation)) {
                 reset(cause);
-              } else if (!hasOutput()) {
+              } else if (!output.isPending() && !listener.isSending()) {
                 close();
                 completeStage();
               }
@@ -178,6 +225,9 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
     @Override
     public void preStart() {
       setKeepGoing(true);
+      scheduleOnce(IDLE, idleTime.dividedBy(CHECKS_PER_IDLE_TIME));
+      draining.thenAccept(createAsyncCallback((Done _) -> drain())::invoke);
+      aborting.thenAccept(createAsyncCallback((Throwable cause) -> reset(cause))::invoke);
       var ready = createAsyncCallback((Integer operations) -> onReady(operations));
       try {
         key = selector.register(socket, ready::invoke);
@@ -193,7 +243,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
 
     private void onReady(int operations) {
       writtenInRow = 0;
-      if ((operations & SelectionKey.OP_WRITE) != 0 && hasOutput()) {
+      if ((operations & SelectionKey.OP_WRITE) != 0 && output.isPending()) {
         write();
       }
       if ((operations & SelectionKey.OP_READ) != 0 && ahead == null && !isClosed(out)) {
@@ -219,6 +269,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
         return;
       }
       flowing = count == wanted;
+      idleChecks = count > 0 ? 0 : idleChecks;
       if (count < 0) {
         inputEnded = true;
         complete(out);
@@ -238,7 +289,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
         completeStage();
         return;
       }
-      if (hasOutput()) {
+      if (output.isPending()) {
         write();
       }
     }
@@ -267,62 +318,83 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       }
     }
 
-    private boolean hasOutput() {
-      return !unwritten.isEmpty() || (tls != null && tls.hasUnsent());
-    }
-
     private void write() {
       late = false;
       try {
-        for (var passage = nextOutput(); passage.hasRemaining(); passage = nextOutput()) {
-          int count = socket.write(passage);
-          boolean full = passage.hasRemaining();
-          if (tls == null) {
-            unwritten = unwritten.drop(count);
-          } else {
-            tls.written(passage);
-          }
+        int count;
+        do {
+          var passage = PASSAGE.get().clear().limit(SendWindow.BYTES_MAX);
+          count = output.write(passage, /* last= */ isClosed(in));
           writtenInRow += count;
-          if (full || (writtenInRow >= ROW_BYTES_MAX && !unwritten.isEmpty())) {
-            await(SelectionKey.OP_WRITE);
+          idleChecks = count > 0 ? 0 : idleChecks;
+          if (passage.hasRemaining() || (writtenInRow >= ROW_BYTES_MAX && output.isPending())) {
+            awaitRoom();
             break;
           }
-        }
+        } while (count > 0);
       } catch (IOException failed) {
         broken(failed);
         return;
       }
-      afterWrite();
+      if (!output.isPending()) {
+        afterWrite();
+      }
     }
 
-    /** The next bytes for the socket; none if there is nothing that can be sent now. */
-    private ByteBuffer nextOutput() throws SSLException {
-      var passage = PASSAGE.get().clear().limit(WRITE_BYTES);
-      if (tls == null) {
-        unwritten.copyToBuffer(passage);
-      } else {
-        unwritten = unwritten.drop(tls.encrypt(unwritten, /* last= */ isClosed(in), passage));
+    private void awaitRoom() {
+      await(SelectionKey.OP_WRITE);
+      if (!isTimerActive(STALL)) {
+        scheduleOnce(STALL, STALL_TIME);
       }
-      return passage.flip();
     }
 
     private void afterWrite() {
-      if (tls != null && tls.hasOutputEnded()) {
+      if (isClosed(in) || (tls != null && tls.hasOutputEnded())) {
         completeStage();
-      } else if (hasOutput()) {
-        if (isClosed(in)) {
-          scheduleOnce(LINGER, LINGER_MAX);
+      } else if (closesWhenIdle && listener.isIdle()) {
+        // Pekko HTTP's cancellations are delayed, and a new request must not begin meanwhile.
+        if (tls != null) {
+          tls.close(socket);
         }
-      } else if (isClosed(in)) {
+        close();
         completeStage();
       } else if (!hasBeenPulled(in)) {
         pull(in);
       }
     }
 
+    private void drain() {
+      closesWhenIdle = true;
+      if (!closed.isDone() && !output.isPending()) {
+        afterWrite();
+      }
+    }
+
     @Override
-    public void onTimer(Object linger) {
-      reset(new StreamTcpException("the client does not read the end of its response"));
+    public void onTimer(Object timer) {
+      if (closed.isDone()) {
+        return;
+      }
+      if (timer.equals(STALL)) {
+        output.stall();
+      } else {
+        checkIdle();
+      }
+    }
+
+    /**
+     * The selector reports room only when much of the socket's buffer is free, which takes a slow
+     * client minutes. A write shows whether the client has taken anything at all.
+     */
+    private void checkIdle() {
+      if (output.isPending()) {
+        write();
+      }
+      if (++idleChecks > CHECKS_PER_IDLE_TIME) {
+        reset(new StreamTcpException("no byte has moved for " + idleTime.toSeconds() + " s"));
+      } else {
+        scheduleOnce(IDLE, idleTime.dividedBy(CHECKS_PER_IDLE_TIME));
+      }
     }
 
     private void broken(IOException cause) {
@@ -331,7 +403,9 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
 
     private void reset(Throwable cause) {
       try {
-        socket.setOption(StandardSocketOptions.SO_LINGER, 0);
+        if (!listener.isIdle()) {
+          socket.setOption(StandardSocketOptions.SO_LINGER, 0);
+        }
       } catch (IOException gone) {
         LOG.trace("cannot reset a connection", gone);
       }
@@ -349,17 +423,17 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
      * Also called ahead of {@link #postStop}, which waits for Pekko HTTP's delayed cancellation.
      */
     private void close() {
-      unwritten = ByteString.emptyByteString();
       ahead = null;
-      if (closed) {
+      if (closed.isDone()) {
         return;
       }
-      closed = true;
+      output.endElement();
       if (inputEnded || key == null) {
         selector.close(socket);
       } else {
         selector.lingering().close(socket, key);
       }
+      closed.complete(null);
     }
   }
 }

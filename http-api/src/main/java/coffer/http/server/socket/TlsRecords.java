@@ -139,6 +139,10 @@ final class TlsRecords {
     unsent = hasUnsent() ? unsent.drop(wire.position()) : ByteString.fromByteBuffer(wire);
   }
 
+  int unsentBytes() {
+    return unsent.size();
+  }
+
   boolean hasUnsent() {
     return !unsent.isEmpty();
   }
@@ -150,6 +154,12 @@ final class TlsRecords {
   /** Whether the closing alert has been sent. Before TLS 1.3, the client's causes it too. */
   boolean hasOutputEnded() {
     return !hasUnsent() && engine.isOutboundDone();
+  }
+
+  /** Tells the client that nothing follows, if the socket has room. */
+  void close(SocketChannel socket) {
+    engine.closeOutbound();
+    alert(socket);
   }
 
   /** After a failure, tells the client why, if the socket has room. */

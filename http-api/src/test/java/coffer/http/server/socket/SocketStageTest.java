@@ -3,6 +3,7 @@ package coffer.http.server.socket;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -26,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.StreamTcpException;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -53,6 +55,7 @@ final class SocketStageTest {
   private final BlockingQueue<Accepted> accepted = new LinkedBlockingQueue<>();
   private final List<Socket> clients = new ArrayList<>();
   private Acceptor acceptor;
+  private Duration idleTime = Duration.ofMinutes(2);
 
   private record Accepted(SocketStage socket, CompletableFuture<Void> ended) {}
 
@@ -65,7 +68,7 @@ final class SocketStageTest {
     return Acceptor.bind(
         selector,
         new InetSocketAddress(LOOPBACK, port),
-        new Acceptor.Limits(16, 4, 2, Duration.ofSeconds(7)),
+        new Acceptor.Limits(16, 4, 2, Duration.ofSeconds(7), idleTime),
         SYSTEM.getDispatcher(),
         (client, socket) -> {
           var connection = new Accepted(socket, new CompletableFuture<>());
@@ -171,6 +174,72 @@ final class SocketStageTest {
             }
           });
     }
+  }
+
+  @Test
+  void clientThatReadsSlowlyIsNotIdleButOneThatStopsIs() throws Exception {
+    idleTime = Duration.ofSeconds(2);
+    acceptor = bind(0);
+    try (var client = connectWithSmallBuffer()) {
+      var ended = serve(Source.single(ByteString.fromArrayUnsafe(new byte[MUCH])), Sink.ignore());
+      for (int read = 0; read < 30; read++) {
+        client.getInputStream().skipNBytes(20_000);
+        Thread.sleep(100);
+      }
+      assertFalse(ended.toCompletableFuture().isDone());
+      var failed = assertThrows(ExecutionException.class, () -> get(ended));
+      assertEquals("no byte has moved for 2 s", failed.getCause().getMessage());
+    }
+  }
+
+  private Socket connectWithSmallBuffer() throws IOException {
+    var client = new Socket();
+    client.setReceiveBufferSize(8192);
+    client.connect(new InetSocketAddress(LOOPBACK, acceptor.port()));
+    return client;
+  }
+
+  /**
+   * Sends bytes to a client that reads none until the connection is closed as idle, and returns how
+   * many the kernel took.
+   */
+  private int sendUntilIdle(int length) throws Exception {
+    idleTime = Duration.ofMillis(300);
+    acceptor = bind(0);
+    assertTrue(UnsentLimit.applyTo(acceptor.port()));
+    clients.add(connectWithSmallBuffer());
+    var socket = accepted.take().socket;
+    var taken = new AtomicInteger();
+    socket.reportTo(
+        new SendListener() {
+          @Override
+          public void sent(int bytes) {
+            taken.addAndGet(bytes);
+          }
+
+          @Override
+          public boolean isIdle() {
+            return taken.get() == length;
+          }
+        });
+    Source.single(ByteString.fromArray(random(length)))
+        .concat(Source.never())
+        .via(socket)
+        .run(SYSTEM);
+    get(socket.closed());
+    return taken.get();
+  }
+
+  @Test
+  void closingAnIdleConnectionDiscardsNothingThatTheKernelHas() throws Exception {
+    assertEquals(100_000, sendUntilIdle(100_000));
+    assertArrayEquals(random(100_000), clients.getLast().getInputStream().readAllBytes());
+  }
+
+  @Test
+  void kernelHoldsLittleForAStalledClient() throws Exception {
+    int taken = sendUntilIdle(MUCH);
+    assertTrue(taken > 0 && taken < 2 * UnsentLimit.BYTES, taken + " bytes");
   }
 
   @Test
