@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The object store used by the operations. The node implements it and encrypts, stores and indexes
@@ -95,6 +96,14 @@ public interface Objects {
      * Fails if a key is unusable.
      */
     CompletionStage<Plaintext> read(long from, long length, Requester requester);
+
+    /**
+     * Runs a task that reads several ranges one after another, and keeps the whole version readable
+     * until it returns. A single {@link #read} keeps only its own range.
+     */
+    default <T> T whileHeld(Supplier<T> reads) {
+      return reads.get();
+    }
   }
 
   /** The same objects, whose events name the request that caused them. */

@@ -4,6 +4,7 @@ import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Appends;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
@@ -18,10 +19,14 @@ import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.Requester;
 import coffer.store.object.TagSet;
 import coffer.store.object.WriteCondition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The objects of buckets, stored in the index and a blob store. Data is stored first and becomes
@@ -142,12 +147,13 @@ public final class StoredObjects implements Objects {
   }
 
   /**
-   * An object version that can be read even if it is deleted meanwhile, as long as the grace of its
-   * garbage lasts.
+   * An object version that can be read even if it is deleted meanwhile. The grace period of garbage
+   * covers the start of a read, and so all of a small one. A streamed read then holds its blobs.
    */
   private final class Pinned implements Handle {
     private final Bucket bucket;
     private final ObjectRecord record;
+    private volatile @Nullable StoreException expired;
 
     private Pinned(Bucket bucket, ObjectRecord record) {
       this.bucket = bucket;
@@ -162,7 +168,35 @@ public final class StoredObjects implements Objects {
     @Override
     public CompletionStage<Plaintext> read(long from, long length, Requester requester) {
       java.util.Objects.checkFromIndexSize(from, length, record.info().size());
-      return streams.reader().read(bucket, record.extents(), from, length, requester);
+      var failure = expired;
+      if (failure != null) {
+        return CompletableFuture.failedStage(failure);
+      }
+      return streams
+          .reader()
+          .read(bucket, record.extents(), from, length, requester)
+          .thenApply(
+              plaintext ->
+                  plaintext instanceof Plaintext.Streamed(var bytes)
+                      ? new Plaintext.Streamed(streams.holds().during(blobIds(from, length), bytes))
+                      : plaintext);
+    }
+
+    @Override
+    public <T> T whileHeld(Supplier<T> reads) {
+      try (var _ = streams.holds().hold(blobIds(0, info().size()), why -> expired = why)) {
+        return reads.get();
+      }
+    }
+
+    private List<String> blobIds(long from, long length) {
+      var ids = new ArrayList<String>();
+      for (var slice : Slice.of(record.extents(), from, length)) {
+        if (slice.extent().location() instanceof Extent.Blob blob) {
+          ids.add(blob.blobId());
+        }
+      }
+      return ids;
     }
   }
 

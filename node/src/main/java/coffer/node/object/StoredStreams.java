@@ -1,6 +1,7 @@
 package coffer.node.object;
 
 import coffer.kms.envelope.DataKeys;
+import coffer.node.object.hold.ReadHolds;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.SuspectChunks;
@@ -16,6 +17,7 @@ public final class StoredStreams {
   private final WrappingKeys wrappingKeys;
   private final RandomIds ids;
   private final Clock clock;
+  private final ReadHolds holds = new ReadHolds(System::nanoTime);
 
   /**
    * @param suspects learns what reads find lost, and is consulted before each
@@ -47,6 +49,11 @@ public final class StoredStreams {
 
   StreamReader reader() {
     return reader;
+  }
+
+  /** The blobs that are being read, which garbage collection must spare. */
+  public ReadHolds holds() {
+    return holds;
   }
 
   WrappingKeys wrappingKeys() {

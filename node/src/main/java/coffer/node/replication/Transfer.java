@@ -59,7 +59,9 @@ final class Transfer {
     var outcome =
         task.isMarker()
             ? source.marker(task.key(), task.versionId()).flatMap(this::ofMarker)
-            : source.version(task.key(), task.versionId()).flatMap(this::ofVersion);
+            : source
+                .version(task.key(), task.versionId())
+                .flatMap(handle -> handle.whileHeld(() -> ofVersion(handle)));
     upload.abort();
     return outcome;
   }

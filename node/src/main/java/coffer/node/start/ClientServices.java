@@ -37,6 +37,7 @@ import coffer.node.object.StoredStreams;
 import coffer.node.object.StoredUploads;
 import coffer.node.object.dependents.KeyDependents;
 import coffer.node.object.filesystem.ServedFolders;
+import coffer.node.object.hold.ReadHolds;
 import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.object.lifecycle.LockedObjectKeys;
 import coffer.node.object.lifecycle.Recoding;
@@ -250,7 +251,7 @@ final class ClientServices {
         metrics,
         base.workers(),
         stopWith);
-    var housekeeping = housekeeping(keys.accounts()::ids, quarantine, metrics);
+    var housekeeping = housekeeping(keys.accounts()::ids, quarantine, streams.holds(), metrics);
     NodeQuotas.start(index, keys.accounts(), housekeeping);
     keys.addTo(housekeeping);
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);
@@ -343,7 +344,7 @@ final class ClientServices {
   }
 
   private Workers housekeeping(
-      Supplier<Set<String>> accounts, Quarantine quarantine, Metrics metrics) {
+      Supplier<Set<String>> accounts, Quarantine quarantine, ReadHolds reads, Metrics metrics) {
     var index = base.index().index();
     var access = new LifecycleAccess(settings.clients().strictness(), clock);
     BooleanSupplier held = () -> base.hold().inForce() || base.index().diverged();
@@ -356,6 +357,7 @@ final class ClientServices {
         accounts,
         bucket -> index.leads(Scope.of(bucket).id()) && access.permits(bucket),
         held,
+        NodeHolds.start(reads, base, housekeeping, metrics),
         base.others().isEmpty(),
         settings.lifecycle(),
         base.time(),

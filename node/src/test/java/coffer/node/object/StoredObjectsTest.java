@@ -456,6 +456,24 @@ final class StoredObjectsTest {
         refused(() -> get(handle.read(0, 1, new Requester(CALLER, Optional.of(other))))));
   }
 
+  @Test
+  void streamedReadHoldsOnlyTheBlobsOfItsRange() throws Exception {
+    var bytes = random(PART_BYTES_MIN);
+    get(objects.put(put("key", body(bytes, OptionalLong.of(PART_BYTES_MIN), SEGMENT))));
+    var first = List.copyOf(blobs.blobs.keySet());
+    get(
+        objects.append(
+            put("key", body(bytes, OptionalLong.of(PART_BYTES_MIN), SEGMENT)), PART_BYTES_MIN));
+    var both = List.copyOf(blobs.blobs.keySet());
+    var handle = get(objects.find(BUCKET, "key", Optional.empty())).orElseThrow();
+
+    assertEquals(2, handle.whileHeld(() -> streams.holds().spare(both)).size());
+    get(handle.read(0, 100, REQUESTER));
+    assertEquals(0, streams.holds().spare(both).size());
+    get(handle.read(0, PART_BYTES_MIN, REQUESTER));
+    assertEquals(first, List.copyOf(streams.holds().spare(both)));
+  }
+
   private static ObjectEncryption kms(String arn, boolean bucketKey) {
     return ObjectEncryption.kms(arn, bucketKey);
   }

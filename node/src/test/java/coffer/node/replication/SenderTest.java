@@ -34,6 +34,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
@@ -53,9 +55,21 @@ final class SenderTest implements Sender.Listener {
   /** The status of each version here, newest first. A version's body is its id. */
   private final SequencedMap<String, String> here = new LinkedHashMap<>();
 
-  record Stored(ObjectInfo info) implements Objects.Handle {
+  /** A version that can be read only while it is held, as one that has been deleted meanwhile. */
+  record Stored(ObjectInfo info, AtomicBoolean held) implements Objects.Handle {
+    Stored(ObjectInfo info) {
+      this(info, new AtomicBoolean(true));
+    }
+
+    @Override
+    public <T> T whileHeld(Supplier<T> reads) {
+      held.set(true);
+      return reads.get();
+    }
+
     @Override
     public CompletionStage<Plaintext> read(long from, long length, Requester requester) {
+      assertTrue(held.get(), "the version is held");
       return completedStage(
           new Plaintext.Whole(ByteString.fromString(info.versionId().orElseThrow())));
     }
@@ -247,7 +261,7 @@ final class SenderTest implements Sender.Listener {
                       completedStage(
                           ((Optional<?>) arguments[2])
                               .flatMap(id -> listed((String) id).object())
-                              .map(Stored::new));
+                              .map(info -> new Stored(info, new AtomicBoolean())));
                   case "info" ->
                       CompletableFuture.failedStage(
                           new StoreException(

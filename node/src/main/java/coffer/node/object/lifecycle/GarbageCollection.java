@@ -2,6 +2,7 @@ package coffer.node.object.lifecycle;
 
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Garbage;
+import coffer.node.object.hold.BlobsInUse;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.ClockStability;
 import coffer.node.runtime.clock.QueueHead;
@@ -10,10 +11,13 @@ import coffer.node.storage.disk.LocalBlobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -26,12 +30,18 @@ import java.util.function.LongSupplier;
  * would be refused on a disk full of garbage. The leader at that time dated it, so a node deletes
  * garbage only after it has led for the whole period itself, by a clock that did not jump. No read
  * outlasts a standalone node, so there it is enough that the clock has not jumped since the start.
+ *
+ * <p>After the grace period, a blob is spared for as long as a node says that it is reading it. Its
+ * garbage row stays, so the sweep leaves it alone, and the next pass or leader asks again.
  */
 final class GarbageCollection {
   private static final int BATCH = 500;
 
-  /** Enough for most reads in progress. */
+  /** Enough for a read to start and take its hold. */
   private static final Duration SHORT_GRACE = Duration.ofMinutes(1);
+
+  /** How long a silent node delays the collection, if the grace period is longer. */
+  private static final Duration PATIENCE_MAX = Duration.ofMinutes(5);
 
   /** How long a standalone node must have run, if the grace period is longer. */
   static final Duration AFTER_START = Duration.ofMinutes(10);
@@ -40,6 +50,7 @@ final class GarbageCollection {
   private final BlobStore blobs;
   private final LocalBlobs local;
   private final BooleanSupplier held;
+  private final BlobsInUse inUse;
   private final Duration grace;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
@@ -60,6 +71,7 @@ final class GarbageCollection {
       BlobStore blobs,
       LocalBlobs local,
       BooleanSupplier held,
+      BlobsInUse inUse,
       Duration grace,
       boolean standalone,
       InstantSource clock,
@@ -68,6 +80,7 @@ final class GarbageCollection {
     this.blobs = blobs;
     this.local = local;
     this.held = held;
+    this.inUse = inUse;
     this.grace = grace;
     this.clock = clock;
     this.nanoTime = nanoTime;
@@ -84,18 +97,20 @@ final class GarbageCollection {
    * @return their number
    */
   synchronized int collect() {
-    int total = 0;
+    long before = collected();
+    var passes = new HashMap<String, Pass>();
     boolean more = true;
     while (more && !Thread.currentThread().isInterrupted()) {
       more = false;
       leading.keySet().removeIf(group -> !index.leads(group));
+      passes.keySet().retainAll(leading.keySet());
       for (var group : index.groups()) {
-        int batch = index.leads(group) ? collect(group) : 0;
-        total += batch;
-        more |= batch == BATCH;
+        if (index.leads(group) && !held.getAsBoolean()) {
+          more |= passes.computeIfAbsent(group, Pass::new).collectBatch();
+        }
       }
     }
-    return total;
+    return (int) (collected() - before);
   }
 
   /** The number of blobs that were deleted since the start. */
@@ -114,35 +129,81 @@ final class GarbageCollection {
     return grace.compareTo(SHORT_GRACE) > 0 && local.isRoomScarce() ? SHORT_GRACE : grace;
   }
 
-  /** Deletes one batch of a group; returns its size. */
-  private int collect(String group) {
-    if (held.getAsBoolean()) {
-      return 0;
+  /**
+   * One walk over a group's garbage, from the oldest on. The head of the queue stops at the first
+   * blob that is spared, and the walk goes on behind it.
+   */
+  private final class Pass {
+    private final String group;
+    private final Led led;
+
+    /**
+     * The spared rows that the next listing repeats. A listing starts at a date, and all parts of
+     * an object have the same one.
+     */
+    private final Set<Garbage> repeated = new HashSet<>();
+
+    /** The date that the walk has reached; empty while that is the head of the queue. */
+    private Optional<Instant> beyondHead = Optional.empty();
+
+    Pass(String group) {
+      this.group = group;
+      led =
+          leading.computeIfAbsent(
+              group, _ -> new Led(new ClockStability(clock, nanoTime), new QueueHead(nanoTime)));
     }
-    var led =
-        leading.computeIfAbsent(
-            group, name -> new Led(new ClockStability(clock, nanoTime), new QueueHead(nanoTime)));
-    var listed = index.garbage(group, led.head().date(), BATCH).toCompletableFuture().join();
-    var kept = graceNow();
-    var now = led.steady().steadyFor(kept, 0).or(this::steadySinceStart);
-    if (now.isEmpty()) {
-      led.head().forget();
-      return 0;
-    }
-    var due = listed.stream().filter(blob -> isDue(blob, now.get(), kept)).toList();
-    if (!due.isEmpty()) {
+
+    /** Deletes one batch but for the blobs in use, and returns whether more may be due. */
+    boolean collectBatch() {
+      var from = beyondHead.orElseGet(led.head()::date);
+      repeated.removeIf(blob -> blob.since().isBefore(from));
+      var listed = index.garbage(group, from, BATCH + repeated.size()).toCompletableFuture().join();
+      var kept = graceNow();
+      var now = led.steady().steadyFor(kept, 0).or(GarbageCollection.this::steadySinceStart);
+      if (now.isEmpty()) {
+        led.head().forget();
+        return false;
+      }
+      var due =
+          listed.stream()
+              .filter(blob -> isDue(blob, now.get(), kept) && !repeated.contains(blob))
+              .toList();
+      if (due.isEmpty()) {
+        return false;
+      }
       var ids = due.stream().map(Garbage::runId).toList();
-      blobs.delete(Scope.parse(group), ids).toCompletableFuture().join();
-      index.collected(group, ids).toCompletableFuture().join();
-      // Not to a date in the future, since new garbage would come before it.
-      due.stream()
-          .map(Garbage::since)
-          .filter(since -> !since.isAfter(now.get()))
-          .max(Comparator.naturalOrder())
-          .ifPresent(led.head()::advanceTo);
-      collected.add(due.size());
+      var spared = inUse.among(ids, Collections.min(List.of(kept, PATIENCE_MAX)));
+      if (spared.isEmpty()) {
+        return false;
+      }
+      delete(ids.stream().filter(id -> !spared.get().contains(id)).toList());
+      due.forEach(blob -> advance(blob, spared.get().contains(blob.runId()), now.get()));
+      return due.size() >= BATCH;
     }
-    return due.size();
+
+    private void delete(List<String> ids) {
+      if (!ids.isEmpty()) {
+        blobs.delete(Scope.parse(group), ids).toCompletableFuture().join();
+        index.collected(group, ids).toCompletableFuture().join();
+        collected.add(ids.size());
+      }
+    }
+
+    private void advance(Garbage blob, boolean spared, Instant now) {
+      if (spared) {
+        repeated.add(blob);
+      }
+      // The walk never moves to a date in the future, since new garbage would come before it.
+      if (blob.since().isAfter(now)) {
+        return;
+      }
+      if (beyondHead.isEmpty()) {
+        led.head().advanceTo(blob.since());
+      }
+      if (spared || beyondHead.isPresent()) {
+        beyondHead = Optional.of(blob.since());
+      }
+    }
   }
 
   private Optional<Instant> steadySinceStart() {

@@ -5,6 +5,7 @@ import coffer.kms.ring.KeyRing;
 import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.ObjectIndex;
+import coffer.node.object.hold.BlobsInUse;
 import coffer.node.runtime.clock.DurationText;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.storage.BlobStore;
@@ -44,6 +45,7 @@ public final class Housekeeping {
       Supplier<Set<String>> accounts,
       Predicate<Bucket> ours,
       BooleanSupplier held,
+      BlobsInUse inUse,
       boolean standalone,
       NodeSettings.Lifecycle settings,
       NodeClock time,
@@ -61,6 +63,7 @@ public final class Housekeeping {
             blobs,
             local,
             held,
+            inUse,
             settings.garbageGrace(),
             standalone,
             time.dates(),

@@ -29,7 +29,8 @@ import java.util.function.BooleanSupplier;
 /**
  * The conversion of a group's small objects from copies to shards, on its leader. Repair cannot do
  * that, since their blobs need other ids. Objects of several parts stay: their download may outlast
- * the grace period of the old blob. Nothing is stored, and a new leader begins again. Blocks.
+ * the time for which the old blob is kept. Nothing is stored, and a new leader begins again.
+ * Blocks.
  */
 public final class Recoding {
   private static final Duration PAUSE_MIN = Intervals.seconds(30);

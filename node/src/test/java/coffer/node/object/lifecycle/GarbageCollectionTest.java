@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -32,12 +33,16 @@ final class GarbageCollectionTest {
   private long nanos;
   private boolean held;
   private boolean scarce;
+  private final Set<String> reading = new TreeSet<>();
+  private boolean nodeIsSilent;
+  private int asked;
   private final GarbageCollection blob =
       new GarbageCollection(
           index(),
           everywhere(),
           local(),
           () -> held,
+          this::inUse,
           Duration.ofMinutes(10),
           false,
           () -> now,
@@ -85,6 +90,7 @@ final class GarbageCollectionTest {
             everywhere(),
             local(),
             () -> held,
+            this::inUse,
             Duration.ofDays(2),
             true,
             () -> now,
@@ -155,6 +161,50 @@ final class GarbageCollectionTest {
     blob.collect();
     pass(Duration.ofSeconds(1));
     assertEquals(1, blob.collect());
+  }
+
+  @Test
+  void blobInUseIsSparedUntilItsReadEnds() {
+    reading.add("old");
+    settle();
+    pass(Duration.ofSeconds(1));
+    assertEquals(1, blob.collect());
+    assertEquals(Set.of("old", "lost", "used"), stored);
+    assertEquals(List.of("old"), garbage.stream().map(Garbage::runId).toList());
+    reading.clear();
+    assertEquals(1, blob.collect());
+    assertEquals(Set.of("lost", "used"), stored);
+  }
+
+  @Test
+  void manyPartsInUseDoNotHideOtherGarbage() {
+    for (var date : List.of(NOW.minusSeconds(800), NOW.minusSeconds(700))) {
+      for (int i = 0; i < 1200; i++) {
+        garbage.add(new Garbage(date + "part" + i, date));
+        reading.add(date + "part" + i);
+      }
+      garbage.add(new Garbage(date + "unread", date));
+    }
+    settle();
+    assertEquals(3, blob.collect());
+    assertEquals(2403, asked, "a pass asks for each blob once");
+    reading.clear();
+    assertEquals(2400, blob.collect());
+  }
+
+  @Test
+  void nothingIsDeletedWhileReadsAreUnknown() {
+    settle();
+    nodeIsSilent = true;
+    assertEquals(0, blob.collect());
+    nodeIsSilent = false;
+    assertEquals(1, blob.collect());
+  }
+
+  private Optional<Set<String>> inUse(List<String> ids, Duration patience) {
+    assertEquals(Duration.ofMinutes(scarce ? 1 : 5), patience);
+    asked += ids.size();
+    return nodeIsSilent ? Optional.empty() : Optional.of(reading);
   }
 
   private ObjectIndex index() {

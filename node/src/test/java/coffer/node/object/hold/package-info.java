@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.object.hold;
+
+import org.jspecify.annotations.NullMarked;
