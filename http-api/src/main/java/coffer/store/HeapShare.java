@@ -41,6 +41,11 @@ public enum HeapShare {
     return heapBytes / 16;
   }
 
+  /** What slow downloads may hold for the lists of their objects' parts. */
+  public static long ofPartLists(long heapBytes) {
+    return heapBytes / 16;
+  }
+
   /** The budget in this process. */
   public long bytes() {
     return of(Runtime.getRuntime().maxMemory());

@@ -1,6 +1,7 @@
 package coffer.http.wire;
 
 import coffer.store.object.Plaintext;
+import coffer.store.object.TransferPace;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -30,4 +31,9 @@ public interface Turn {
 
   /** Opens the source of a copy when it is its turn. */
   CompletionStage<Plaintext> copy(long length, Supplier<CompletionStage<Plaintext>> source);
+
+  /** The speed of the client, for an upload or after {@link #download}. */
+  default TransferPace pace() {
+    return TransferPace.FAST;
+  }
 }

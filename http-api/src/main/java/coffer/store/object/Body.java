@@ -39,6 +39,11 @@ public interface Body {
     return Optional.empty();
   }
 
+  /** The speed of the client that sends the data. */
+  default TransferPace pace() {
+    return TransferPace.FAST;
+  }
+
   /**
    * The length and digests of the data. Completes after {@link #bytes}, and fails if that fails.
    */

@@ -97,6 +97,12 @@ public interface Objects {
      */
     CompletionStage<Plaintext> read(long from, long length, Requester requester);
 
+    /** As {@link #read(long, long, Requester)}, for a client that may be slow. */
+    default CompletionStage<Plaintext> read(
+        long from, long length, Requester requester, TransferPace pace) {
+      return read(from, length, requester);
+    }
+
     /**
      * Runs a task that reads several ranges one after another, and keeps the whole version readable
      * until it returns. A single {@link #read} keeps only its own range.

@@ -9,10 +9,8 @@ import coffer.node.storage.StorageFailures;
 import coffer.node.storage.StoredRange;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 import org.apache.pekko.util.ByteString;
-import org.jspecify.annotations.Nullable;
 
 /** The reads of a blob's chunks, each repeated in other ways until its bytes are authentic. */
 final class ReplicaReads {
@@ -22,10 +20,6 @@ final class ReplicaReads {
   private final StoredRange wanted;
   private final CiphertextBuffers buffers;
   private final IntConsumer lost;
-  private final AtomicReference<@Nullable Ahead> ahead = new AtomicReference<>();
-
-  /** A read that was started before anybody asked for it. */
-  private record Ahead(int chunk, CompletionStage<Chunk> read) {}
 
   /** The decryption of a chunk. */
   @FunctionalInterface
@@ -56,16 +50,6 @@ final class ReplicaReads {
   }
 
   CompletionStage<Chunk> read(int chunk) {
-    var started = ahead.getAndSet(null);
-    return started != null && started.chunk == chunk ? started.read : begin(chunk);
-  }
-
-  /** Starts the read of the chunk that {@link #read} is asked for next. */
-  void readAhead(int chunk) {
-    ahead.set(new Ahead(chunk, begin(chunk)));
-  }
-
-  private CompletionStage<Chunk> begin(int chunk) {
     return chunk(chunk, blob.read(chunk, wanted));
   }
 
@@ -97,10 +81,5 @@ final class ReplicaReads {
     buffers.give(chunk.reading.bytes());
     chunk.reading.proved();
     return CompletableFuture.completedFuture(plain);
-  }
-
-  /** Releases a chunk that will not be decrypted. */
-  void unused(Chunk chunk) {
-    buffers.give(chunk.reading.bytes());
   }
 }

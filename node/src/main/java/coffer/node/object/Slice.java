@@ -35,6 +35,11 @@ record Slice(Extent extent, long from, long length) {
     return new Slice(extent, from + bytes, length - bytes);
   }
 
+  /** At most the first bytes. */
+  Slice take(long bytes) {
+    return new Slice(extent, from, Math.min(length, bytes));
+  }
+
   /** The segments that overlap the slice. */
   Segments.Range segments(StreamDecryptor decryptor) {
     return decryptor.segments().range(extent.plainLength(), from, length);

@@ -18,6 +18,7 @@ import coffer.store.object.Provenance;
 import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.Requester;
 import coffer.store.object.TagSet;
+import coffer.store.object.TransferPace;
 import coffer.store.object.WriteCondition;
 import java.util.ArrayList;
 import java.util.List;
@@ -167,6 +168,12 @@ public final class StoredObjects implements Objects {
 
     @Override
     public CompletionStage<Plaintext> read(long from, long length, Requester requester) {
+      return read(from, length, requester, TransferPace.FAST);
+    }
+
+    @Override
+    public CompletionStage<Plaintext> read(
+        long from, long length, Requester requester, TransferPace pace) {
       java.util.Objects.checkFromIndexSize(from, length, record.info().size());
       var failure = expired;
       if (failure != null) {
@@ -174,7 +181,7 @@ public final class StoredObjects implements Objects {
       }
       return streams
           .reader()
-          .read(bucket, record.extents(), from, length, requester)
+          .read(bucket, record.extents(), from, length, requester, pace)
           .thenApply(
               plaintext ->
                   plaintext instanceof Plaintext.Streamed(var bytes)
@@ -193,7 +200,8 @@ public final class StoredObjects implements Objects {
       var ids = new ArrayList<String>();
       for (var slice : Slice.of(record.extents(), from, length)) {
         if (slice.extent().location() instanceof Extent.Blob blob) {
-          ids.add(blob.blobId());
+          // The downloads of an object with thousands of parts share these strings.
+          ids.add(ids.isEmpty() ? blob.blobId() : blob.blobId().intern());
         }
       }
       return ids;

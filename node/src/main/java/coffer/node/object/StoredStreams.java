@@ -35,7 +35,9 @@ public final class StoredStreams {
     ciphers = new StreamCiphers(keys);
     var buffers = CiphertextBuffers.ofHeap();
     writer = new StreamWriter(ciphers, blobs, materializer, ids, clock, memory, buffers);
-    reader = new StreamReader(ciphers, blobs, memory, buffers, suspects);
+    reader =
+        new StreamReader(
+            ciphers, blobs, memory, buffers, suspects, materializer.executionContext());
     wrappingKeys = new WrappingKeys(keys, bucketKeys, clock);
   }
 

@@ -1,6 +1,6 @@
 package coffer.node.object;
 
-import coffer.kms.stage.Timeouts;
+import coffer.node.storage.BlobStore;
 import coffer.store.Failure;
 import coffer.store.HeapShare;
 import coffer.store.StoreException;
@@ -11,25 +11,24 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.javadsl.Source;
 
 /**
- * The budget of heap memory for the chunk buffers of all uploads and downloads. Stalled clients
- * hold their buffers; without a limit, a few hundred of them would exhaust the heap. Requests
- * beyond the budget wait in a queue; after too long, or when the queue is full, they fail with
- * SlowDown, which clients retry. Safe for use by several threads.
+ * The budget of heap memory for the chunk buffers of all uploads and downloads. Without a limit, a
+ * few hundred of them would exhaust the heap. New requests beyond the budget wait in a queue; after
+ * too long, or when the queue is full, they fail with SlowDown, which clients retry. Safe for use
+ * by several threads.
  */
 final class StreamBufferBudget {
   private static final int WAITING_MAX = 1024;
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
-  private static final Duration BEGIN_MAX = Duration.ofSeconds(2);
 
   private final Duration waitMax;
   private final long capacity;
   private final AtomicLong left;
+  private final Semaphore slowUploads;
   private final Deque<Waiter> waiting = new ArrayDeque<>();
 
   /** Written under the lock, read without it: the fast path takes no lock. */
@@ -45,6 +44,8 @@ final class StreamBufferBudget {
     this.capacity = bytes;
     this.left = new AtomicLong(bytes);
     this.waitMax = waitMax;
+    // Admission leaves a sixteenth of the budget unused, and these get half of that.
+    slowUploads = new Semaphore((int) (bytes / 32 / BlobStore.CHUNK_BYTES));
   }
 
   /** What admission control allows to large and medium transfers, and a little for small ones. */
@@ -72,6 +73,23 @@ final class StreamBufferBudget {
 
   /** Reserves memory, waiting for it if necessary; it must be released. Fails with SlowDown. */
   CompletionStage<Void> reserve(long bytes) {
+    return reserve(bytes, /* refusable= */ true);
+  }
+
+  /**
+   * Reserves memory for a step of a transfer in progress, which waits as long as it takes. The
+   * number of connections limits how many do.
+   */
+  CompletionStage<Void> reserveInProgress(long bytes) {
+    return reserve(bytes, /* refusable= */ false);
+  }
+
+  /** The permits for slow uploads to keep their chunk in memory, which saves them the spool. */
+  Semaphore slowUploads() {
+    return slowUploads;
+  }
+
+  private CompletionStage<Void> reserve(long bytes, boolean refusable) {
     if (reserveNow(bytes)) {
       return CompletableFuture.completedFuture(null);
     }
@@ -83,13 +101,15 @@ final class StreamBufferBudget {
         somebodyWaits = false;
         return CompletableFuture.completedFuture(null);
       }
-      if (waiting.size() >= WAITING_MAX) {
+      if (refusable && waiting.size() >= WAITING_MAX) {
         return CompletableFuture.failedFuture(new StoreException(Failure.BUSY));
       }
       waiting.add(waiter);
     }
-    CompletableFuture.delayedExecutor(waitMax.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(() -> expire(waiter));
+    if (refusable) {
+      CompletableFuture.delayedExecutor(waitMax.toMillis(), TimeUnit.MILLISECONDS)
+          .execute(() -> expire(waiter));
+    }
     return waiter.granted;
   }
 
@@ -103,50 +123,6 @@ final class StreamBufferBudget {
       waiter.granted.completeExceptionally(new StoreException(Failure.BUSY));
       // A smaller request behind it may fit now.
       release(0);
-    }
-  }
-
-  /**
-   * Reserves memory for a download, to be released or handed to its source. Fails with SlowDown.
-   */
-  CompletionStage<Lease> lease(long bytes) {
-    return reserve(bytes).thenApply(nothing -> new Lease(bytes));
-  }
-
-  /** The memory that a download has reserved before it reads. */
-  final class Lease {
-    private final long bytes;
-    private final CompletableFuture<Void> goneOn = new CompletableFuture<>();
-
-    private Lease(long bytes) {
-      this.bytes = bytes;
-    }
-
-    /** Releases the memory, unless a source has taken it over. */
-    void release() {
-      if (goneOn.complete(null)) {
-        StreamBufferBudget.this.release(bytes);
-      }
-    }
-
-    /**
-     * Wraps a source so that it holds the memory until it ends. Since the client may disconnect
-     * before the response is streamed, a source that does not start in time loses its reservation,
-     * and then takes the memory unconditionally if it starts after all.
-     */
-    <T> Source<T, NotUsed> during(Source<T, NotUsed> source) {
-      Timeouts.SHARED.unless(goneOn, BEGIN_MAX.toNanos(), this::release);
-      return Source.lazySource(
-              () -> {
-                if (!goneOn.complete(null)) {
-                  left.addAndGet(-bytes);
-                }
-                return source.watchTermination(
-                    (nothing, ended) ->
-                        ended.whenComplete(
-                            (done, cause) -> StreamBufferBudget.this.release(bytes)));
-              })
-          .mapMaterializedValue(nothing -> NotUsed.getInstance());
     }
   }
 

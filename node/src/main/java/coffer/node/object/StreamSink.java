@@ -14,13 +14,14 @@ import coffer.node.storage.CiphertextBuffers;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
+import coffer.store.object.TransferPace;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.pekko.Done;
+import java.util.function.LongFunction;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Inlet;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * back-pressure. A stream of any length thus needs about 3 MiB, up to 7 MiB while most memory is
  * free, or 1 MiB when memory is short, and allocates nothing before that is granted. Short streams
  * stay in memory and become {@link Extent.Inline}.
+ *
+ * <p>While its client is slow, it holds only the segment, and its {@link PartialChunk} is on a
+ * drive. It reserves memory again for the moment in which it stores a complete chunk.
  *
  * <p>A segment is encrypted when the next byte arrives or the stream ends, since the last one is
  * marked as such; it is copied only if it does not arrive in one piece. When the stream fails or is
@@ -71,6 +75,7 @@ final class StreamSink
   private final OptionalLong announced;
   private final StreamBufferBudget memory;
   private final CiphertextBuffers buffers;
+  private final TransferPace pace;
   private final @Nullable RequestScope timed = Timeline.scope();
 
   /**
@@ -85,7 +90,9 @@ final class StreamSink
       Bucket bucket,
       OptionalLong announced,
       StreamBufferBudget memory,
-      CiphertextBuffers buffers) {
+      CiphertextBuffers buffers,
+      TransferPace pace) {
+    this.pace = pace;
     this.encryptor = encryptor;
     this.segments = encryptor.segments();
     this.blobs = blobs;
@@ -135,17 +142,25 @@ final class StreamSink
     private final CompletableFuture<Written> written = new CompletableFuture<>();
     private final long lengthMax = announced.orElse(segments.plainLengthMax());
     private byte[] segment = NO_BYTES;
-    private final AsyncCallback<Done> stored = createAsyncCallback(signal -> onStored());
-    private final AsyncCallback<Throwable> failed = createAsyncCallback(this::fail);
+    private final AsyncCallback<Runnable> resume = createAsyncCallback(this::advanceAfter);
     private int segmentFill;
     private long plainLength;
-    private byte[] chunk = NO_BYTES;
-    private int chunkFill;
-    private long storedBefore;
+    private final PartialChunk chunk = new PartialChunk(encryptor, buffers, storedLength());
+
+    /** What has arrived, and waits until the chunk is back in memory. */
+    private @Nullable ByteString received;
+
     private final AtomicInteger holders = new AtomicInteger(1);
     private long reserved;
     private long asked;
-    private @Nullable CompletionStage<Void> first;
+    private @Nullable CompletionStage<Void> granted;
+
+    /** Whether the stage waits for memory or for the spool. */
+    private boolean waiting;
+
+    /** Whether it has one of the permits of {@link StreamBufferBudget#slowUploads}. */
+    private boolean permitted;
+
     private int inFlight;
     private volatile boolean ended;
     private @Nullable BlobWriter writer;
@@ -157,14 +172,12 @@ final class StreamSink
           new AbstractInHandler() {
             @Override
             public void onPush() {
-              attempt(() -> accept(grab(in)));
-              pullIfRoom();
+              advanceAfter(() -> received = grab(in));
             }
 
             @Override
             public void onUpstreamFinish() {
-              attempt(Logic.this::end);
-              completeStage();
+              advanceAfter(() -> {});
             }
 
             @Override
@@ -176,44 +189,117 @@ final class StreamSink
 
     @Override
     public void preStart() {
-      var granted = createAsyncCallback((Done signal) -> begin());
+      // The end of the stream may have to wait for memory and for the spool.
+      setKeepGoing(true);
+      pace.onSlow(() -> resume.invoke(() -> {}));
+      reserve(memory::reserve, () -> segment = new byte[segments.plainBytes()]);
+    }
+
+    private void reserve(LongFunction<CompletionStage<Void>> queue, Runnable next) {
       asked = wanted();
-      first = Timeline.within(timed, () -> Span.begin(Step.QUEUE).watch(memory.reserve(asked)));
-      first.whenComplete(
-          (nothing, refused) -> {
-            if (refused == null) {
-              granted.invoke(Done.getInstance());
-            } else {
-              failed.invoke(refused);
-            }
+      var reservation =
+          Timeline.within(timed, () -> Span.begin(Step.QUEUE).watch(queue.apply(asked)));
+      granted = reservation;
+      await(
+          reservation,
+          () -> {
+            granted = null;
+            reserved = asked;
+            next.run();
           });
     }
 
-    private void begin() {
-      reserved = asked;
-      segment = new byte[segments.plainBytes()];
-      pullIfRoom();
+    private void await(CompletionStage<Void> stage, Runnable next) {
+      waiting = true;
+      stage.whenComplete(
+          (_, cause) ->
+              resume.invoke(
+                  () -> {
+                    waiting = false;
+                    if (cause == null) {
+                      next.run();
+                    } else {
+                      fail(cause);
+                    }
+                  }));
+    }
+
+    /** Handles an event, and then takes the steps that it has made possible. */
+    private void advanceAfter(Runnable event) {
+      try {
+        event.run();
+        if (!waiting && !ended && !written.isDone()) {
+          advance();
+        }
+      } catch (RuntimeException cause) {
+        fail(cause);
+      }
+    }
+
+    private void advance() {
+      var bytes = received;
+      boolean fillsChunk = bytes != null && segmentFill + bytes.size() > chunk.plainBytesLeft();
+      if (chunk.isInSpool() && (fillsChunk || isClosed(in) || !pace.isSlow())) {
+        reserve(memory::reserveInProgress, () -> await(chunk.load(), () -> {}));
+      } else if (bytes != null) {
+        received = null;
+        accept(bytes);
+        if (chunk.isInSpool()) {
+          await(chunk.spooled(), () -> {});
+        } else {
+          advance();
+        }
+      } else if (isClosed(in)) {
+        end();
+        completeStage();
+      } else if (chunk.isInSpool() || mayKeepMemory()) {
+        pullIfRoom();
+      } else if (inFlight == 0) {
+        moveToSpool();
+      }
+    }
+
+    private boolean mayKeepMemory() {
+      if (!pace.isSlow()) {
+        returnPermit();
+        return true;
+      }
+      permitted = permitted || memory.slowUploads().tryAcquire();
+      return permitted;
+    }
+
+    private void returnPermit() {
+      if (permitted) {
+        permitted = false;
+        memory.slowUploads().release();
+      }
+    }
+
+    private void moveToSpool() {
+      if (writer != null) {
+        writer.pause();
+      }
+      await(
+          chunk.moveTo(blobs.spool()),
+          () -> {
+            memory.release(reserved);
+            reserved = 0;
+          });
     }
 
     /** Covers every exit without success: the stream has not ended then. */
     @Override
     public void postStop() {
       releaseMemory();
+      returnPermit();
       segment = NO_BYTES;
-      chunk = NO_BYTES;
+      received = null;
+      chunk.discard();
       if (!ended) {
         written.completeExceptionally(new StoreException(Failure.INCOMPLETE_BODY));
         if (writer != null) {
           writer.abandon();
         }
-      }
-    }
-
-    private void attempt(Runnable step) {
-      try {
-        step.run();
-      } catch (RuntimeException cause) {
-        fail(cause);
       }
     }
 
@@ -226,8 +312,8 @@ final class StreamSink
     private void releaseMemory() {
       if (reserved > 0) {
         release();
-      } else if (first != null) {
-        first.thenAccept(nothing -> memory.release(asked));
+      } else if (granted != null) {
+        granted.thenAccept(nothing -> memory.release(asked));
       }
     }
 
@@ -244,9 +330,7 @@ final class StreamSink
     private void pullIfRoom() {
       if (inFlight < (memory.isMostlyFree() ? CHUNKS_IN_FLIGHT_MAX : CHUNKS_IN_FLIGHT)
           && !hasBeenPulled(in)
-          && !isClosed(in)
-          && reserved > 0
-          && hasBuffer()) {
+          && (chunk.isInSpool() || hasBuffer())) {
         pull(in);
       }
     }
@@ -294,21 +378,11 @@ final class StreamSink
     }
 
     private void seal(byte[] plain, int offset, int length, boolean last) {
-      int sealedLength = length + segments.tagBytes();
-      if (chunk.length < chunkFill + sealedLength) {
-        chunk = chunkBuffer(sealedLength);
-      }
-      chunkFill += encryptor.seal(plain, offset, length, last, chunk, chunkFill);
+      chunk.seal(plain, offset, length, last);
       segmentFill = 0;
-      if (chunkFill == BlobStore.CHUNK_BYTES) {
+      if (chunk.length() == BlobStore.CHUNK_BYTES) {
         store(storedLength());
       }
-    }
-
-    /** Sized for the rest of the stream, or a whole chunk if its length is unknown. */
-    private byte[] chunkBuffer(int needed) {
-      long rest = storedLength().orElse(Long.MAX_VALUE) - storedBefore;
-      return buffers.take((int) Math.max(needed, Math.min(rest, BlobStore.CHUNK_BYTES)));
     }
 
     private OptionalLong storedLength() {
@@ -322,23 +396,21 @@ final class StreamSink
           writer == null ? Timeline.within(timed, () -> blob(blobs, bucket, storedLength)) : writer;
       writer = to;
       inFlight++;
-      storedBefore += chunkFill;
+      int length = chunk.length();
       holders.incrementAndGet();
-      to.append(chunk, chunkFill, buffers::give)
+      to.append(chunk.take(), length, buffers::give)
           .whenComplete(
               (nothing, cause) -> {
                 release();
                 if (cause == null) {
                   // Nothing is pulled after the end.
                   if (!ended) {
-                    stored.invoke(Done.getInstance());
+                    resume.invoke(this::onStored);
                   }
                 } else {
-                  failed.invoke(cause);
+                  resume.invoke(() -> fail(cause));
                 }
               });
-      chunk = NO_BYTES;
-      chunkFill = 0;
     }
 
     private void onStored() {
@@ -349,7 +421,6 @@ final class StreamSink
         reserved -= spare;
         memory.release(spare);
       }
-      pullIfRoom();
     }
 
     private void end() {
@@ -357,23 +428,24 @@ final class StreamSink
         throw new StoreException(Failure.INCOMPLETE_BODY);
       }
       seal(segment, 0, segmentFill, true);
+      int chunkFill = chunk.length();
       if (writer == null && chunkFill <= INLINE_BYTES_MAX) {
         blobs.requireRoom(chunkFill);
         ended = true;
-        var ciphertext = chunk.length == chunkFill ? chunk : Arrays.copyOf(chunk, chunkFill);
+        var ciphertext = Arrays.copyOf(chunk.take(), chunkFill);
         written.complete(new Written(plainLength, new Extent.Inline(ciphertext)));
         return;
       }
       if (chunkFill > 0) {
         // A blob that begins only now has a known length, announced or not.
-        store(OptionalLong.of(storedBefore + chunkFill));
+        store(OptionalLong.of(chunk.storedLength()));
       }
       finish(Objects.requireNonNull(writer));
     }
 
     private void finish(BlobWriter writer) {
       ended = true;
-      finished(writer, plainLength, storedBefore)
+      finished(writer, plainLength, chunk.storedLength())
           .whenComplete(
               (stored, cause) -> {
                 if (cause == null) {

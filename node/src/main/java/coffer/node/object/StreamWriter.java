@@ -99,7 +99,8 @@ final class StreamWriter {
             ? whole(body).thenCompose(plain -> segment(bucket, plain, encryptor))
             : body.bytes()
                 .runWith(
-                    new StreamSink(encryptor, blobs, bucket, body.length(), memory, buffers),
+                    new StreamSink(
+                        encryptor, blobs, bucket, body.length(), memory, buffers, body.pace()),
                     materializer);
     return Timeline.keep(proved(Scope.of(bucket), body, written));
   }
@@ -143,12 +144,12 @@ final class StreamWriter {
       return CompletableFuture.completedFuture(new Written(plain.size(), inline));
     }
     return Span.begin(Step.QUEUE)
-        .until(memory.lease(sealedLength))
+        .until(memory.reserve(sealedLength))
         .thenCompose(
-            lease ->
+            _ ->
                 CompletableFuture.completedFuture(plain)
                     .thenCompose(bytes -> blob(bucket, sealed(bytes, encryptor), bytes.size()))
-                    .whenComplete((written, cause) -> lease.release()));
+                    .whenComplete((written, cause) -> memory.release(sealedLength)));
   }
 
   private static byte[] sealed(ByteString plain, StreamEncryptor encryptor) {

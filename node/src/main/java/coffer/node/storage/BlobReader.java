@@ -29,6 +29,13 @@ public interface BlobReader {
    */
   CompletionStage<Reading> read(int chunk, StoredRange wanted);
 
+  /**
+   * Reads only some bytes of one chunk, from the pieces that seem best. The caller must
+   * authenticate them. After any failure it uses {@link #read}, which searches for other pieces and
+   * reports damage.
+   */
+  CompletionStage<byte[]> readRange(StoredRange range);
+
   /** Announces that this range is about to be read, so that its start may be fetched now. */
   default void expect(StoredRange wanted) {}
 

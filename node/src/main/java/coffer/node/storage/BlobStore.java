@@ -33,6 +33,9 @@ public interface BlobStore {
    */
   BlobWriter restore(Scope scope, String blobId, long storedBytes);
 
+  /** Starts a temporary file on this node, for ciphertext that does not fill a chunk yet. */
+  Spool spool();
+
   /**
    * Checks the free space for bytes that are stored elsewhere on the same disk.
    *

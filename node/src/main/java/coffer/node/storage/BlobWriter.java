@@ -28,10 +28,16 @@ public interface BlobWriter {
     return append(bytes, length).thenRun(() -> reuse.accept(bytes));
   }
 
-  /** Reads a whole chunk back before the blob is finished. Only a file on this node can do that. */
+  /**
+   * Reads the bytes of an earlier append back before the blob is finished. Only a file on this node
+   * can do that.
+   */
   default CompletionStage<byte[]> reread(int chunk) {
     return CompletableFuture.failedFuture(new IllegalArgumentException("not the writer of a file"));
   }
+
+  /** Announces that the next chunk is far off, so that the writer should keep none in memory. */
+  default void pause() {}
 
   /** Completes when every chunk is durable. */
   CompletionStage<Void> finish();

@@ -1,5 +1,7 @@
 package coffer.node.storage;
 
+import java.util.Arrays;
+
 /** The stored bytes {@code [from, to)} of a blob; at least one. */
 public record StoredRange(long from, long to) {
   private static final long CHUNK = BlobStore.CHUNK_BYTES;
@@ -8,6 +10,25 @@ public record StoredRange(long from, long to) {
     if (from < 0 || to <= from) {
       throw new IllegalArgumentException("not a range: " + from + " to " + to);
     }
+  }
+
+  /** The number of its bytes, for a range that fits into an array. */
+  public int length() {
+    return Math.toIntExact(to - from);
+  }
+
+  /** Where it begins within its first chunk. */
+  public int offsetInChunk() {
+    return (int) (from % CHUNK);
+  }
+
+  /** Copies a range that lies within one chunk out of that chunk. */
+  public byte[] copyFrom(byte[] chunk) {
+    if (offsetInChunk() + length() > chunk.length) {
+      throw new ChunkStoreException(
+          ChunkStoreException.Kind.MISSING, "a range beyond the end of its chunk");
+    }
+    return Arrays.copyOfRange(chunk, offsetInChunk(), offsetInChunk() + length());
   }
 
   public int firstChunk() {

@@ -5,11 +5,14 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
+import coffer.node.storage.MemoryLocalBlobs;
+import coffer.node.storage.Spool;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.StoredRange;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.io.ByteArrayOutputStream;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -20,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 
 /** An in-memory blob store, whose writes can be made to fail. */
 final class MemoryBlobStore implements BlobStore {
@@ -31,6 +36,11 @@ final class MemoryBlobStore implements BlobStore {
   final List<String> events = Collections.synchronizedList(new ArrayList<>());
   final List<BlobReader> announced = Collections.synchronizedList(new ArrayList<>());
   final AtomicInteger reads = new AtomicInteger();
+  final AtomicLong bytesRead = new AtomicLong();
+  final MemoryLocalBlobs spools = new MemoryLocalBlobs(Clock.systemUTC());
+
+  /** The read of a chunk completes when the stage for its number does. */
+  volatile IntFunction<CompletionStage<?>> gate = _ -> CompletableFuture.completedFuture(true);
 
   /** So many bytes at the start of each blob can be read without waiting. */
   volatile long cachedBytes;
@@ -41,6 +51,11 @@ final class MemoryBlobStore implements BlobStore {
   @Override
   public BlobWriter restore(Scope scope, String blobId, long storedBytes) {
     throw new UnsupportedOperationException("no test restores here");
+  }
+
+  @Override
+  public Spool spool() {
+    return spools.spool();
   }
 
   @Override
@@ -103,7 +118,14 @@ final class MemoryBlobStore implements BlobStore {
 
       @Override
       public CompletionStage<Reading> read(int chunk, StoredRange wanted) {
-        return from(0, chunk);
+        return from(0, chunk).thenCombine(gate.apply(chunk), (reading, _) -> reading);
+      }
+
+      @Override
+      public CompletionStage<byte[]> readRange(StoredRange range) {
+        bytesRead.addAndGet(range.length());
+        return CompletableFuture.supplyAsync(
+            () -> range.copyFrom(blobs.get(blobId).get(range.firstChunk())));
       }
 
       private CompletionStage<Reading> from(int copy, int chunk) {
@@ -116,6 +138,7 @@ final class MemoryBlobStore implements BlobStore {
           return from(copy + 1, chunk);
         }
         var array = chunks.get(chunk).clone();
+        bytesRead.addAndGet(array.length);
         return CompletableFuture.completedFuture(
             new Reading() {
               @Override

@@ -12,9 +12,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
 
 /** Tests of the memory limit for stalled uploads and downloads. */
@@ -50,44 +47,6 @@ final class StreamBufferBudgetTest {
   }
 
   @Test
-  void concurrentDownloadsReserveSeparately() {
-    var first = memory.lease(70).toCompletableFuture();
-    var second = memory.lease(70).toCompletableFuture();
-    assertTrue(first.isDone());
-    assertFalse(second.isDone());
-    first.join().release();
-    assertTrue(second.isDone());
-    first.join().release();
-    assertEquals(30, memory.left(), "given back once");
-  }
-
-  @Test
-  void sourceReservesMemoryUntilItEnds() throws Exception {
-    var system = ActorSystem.create("stream-memory-test");
-    try {
-      var lease = memory.lease(70).toCompletableFuture().join();
-      var begun = new CompletableFuture<Void>();
-      var rest = new CompletableFuture<String>();
-      var source = Source.single("first").concat(Source.completionStage(rest));
-      var ended = lease.during(source).runForeach(element -> begun.complete(null), system);
-      begun.get(10, TimeUnit.SECONDS);
-      lease.release();
-      assertEquals(30, memory.left());
-      rest.complete("last");
-      ended.toCompletableFuture().get(10, TimeUnit.SECONDS);
-      memory.reserve(100).toCompletableFuture().get(10, TimeUnit.SECONDS);
-    } finally {
-      system.terminate();
-    }
-  }
-
-  @Test
-  void unusedSourceReservesNothing() throws Exception {
-    memory.lease(70).toCompletableFuture().join().during(Source.single("unread"));
-    memory.reserve(100).toCompletableFuture().get(10, TimeUnit.SECONDS);
-  }
-
-  @Test
   void longWaitFailsWithSlowDown() {
     var impatient = new StreamBufferBudget(100, Duration.ofMillis(20));
     impatient.reserve(60);
@@ -102,6 +61,7 @@ final class StreamBufferBudgetTest {
       assertFalse(memory.reserve(1).toCompletableFuture().isDone());
     }
     assertEquals(Failure.BUSY, refused(memory.reserve(1)).failure());
+    assertFalse(memory.reserveInProgress(1).toCompletableFuture().isDone());
   }
 
   private static StoreException refused(CompletionStage<Void> stage) {

@@ -104,7 +104,8 @@ public final class PostObject implements S3Operation {
             signer.map(S3Call::payload).orElse(new PayloadSigning.Unsigned()),
             call.found());
     boolean version4 = policy.isPresent() && !version2;
-    return put.handle(version4 ? upgraded : authentication.withoutVersion4(upgraded))
+    var checked = version4 ? upgraded : authentication.withoutVersion4(upgraded);
+    return put.handle(checked.with(checked.request(), call.turn()))
         .thenApply(stored -> answer.to(request, bucket, key, stored));
   }
 

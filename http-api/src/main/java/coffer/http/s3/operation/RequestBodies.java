@@ -14,6 +14,7 @@ import coffer.http.wire.checksum.DeclaredChecksums;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.object.Body;
 import coffer.store.object.Plaintext;
+import coffer.store.object.TransferPace;
 import coffer.store.text.Ascii;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -37,7 +38,8 @@ public final class RequestBodies {
   private record StreamedBody(
       OptionalLong length,
       Source<ByteString, NotUsed> bytes,
-      CompletableFuture<Body.Digests> result)
+      CompletableFuture<Body.Digests> result,
+      TransferPace pace)
       implements Body {
     @Override
     public CompletionStage<Digests> digests() {
@@ -104,19 +106,18 @@ public final class RequestBodies {
    * @param wanted the algorithm to use if the client declares no checksum; CRC64NVME if empty
    */
   public static Body open(S3Call call, boolean md5, Optional<ChecksumAlgorithm> wanted) {
-    var request = call.request();
-    var declared = DeclaredChecksums.of(request.headers());
+    var declared = DeclaredChecksums.of(call.request().headers());
     var fallback = wanted.orElse(ChecksumAlgorithm.CRC64NVME);
     return switch (call.payload()) {
       case PayloadSigning.Hashed(var hash) ->
-          plain(request, Optional.of(hash), declared, fallback, md5);
-      case PayloadSigning.Unsigned() -> plain(request, Optional.empty(), declared, fallback, md5);
+          plain(call, Optional.of(hash), declared, fallback, md5);
+      case PayloadSigning.Unsigned() -> plain(call, Optional.empty(), declared, fallback, md5);
       case PayloadSigning.SignedPolicy ofForm ->
-          plain(request, Optional.empty(), declared, fallback, md5);
+          plain(call, Optional.empty(), declared, fallback, md5);
       case PayloadSigning.UnsignedChunks() ->
-          chunked(request, Optional.empty(), true, declared, fallback, md5);
+          chunked(call, Optional.empty(), true, declared, fallback, md5);
       case PayloadSigning.SignedChunks signed ->
-          chunked(request, Optional.of(signed), signed.trailer(), declared, fallback, md5);
+          chunked(call, Optional.of(signed), signed.trailer(), declared, fallback, md5);
     };
   }
 
@@ -164,7 +165,8 @@ public final class RequestBodies {
       case Plaintext.Whole(var content) ->
           new BufferedBody(OptionalLong.of(length), () -> content, digests);
       case Plaintext.Streamed(var bytes) ->
-          streamed(untilDisconnected(call, bytes), digests, OptionalLong.of(length));
+          streamed(
+              untilDisconnected(call, bytes), digests, OptionalLong.of(length), TransferPace.FAST);
     };
   }
 
@@ -180,11 +182,12 @@ public final class RequestBodies {
   }
 
   private static Body plain(
-      S3Request request,
+      S3Call call,
       Optional<String> sha256Hex,
       DeclaredChecksums declared,
       ChecksumAlgorithm fallback,
       boolean md5) {
+    var request = call.request();
     if (declared.trailer().isPresent()) {
       throw new S3Exception(
           S3Error.InvalidRequest, "x-amz-trailer asks for a body in the aws-chunked coding.");
@@ -195,7 +198,7 @@ public final class RequestBodies {
     return switch (request.entity()) {
       case Entity.Whole(var content) -> new BufferedBody(length, () -> content, digests);
       case Entity.Streamed(var contentLength, var bytes, var runBy) ->
-          streamed(withIncompleteBodyError(bytes), digests, length);
+          streamed(withIncompleteBodyError(bytes), digests, length, call.turn().pace());
     };
   }
 
@@ -218,12 +221,13 @@ public final class RequestBodies {
   }
 
   private static Body chunked(
-      S3Request request,
+      S3Call call,
       Optional<PayloadSigning.SignedChunks> signing,
       boolean trailer,
       DeclaredChecksums declared,
       ChecksumAlgorithm fallback,
       boolean md5) {
+    var request = call.request();
     if (declared.trailer().isPresent() && !trailer) {
       throw new S3Exception(
           S3Error.InvalidRequest, "x-amz-trailer asks for a payload with a trailer.");
@@ -241,7 +245,10 @@ public final class RequestBodies {
           new BufferedBody(length, () -> chunks.decodeWhole(encoded), digests);
       case Entity.Streamed(var contentLength, var bytes, var runBy) ->
           streamed(
-              withIncompleteBodyError(bytes).via(new AwsChunkedDecoder(chunks)), digests, length);
+              withIncompleteBodyError(bytes).via(new AwsChunkedDecoder(chunks)),
+              digests,
+              length,
+              call.turn().pace());
     };
   }
 
@@ -272,12 +279,12 @@ public final class RequestBodies {
   }
 
   private static StreamedBody streamed(
-      Source<ByteString, ?> source, BodyDigests digests, OptionalLong length) {
+      Source<ByteString, ?> source, BodyDigests digests, OptionalLong length, TransferPace pace) {
     var result = new CompletableFuture<Body.Digests>();
     var bytes =
         source
             .mapMaterializedValue(ignored -> NotUsed.getInstance())
             .via(new DigestStage(digests, length, result));
-    return new StreamedBody(length, bytes, result);
+    return new StreamedBody(length, bytes, result, pace);
   }
 }

@@ -15,12 +15,24 @@ record Applicant(
     String account, String bucket, int retries, long arrivedAt, Connection connection) {
   private static final String ATTEMPT = "attempt=";
 
+  /** This is more than a client can claim, so a transfer in progress goes ahead of new requests. */
+  private static final int RETRIES_OF_RETURNING = 11;
+
   static Applicant of(S3Request request, String account, long now) {
     int retries = request.headers().first("amz-sdk-request").map(Applicant::retries).orElse(0);
     // The client's timeout has run while its connection was waiting.
     long arrivedAt = now - request.connection().queuedNanos();
     return new Applicant(
         account, request.bucket().orElse(""), retries, arrivedAt, request.connection());
+  }
+
+  /** The same request, when it wants back the place that it gave up for a slow client. */
+  Applicant returning(long now) {
+    return new Applicant(account, bucket, RETRIES_OF_RETURNING, now, connection);
+  }
+
+  boolean isReturning() {
+    return retries == RETRIES_OF_RETURNING;
   }
 
   /** Reads the header of the AWS SDKs, such as {@code attempt=2; max=3}; 9 counts for all above. */

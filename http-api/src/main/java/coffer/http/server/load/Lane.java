@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
@@ -47,6 +48,9 @@ final class Lane {
     /** Requests are waiting. Called once in each period, and not under the lane's lock. */
     void measure();
 
+    /** Whether the last measurement is recent, and found the processors busy. */
+    boolean isCpuBusy();
+
     /**
      * A request has waited long, or is refused. Called under the lane's lock.
      *
@@ -56,7 +60,7 @@ final class Lane {
   }
 
   /** The figures for metrics. */
-  record State(int limit, int running, int waiting, long refused) {}
+  record State(int limit, int running, int waiting, int slow, long refused) {}
 
   private final Limits limits;
   private final Scheduler scheduler;
@@ -64,6 +68,7 @@ final class Lane {
   private final LatencyLimit limit;
   private final Share all = new Share();
   private final Period period;
+  private final AtomicInteger slow = new AtomicInteger();
   private long bytes;
   private long entered;
   private long refused;
@@ -83,6 +88,32 @@ final class Lane {
 
   String name() {
     return limits.name;
+  }
+
+  long nanoTime() {
+    return scheduler.nanoTime.getAsLong();
+  }
+
+  /** The number of transfers that go on without a place. */
+  int slowTransfers() {
+    return slow.get();
+  }
+
+  void countSlow(int more) {
+    slow.addAndGet(more);
+  }
+
+  /** Whether a request waits for memory. */
+  synchronized boolean isContended() {
+    return all.waiting() > 0 && !fits(all.next());
+  }
+
+  synchronized boolean isHalfFull() {
+    return bytes > limits.bytesMax / 2;
+  }
+
+  boolean hasSpareCpu() {
+    return !pressure.isCpuBusy();
   }
 
   /**
@@ -175,8 +206,9 @@ final class Lane {
   }
 
   private void refuse(Entry entry, String why, List<Runnable> answers) {
-    pressure.report(!fits(entry), true);
-    refused++;
+    pressure.report(!fits(entry), !entry.applicant().isReturning());
+    // A transfer that finds no place again goes on without one.
+    refused += entry.applicant().isReturning() ? 0 : 1;
     drop(entry, "This node is overloaded: " + why + ".", answers);
   }
 
@@ -240,6 +272,6 @@ final class Lane {
   }
 
   synchronized State state() {
-    return new State(limit.value(), all.running(), all.waiting(), refused);
+    return new State(limit.value(), all.running(), all.waiting(), slow.get(), refused);
   }
 }

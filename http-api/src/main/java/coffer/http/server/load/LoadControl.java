@@ -121,6 +121,11 @@ public final class LoadControl {
         "Requests that wait for admission.",
         "lane",
         () -> byLane(Lane.State::waiting));
+    metrics.gauge(
+        "coffer_admission_slow",
+        "Transfers that go on without a place, because their clients are slow.",
+        "lane",
+        () -> byLane(Lane.State::slow));
     metrics.counter(
         "coffer_admission_refused_total",
         "Requests refused because the queue was full, or because they waited too long.",

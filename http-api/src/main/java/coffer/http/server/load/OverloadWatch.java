@@ -74,6 +74,11 @@ final class OverloadWatch implements Lane.Pressure {
     }
   }
 
+  @Override
+  public synchronized boolean isCpuBusy() {
+    return slowPart() == Cause.CPU;
+  }
+
   private boolean isOverloaded() {
     return nanoTime.getAsLong() - signAt < LASTING_NANOS;
   }

@@ -16,10 +16,6 @@ final class Place {
     this.entry = entry;
   }
 
-  boolean holdsMemory() {
-    return entry.bytes() > 0;
-  }
-
   /**
    * Records progress.
    *

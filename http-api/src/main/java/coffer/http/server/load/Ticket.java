@@ -10,6 +10,7 @@ import coffer.kms.stage.RequestScope;
 import coffer.kms.stage.Span;
 import coffer.kms.stage.Step;
 import coffer.store.object.Plaintext;
+import coffer.store.object.TransferPace;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,7 +42,7 @@ final class Ticket implements Turn {
 
   private final Lanes lanes;
   private final Applicant applicant;
-  private volatile @Nullable Place place;
+  private volatile @Nullable AdmittedTransfer current;
 
   Ticket(Lanes lanes, Applicant applicant) {
     this.lanes = lanes;
@@ -56,10 +57,10 @@ final class Ticket implements Turn {
           case Entity.Streamed body -> body.length().orElseGet(() -> decodedLength(request));
         };
     if (length > Lanes.SMALL_BYTES_MAX) {
-      return enter(lanes.forTransfer(length), uploadBytes(length));
+      return enter(lanes.forTransfer(length), uploadBytes(length), /* download= */ false);
     }
     boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
-    return enter(reads ? lanes.reads() : lanes.writes(), 0);
+    return enter(reads ? lanes.reads() : lanes.writes(), 0, /* download= */ false);
   }
 
   /** Over HTTPS, boto3 declares only this length. A body that is longer fails. */
@@ -78,12 +79,20 @@ final class Ticket implements Turn {
 
   @Override
   public CompletionStage<Void> download(long length) {
-    return transfer(length, Math.min(length, DOWNLOAD_BYTES_MAX));
+    return transfer(length, Math.min(length, DOWNLOAD_BYTES_MAX), /* download= */ true);
+  }
+
+  @Override
+  public TransferPace pace() {
+    return admitted();
   }
 
   @Override
   public CompletionStage<Plaintext> copy(long length, Supplier<CompletionStage<Plaintext>> source) {
-    return transfer(length, Math.min(length, DOWNLOAD_BYTES_MAX) + uploadBytes(length))
+    return transfer(
+            length,
+            Math.min(length, DOWNLOAD_BYTES_MAX) + uploadBytes(length),
+            /* download= */ false)
         .thenCompose(admitted -> source.get())
         .thenApply(
             plaintext ->
@@ -92,23 +101,23 @@ final class Ticket implements Turn {
                     : plaintext);
   }
 
-  private CompletionStage<Void> transfer(long length, long memory) {
+  private CompletionStage<Void> transfer(long length, long memory, boolean download) {
     if (length <= Lanes.SMALL_BYTES_MAX) {
       return CompletableFuture.completedFuture(null);
     }
     leave();
-    return enter(lanes.forTransfer(length), memory);
+    return enter(lanes.forTransfer(length), memory, download);
   }
 
-  private CompletionStage<Void> enter(Lane lane, long memory) {
+  private CompletionStage<Void> enter(Lane lane, long memory, boolean download) {
     var span = Span.begin(Step.QUEUE);
     var entry = lane.enter(applicant, memory);
     return RequestScope.keep(span.watch(entry.admitted()))
-        .thenRun(() -> place = new Place(lane, entry));
+        .thenRun(() -> current = new AdmittedTransfer(lane, entry, download));
   }
 
-  private Place admitted() {
-    return Objects.requireNonNull(place);
+  private AdmittedTransfer admitted() {
+    return Objects.requireNonNull(current);
   }
 
   /** The admitted request, with a body that is timed. */
@@ -154,7 +163,7 @@ final class Ticket implements Turn {
 
   /** Gives the place back, if the request has one. */
   void leave() {
-    var last = place;
+    var last = current;
     if (last != null) {
       last.leave();
     }

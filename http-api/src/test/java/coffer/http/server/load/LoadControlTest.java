@@ -382,7 +382,7 @@ class LoadControlTest {
   }
 
   @Test
-  void stalledClientsAreNoLoadAndOnlyMemoryLimitsThem() throws Exception {
+  void stalledClientsThatKeepTheirPlacesAreNoLoadAndOnlyMemoryLimitsThem() throws Exception {
     load = withHeap(238 << 20);
     var calls = puts("a", 40);
     var reading = new ArrayList<Call>();
@@ -390,6 +390,7 @@ class LoadControlTest {
       for (var call : calls) {
         if (call.started() && !reading.contains(call)) {
           reading.add(call);
+          call.turn.pace().keepAdmitted();
           pull(call);
         }
       }

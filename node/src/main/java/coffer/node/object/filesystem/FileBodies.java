@@ -5,6 +5,7 @@ import coffer.store.StoreException;
 import coffer.store.object.Body;
 import coffer.store.object.Body.Digests;
 import coffer.store.object.Plaintext;
+import coffer.store.object.TransferPace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -87,8 +88,8 @@ final class FileBodies {
   }
 
   /** Reads a range: at once if it is small, otherwise while the client receives it. */
-  CompletionStage<Plaintext> read(Opening opening, long from, long length) {
-    if (length <= PIECE_BYTES) {
+  CompletionStage<Plaintext> read(Opening opening, long from, long length, TransferPace pace) {
+    if (length <= Math.min(PIECE_BYTES, pace.pieceBytes())) {
       return threads.run(
           () -> {
             try (var channel = opening.open()) {
@@ -99,7 +100,7 @@ final class FileBodies {
     var range =
         Source.unfoldResourceAsync(
             () -> threads.run(() -> new Reading(opening.open(), from, from + length)),
-            reading -> threads.run(reading::next),
+            reading -> threads.run(() -> reading.next(Math.min(PIECE_BYTES, pace.pieceBytes()))),
             reading -> threads.run(reading::close));
     return CompletableFuture.completedStage(
         new Plaintext.Streamed(range.mapMaterializedValue(used -> NotUsed.getInstance())));
@@ -127,11 +128,11 @@ final class FileBodies {
       this.end = end;
     }
 
-    Optional<ByteString> next() throws IOException {
+    Optional<ByteString> next(int bytesMax) throws IOException {
       if (at == end) {
         return Optional.empty();
       }
-      var piece = piece(channel, at, (int) Math.min(PIECE_BYTES, end - at));
+      var piece = piece(channel, at, (int) Math.min(bytesMax, end - at));
       at += piece.size();
       return Optional.of(piece);
     }

@@ -10,6 +10,7 @@ import coffer.store.object.Objects;
 import coffer.store.object.Plaintext;
 import coffer.store.object.Requester;
 import coffer.store.object.TagSet;
+import coffer.store.object.TransferPace;
 import coffer.store.object.WriteCondition;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -110,9 +111,15 @@ final class FileObjects implements Objects {
 
     @Override
     public CompletionStage<Plaintext> read(long from, long length, Requester requester) {
+      return read(from, length, requester, TransferPace.FAST);
+    }
+
+    @Override
+    public CompletionStage<Plaintext> read(
+        long from, long length, Requester requester, TransferPace pace) {
       return length == 0
           ? CompletableFuture.completedStage(new Plaintext.Whole(ByteString.emptyByteString()))
-          : bodies.read(this::open, from, length);
+          : bodies.read(this::open, from, length, pace);
     }
 
     private FileChannel open() throws IOException {

@@ -64,6 +64,7 @@ final class CodedBlob implements QuorumWriter {
   private long bytes;
   private int encoded;
   private boolean ended;
+  private boolean paused;
 
   private record Appended(int chunk, CompletableFuture<Void> accepted) {}
 
@@ -115,11 +116,24 @@ final class CodedBlob implements QuorumWriter {
   private void look() {
     lanes.dropSilent(writers::reachable, /* idleToo= */ intake.hasHandedOver());
     if (!lanes.durable.isDone()) {
-      if (!ended && held.isEmpty() && encoded == bytes / stripeBytes() && lanes.isIdle()) {
+      if (waitsForClient()) {
         intake.foundIdle();
       }
       lookLater();
     }
+  }
+
+  private boolean waitsForClient() {
+    return !ended && held.isEmpty() && encoded == bytes / stripeBytes() && lanes.isIdle();
+  }
+
+  @Override
+  public void pause() {
+    turns.run(
+        () -> {
+          paused = true;
+          accept();
+        });
   }
 
   /** Completes when the blob is durable, or has failed. */
@@ -142,6 +156,7 @@ final class CodedBlob implements QuorumWriter {
     var accepted = new CompletableFuture<Void>();
     turns.run(
         () -> {
+          paused = false;
           appended += length;
           boolean last = appended >= storedBytes.orElse(Long.MAX_VALUE);
           intake.add(new SharedArray(chunk, length, reuse), last, accepted);
@@ -270,6 +285,9 @@ final class CodedBlob implements QuorumWriter {
         accepted.complete(null);
       }
     }
+    if (paused && !lanes.durable.isDone() && waitsForClient()) {
+      intake.rest();
+    }
   }
 
   /** Depends only on earlier stripes, since the caller may wait before it completes this one. */
@@ -289,7 +307,11 @@ final class CodedBlob implements QuorumWriter {
 
   @Override
   public CompletionStage<Void> finish() {
-    turns.run(intake::end);
+    turns.run(
+        () -> {
+          paused = false;
+          intake.end();
+        });
     return lanes.durable;
   }
 

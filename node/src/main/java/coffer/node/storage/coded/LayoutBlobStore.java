@@ -10,6 +10,7 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
+import coffer.node.storage.Spool;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.disk.StandaloneBlobStore;
@@ -165,6 +166,11 @@ public final class LayoutBlobStore implements BlobStore {
 
   private boolean isSelf(Member member) {
     return Placement.same(member, view.self());
+  }
+
+  @Override
+  public Spool spool() {
+    return local.spool();
   }
 
   @Override

@@ -102,6 +102,11 @@ final class PieceReader implements BlobReader {
   }
 
   @Override
+  public CompletionStage<byte[]> readRange(StoredRange range) {
+    return new RangeReads(parts, whereabouts).read(range);
+  }
+
+  @Override
   public void expect(StoredRange wanted) {
     if (whereabouts.needsOtherNodes()) {
       waited = true;

@@ -157,6 +157,11 @@ final class RestartingBlob implements BlobWriter {
   }
 
   @Override
+  public void pause() {
+    turns.run(() -> writer.pause());
+  }
+
+  @Override
   public CompletionStage<Void> finish() {
     turns.run(
         () -> {

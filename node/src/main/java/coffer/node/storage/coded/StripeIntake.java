@@ -1,8 +1,10 @@
 package coffer.node.storage.coded;
 
 import coffer.node.storage.BlobStore;
+import coffer.node.storage.Spool;
 import coffer.node.storage.disk.LocalBlobs;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -105,13 +107,13 @@ final class StripeIntake {
   private void advance() {
     while (state == State.RESTING && (ended || !arrived.isEmpty())) {
       var next = arrived.peek();
-      if (spool == null || next == null || next.last || spool.chunks() + 1 == stripeChunks) {
+      if (spool == null || next == null || next.last || spool.count() + 1 == stripeChunks) {
         state = State.QUEUED;
         reservation = memory.reserve(bytes);
         then(reservation, this::load);
       } else {
         arrived.remove();
-        var written = spool.add(next.chunk);
+        var written = write(spool, next.chunk);
         written.whenComplete((_, failed) -> turns.run(() -> spooled(next.accepted, failed)));
       }
     }
@@ -122,6 +124,10 @@ final class StripeIntake {
     if (state == State.CODING && ended) {
       coder.end();
     }
+  }
+
+  private static CompletionStage<Void> write(Spool to, SharedArray chunk) {
+    return to.add(chunk.bytes, chunk.length, _ -> chunk.release());
   }
 
   private void spooled(CompletableFuture<Void> accepted, @Nullable Throwable failed) {
@@ -142,13 +148,13 @@ final class StripeIntake {
       code();
       return;
     }
-    var read = from.read().toCompletableFuture();
+    var chunks = new ArrayList<SharedArray>();
     then(
-        read,
+        from.read(bytes -> chunks.add(new SharedArray(bytes, bytes.length, _ -> {}))),
         () -> {
           from.delete();
           spool = null;
-          var chunks = read.resultNow();
+
           coder.resume(chunks.subList(0, suspended));
           for (var chunk : chunks.subList(suspended, chunks.size())) {
             coder.take(chunk, new CompletableFuture<>());
@@ -183,7 +189,14 @@ final class StripeIntake {
   /** Notes that a look found the coder with nothing to do. A client that was slow once gets one. */
   void foundIdle() {
     if (state == State.CODING && (++idleLooks >= IDLE_LOOKS_MAX || slow) && memory.isContended()) {
-      var to = new Spool(local);
+      rest();
+    }
+  }
+
+  /** Moves the incomplete stripe to a spool, and gives the memory back. The coder must be idle. */
+  void rest() {
+    if (state == State.CODING) {
+      var to = local.spool();
       spool = to;
       slow = true;
       state = State.RESTING;
@@ -191,7 +204,7 @@ final class StripeIntake {
       suspended = chunks.size();
       CompletionStage<Void> written = CompletableFuture.completedFuture(null);
       for (var chunk : chunks) {
-        written = to.add(chunk);
+        written = write(to, chunk);
       }
       var held = reservation;
       reservation = new CompletableFuture<>();

@@ -8,6 +8,7 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.StoredRange;
 import coffer.node.storage.file.BlobFiles;
 import coffer.node.storage.file.NewBlobFile;
 import coffer.node.storage.file.WriteMode;
@@ -189,6 +190,13 @@ final class ChunkStore implements AutoCloseable {
     return blob.isShard() && blob.lane() == BlobId.Lane.PACKED
         ? PackedShard.cellIn(blob, stored(blob, chunk, how.intoNewArray()))
         : stored(blob, chunk, how);
+  }
+
+  /** Only a file can be read in part. RocksDB reads and verifies whole values. */
+  byte[] readRange(BlobId blob, StoredRange range) {
+    return blob.lane() == BlobId.Lane.FILE
+        ? use(db -> found(files.readRange(blob, range), blob, range.firstChunk()))
+        : range.copyFrom(read(blob, range.firstChunk()));
   }
 
   private byte[] stored(BlobId blob, int chunk, ChunkReading how) {

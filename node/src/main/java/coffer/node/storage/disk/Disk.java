@@ -11,6 +11,7 @@ import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.StoredRange;
 import coffer.node.storage.disk.DiskTask.Priority;
 import coffer.node.storage.file.WriteMode;
 import coffer.worker.Worker;
@@ -162,6 +163,12 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   private CompletionStage<byte[]> timedRead(String blobId, int chunk, ChunkReading how) {
     var read = new DiskTask.Read(BlobId.parse(blobId), chunk, how);
+    return times.reads.timed(times.reads.begin(), System.nanoTime(), storage.ask(read));
+  }
+
+  @Override
+  public CompletionStage<byte[]> readRange(String blobId, StoredRange range) {
+    var read = new DiskTask.ReadRange(BlobId.parse(blobId), range);
     return times.reads.timed(times.reads.begin(), System.nanoTime(), storage.ask(read));
   }
 

@@ -3,6 +3,7 @@ package coffer.node.storage.disk;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.StoredRange;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.Done;
@@ -36,7 +37,7 @@ sealed interface DiskTask<T> {
 
   default Kind kind() {
     return switch (this) {
-      case Read _, Held _, Sums _ -> Kind.READ;
+      case Read _, ReadRange _, Held _, Sums _ -> Kind.READ;
       case Append _, Reread _, Finish _, Abandon _, Delete _ -> Kind.WRITE;
       case Pieces _ -> Kind.LOOKUP;
       case Flush _ -> Kind.FLUSH;
@@ -48,6 +49,7 @@ sealed interface DiskTask<T> {
     return switch (this) {
       // Clients authenticate what they read, and need no checksum.
       case Read read -> read.how.verified() ? Priority.BACKGROUND : Priority.CLIENT;
+      case ReadRange _ -> Priority.CLIENT;
       case Pieces(var blobs) -> blobs.size() > 1 ? Priority.BACKGROUND : Priority.CLIENT;
       case Held _, Sums _, Delete _, Maintain _ -> Priority.BACKGROUND;
       case OfStream<?> task -> task.stream().priority();
@@ -57,7 +59,7 @@ sealed interface DiskTask<T> {
   /** Whether a full queue may refuse it; what frees room is never refused. */
   default boolean isRefusable() {
     return switch (this) {
-      case Read _, Held _, Sums _, Pieces _, Maintain _ -> true;
+      case Read _, ReadRange _, Held _, Sums _, Pieces _, Maintain _ -> true;
       case Delete _, Abandon _ -> false;
       case OfStream<?> task -> !task.stream().isAdmitted();
     };
@@ -67,6 +69,13 @@ sealed interface DiskTask<T> {
     @Override
     public byte[] run(ChunkStore store) {
       return store.read(piece, chunk, how);
+    }
+  }
+
+  record ReadRange(BlobId piece, StoredRange range) implements DiskTask<byte[]> {
+    @Override
+    public byte[] run(ChunkStore store) {
+      return store.readRange(piece, range);
     }
   }
 

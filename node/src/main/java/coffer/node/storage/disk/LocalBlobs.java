@@ -6,6 +6,8 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.Spool;
+import coffer.node.storage.StoredRange;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -50,6 +52,12 @@ public interface LocalBlobs {
     return replace(pieceId, storedBytes);
   }
 
+  /** Starts a temporary file; nothing is written before its first bytes. */
+  default Spool spool() {
+    var unknown = OptionalLong.empty();
+    return new Spool(begin(newBlobId(unknown, /* files= */ true), unknown));
+  }
+
   /**
    * Creates an id.
    *
@@ -67,6 +75,11 @@ public interface LocalBlobs {
 
   /** As {@link #read}, into an array that is used again. */
   CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into);
+
+  /** As {@link #read}, for some bytes of one chunk. */
+  default CompletionStage<byte[]> readRange(String blobId, StoredRange range) {
+    return read(blobId, range.firstChunk()).thenApply(range::copyFrom);
+  }
 
   /** As {@link coffer.node.storage.BlobReader#readCached}. */
   boolean readCached(String blobId, long from, byte[] into, int length);

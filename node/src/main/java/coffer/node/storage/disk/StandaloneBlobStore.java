@@ -9,6 +9,7 @@ import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ReadTarget;
+import coffer.node.storage.Spool;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.StoredRange;
 import coffer.node.storage.TimedWriter;
@@ -35,6 +36,11 @@ public final class StandaloneBlobStore implements BlobStore {
   @Override
   public BlobWriter restore(Scope scope, String blobId, long storedBytes) {
     return new Writer(local.receive(blobId, OptionalLong.of(storedBytes)));
+  }
+
+  @Override
+  public Spool spool() {
+    return local.spool();
   }
 
   @Override
@@ -95,6 +101,11 @@ public final class StandaloneBlobStore implements BlobStore {
       return StorageFailures.translateRead(
               Timeline.within(timed, () -> local.read(blobId, chunk, into)))
           .thenApply(OnlyReading::new);
+    }
+
+    @Override
+    public CompletionStage<byte[]> readRange(StoredRange range) {
+      return Timeline.within(timed, () -> local.readRange(blobId, range));
     }
 
     @Override

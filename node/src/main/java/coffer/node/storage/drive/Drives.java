@@ -12,6 +12,7 @@ import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.StoredRange;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.disk.LocalBlobs;
@@ -217,6 +218,11 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into) {
     return search(blobId, Manner.REQUEST, drive -> drive.read(blobId, chunk, into));
+  }
+
+  @Override
+  public CompletionStage<byte[]> readRange(String blobId, StoredRange range) {
+    return search(blobId, Manner.REQUEST, drive -> drive.readRange(blobId, range));
   }
 
   @Override

@@ -6,6 +6,7 @@ import coffer.node.storage.BlobStore;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.StoredRange;
 import coffer.node.storage.file.BlobFooter.Form;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -139,6 +140,16 @@ public final class BlobFiles {
       throws IOException {
     try (var file = FileChannel.open(path(blob))) {
       return read(file, blob, chunk, array);
+    } catch (NoSuchFileException absent) {
+      return null;
+    }
+  }
+
+  /** Reads some bytes, which the caller must authenticate; null if the file does not have them. */
+  public byte @Nullable [] readRange(BlobId blob, StoredRange range) throws IOException {
+    try (var file = FileChannel.open(path(blob))) {
+      var bytes = new byte[range.length()];
+      return BlobFooter.fill(file, bytes, range.from()) ? bytes : null;
     } catch (NoSuchFileException absent) {
       return null;
     }

@@ -37,6 +37,10 @@ public final class NewBlobFile implements AutoCloseable {
   private long begun;
 
   private int[] sums = new int[1];
+
+  /** Where each append begins. Only those of a spool can be shorter than a chunk before the end. */
+  private long[] offsets = new long[1];
+
   private int chunks;
 
   /**
@@ -64,6 +68,7 @@ public final class NewBlobFile implements AutoCloseable {
 
   /** Appends the next chunk. */
   public void append(byte[] chunk, int length) throws IOException {
+    long offset = written + restBytes;
     beginWrites();
     var sum = new CRC32C();
     var buffer = buffers.take().put(rest, 0, restBytes);
@@ -81,18 +86,21 @@ public final class NewBlobFile implements AutoCloseable {
     }
     if (chunks == sums.length) {
       sums = Arrays.copyOf(sums, 2 * chunks);
+      offsets = Arrays.copyOf(offsets, 2 * chunks);
     }
+    offsets[chunks] = offset;
     sums[chunks] = (int) sum.getValue();
     chunks++;
   }
 
-  /** Reads a whole chunk back, and verifies it. */
+  /** Reads the bytes of an append back, and verifies them. */
   public byte[] reread(int chunk) throws IOException {
-    long from = (long) Objects.checkIndex(chunk, chunks) * BlobStore.CHUNK_BYTES;
-    var bytes = new byte[(int) Math.min(BlobStore.CHUNK_BYTES, written - from)];
+    long from = offsets[Objects.checkIndex(chunk, chunks)];
+    int length = (int) ((chunk + 1 < chunks ? offsets[chunk + 1] : written + restBytes) - from);
+    var bytes = new byte[Math.clamp(written - from, 0, length)];
     try (var file = FileChannel.open(path)) {
       boolean filled = BlobFooter.fill(file, bytes, from);
-      var whole = bytes.length == BlobStore.CHUNK_BYTES ? bytes : withRest(bytes);
+      var whole = bytes.length == length ? bytes : withRest(bytes, from, length);
       if (!filled || BlobFooter.sum(whole, whole.length) != sums[chunk]) {
         throw new ChunkStoreException(Kind.DAMAGED, "the new file of blob " + blob + " is damaged");
       }
@@ -100,16 +108,20 @@ public final class NewBlobFile implements AutoCloseable {
     }
   }
 
-  private byte[] withRest(byte[] start) {
-    var whole = Arrays.copyOf(start, BlobStore.CHUNK_BYTES);
-    System.arraycopy(rest, 0, whole, start.length, whole.length - start.length);
+  private byte[] withRest(byte[] start, long from, int length) {
+    var whole = Arrays.copyOf(start, length);
+    System.arraycopy(
+        rest, (int) Math.max(0, from - written), whole, start.length, whole.length - start.length);
     return whole;
   }
 
-  /** A single chunk is written by the final flush alone. */
+  /**
+   * A single chunk is written by the final flush alone, and a spool of less may never reach the
+   * disk.
+   */
   private void beginWrites() {
     long whole = written - written % BlockBuffers.BLOCK_BYTES;
-    if (mode == WriteMode.CACHED && whole > begun) {
+    if (mode == WriteMode.CACHED && whole > begun && written >= BlobStore.CHUNK_BYTES) {
       EarlyWrites.start(path, begun, whole - begun);
       begun = whole;
     }

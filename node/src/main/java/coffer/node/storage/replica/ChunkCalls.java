@@ -14,6 +14,7 @@ import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.StoredRange;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.store.HeapShare;
 import java.nio.ByteBuffer;
@@ -262,6 +263,21 @@ public final class ChunkCalls {
   CompletionStage<byte[]> read(Member from, String blobId, int chunk) {
     var path = path(ChunkPaths.READ, blobId, String.valueOf(chunk));
     return patientCall(from, path, NO_BYTES);
+  }
+
+  /**
+   * Reads some bytes of one chunk. Releases up to 0.4.0 refuse the call, and send the whole chunk.
+   */
+  CompletionStage<byte[]> readRange(Member from, String blobId, StoredRange range) {
+    var path =
+        path(
+            ChunkPaths.RANGE, blobId, String.valueOf(range.from()), String.valueOf(range.length()));
+    return patientCall(from, path, NO_BYTES)
+        .exceptionallyCompose(
+            failed ->
+                PeerException.hasStatus(failed, ChunkPaths.MALFORMED)
+                    ? read(from, blobId, range.firstChunk()).thenApply(range::copyFrom)
+                    : CompletableFuture.failedFuture(failed));
   }
 
   /**

@@ -18,6 +18,7 @@ import coffer.node.storage.replica.ChunkRequest.Finish;
 import coffer.node.storage.replica.ChunkRequest.Held;
 import coffer.node.storage.replica.ChunkRequest.PiecesOf;
 import coffer.node.storage.replica.ChunkRequest.Read;
+import coffer.node.storage.replica.ChunkRequest.ReadRange;
 import coffer.node.storage.replica.ChunkRequest.Sums;
 import coffer.node.storage.replica.ChunkRequest.Verify;
 import coffer.node.storage.replica.ChunkRequest.Write;
@@ -133,6 +134,8 @@ public final class ChunkHandler implements PeerHandler {
       case Read(var blobId, var chunk, var checked) ->
           (checked ? local.readVerified(blobId, chunk) : read(blobId, chunk))
               .thenApply(Answer.Whole::new);
+      case ReadRange(var blobId, var range) ->
+          local.readRange(blobId, range).thenApply(Answer.Whole::new);
       case Delete(var blobIds) -> delete(blobIds).thenApply(nothing -> DONE);
       case Held(var blobIds) -> local.held(blobIds).thenApply(ChunkHandler::numbers);
       case PiecesOf(var blobIds) ->

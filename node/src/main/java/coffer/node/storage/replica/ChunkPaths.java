@@ -10,6 +10,7 @@ final class ChunkPaths {
   static final String FINISH = "finish";
   static final String ABANDON = "abandon";
   static final String READ = "read";
+  static final String RANGE = "range";
   static final String DELETE = "delete";
   static final String HELD = "held";
   static final String VERIFY = "verify";

@@ -2,6 +2,7 @@ package coffer.node.storage.replica;
 
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.StoredRange;
 import coffer.node.storage.disk.ChunkLayout;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -30,6 +31,8 @@ sealed interface ChunkRequest {
   record Abandon(String blobId) implements ChunkRequest {}
 
   record Read(String blobId, int chunk, boolean checked) implements ChunkRequest {}
+
+  record ReadRange(String blobId, StoredRange range) implements ChunkRequest {}
 
   record Delete(List<String> blobIds) implements ChunkRequest {}
 
@@ -79,6 +82,13 @@ sealed interface ChunkRequest {
       case ChunkPaths.READ -> {
         require(parts.length == 3 && (query.isEmpty() || query.equals(ChunkPaths.CHECKED)));
         yield new Read(blobId(parts[1]), number(parts[2], CHUNKS_MAX), !query.isEmpty());
+      }
+      case ChunkPaths.RANGE -> {
+        require(parts.length == 4 && query.isEmpty());
+        long from = digits(parts[2], (long) CHUNKS_MAX * ChunkLayout.CHUNK_BYTES);
+        var range = new StoredRange(from, from + number(parts[3], ChunkLayout.CHUNK_BYTES));
+        require(range.firstChunk() == range.lastChunk());
+        yield new ReadRange(blobId(parts[1]), range);
       }
       case ChunkPaths.DELETE -> {
         require(parts.length == 1 && query.isEmpty());

@@ -11,6 +11,7 @@ import coffer.node.peer.placement.Placement;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.StoredRange;
 import coffer.node.storage.disk.LocalBlobs;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -65,6 +66,13 @@ public final class Pieces {
     return isSelf(node)
         ? Timeline.within(timed, () -> local.read(pieceId, chunk, into))
         : calls.read(node, pieceId, chunk);
+  }
+
+  /** Reads some bytes of a chunk or cell, which the caller must authenticate. */
+  public CompletionStage<byte[]> readRange(Member node, String pieceId, StoredRange range) {
+    return isSelf(node)
+        ? Timeline.within(timed, () -> local.readRange(pieceId, range))
+        : calls.readRange(node, pieceId, range);
   }
 
   /** Reads a chunk or cell that has its checksum on the node's disk. */

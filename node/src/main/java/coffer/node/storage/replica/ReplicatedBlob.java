@@ -132,14 +132,25 @@ final class ReplicatedBlob implements QuorumWriter {
       int number = appended++;
       boolean last = chunks.isPresent() && chunks.getAsInt() == appended;
       delivery = new Delivery(number, bytes, length, last, reuse);
-      if (number > 0 && replay != null) {
-        replay.forEach(Delivery::release);
-        replay = null;
+      if (number > 0) {
+        forgetReplay();
       }
       add(delivery);
     }
     carryOut();
     return delivery.done;
+  }
+
+  @Override
+  public synchronized void pause() {
+    forgetReplay();
+  }
+
+  private void forgetReplay() {
+    if (replay != null) {
+      replay.forEach(Delivery::release);
+      replay = null;
+    }
   }
 
   @Override

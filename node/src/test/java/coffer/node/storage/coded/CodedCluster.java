@@ -99,6 +99,9 @@ final class CodedCluster {
     /** The calls that wait until {@link #resume}. */
     Predicate<String> hangs = path -> false;
 
+    /** The calls that this node does not know, as if it ran an earlier release. */
+    Predicate<String> unknown = path -> false;
+
     /** The calls that are refused as by a node whose drives are away. */
     Predicate<String> refuses = path -> false;
 
@@ -359,6 +362,10 @@ final class CodedCluster {
       if (node.down) {
         return CompletableFuture.failedFuture(
             new PeerException(PeerException.Kind.UNREACHED, 0, "down"));
+      }
+      if (node.unknown.test(path)) {
+        return CompletableFuture.failedFuture(
+            new PeerException(PeerException.Kind.REFUSED, 400, "malformed"));
       }
       if (node.busy.test(path)) {
         return CompletableFuture.failedFuture(

@@ -25,6 +25,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -102,6 +103,20 @@ final class BlobFilesTest {
     assertFalse(files.readCached(blob, 2L * CHUNK - 5, read, read.length), "beyond its end");
     files.delete(blob);
     assertFalse(files.readCached(blob, 0, read, read.length));
+  }
+
+  @ParameterizedTest
+  @EnumSource(WriteMode.class)
+  void appendsOfAnyLengthAreReadBack(WriteMode mode) throws IOException {
+    var appends = List.of(random(65_552), random(7), random(9), random(300_000), random(1));
+    try (var file = files.create(newId(), mode)) {
+      for (int count = 0; count < appends.size(); count++) {
+        file.append(appends.get(count), appends.get(count).length);
+        for (int earlier = 0; earlier <= count; earlier++) {
+          assertArrayEquals(appends.get(earlier), file.reread(earlier));
+        }
+      }
+    }
   }
 
   @ParameterizedTest

@@ -48,7 +48,9 @@ public final class GetObject implements S3Operation {
     var requester = call.requester(found.bucket());
     return call.turn()
         .download(slice.length())
-        .thenCompose(admitted -> found.object().read(slice.from(), slice.length(), requester))
+        .thenCompose(
+            admitted ->
+                found.object().read(slice.from(), slice.length(), requester, call.turn().pace()))
         .thenApply(
             plaintext ->
                 new S3Response(slice.status(), headers, content(slice.length(), plaintext)));

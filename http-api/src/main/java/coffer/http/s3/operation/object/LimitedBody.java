@@ -3,6 +3,7 @@ package coffer.http.s3.operation.object;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.store.object.Body;
+import coffer.store.object.TransferPace;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -61,6 +62,11 @@ public record LimitedBody(Body inner, long max) implements Body {
   @Override
   public CompletionStage<Digests> digests() {
     return inner.digests();
+  }
+
+  @Override
+  public TransferPace pace() {
+    return inner.pace();
   }
 
   private static S3Exception tooLarge(long size, long max) {

@@ -4,6 +4,7 @@ import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.RunningChecksum;
 import coffer.store.object.Body;
+import coffer.store.object.TransferPace;
 import coffer.store.object.Uploads.Upload;
 import java.util.EnumMap;
 import java.util.List;
@@ -62,6 +63,11 @@ final class PartBody implements Body {
   @Override
   public Optional<ByteString> whole() {
     return sent.whole().map(this::counted);
+  }
+
+  @Override
+  public TransferPace pace() {
+    return sent.pace();
   }
 
   private ByteString counted(ByteString bytes) {

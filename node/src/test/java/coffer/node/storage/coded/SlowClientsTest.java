@@ -1,0 +1,112 @@
+package coffer.node.storage.coded;
+
+import static coffer.node.storage.coded.CodedCluster.CHUNK;
+import static coffer.node.storage.coded.CodedCluster.REGION;
+import static coffer.node.storage.coded.CodedCluster.get;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.kms.envelope.Segments;
+import coffer.node.storage.BlobReader;
+import coffer.node.storage.StoredRange;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests of what the blob store does for slow clients: reads of single segments, and paused writes.
+ */
+final class SlowClientsTest {
+  private final CodedCluster cluster = new CodedCluster(1, 6, 1).coded("4+2");
+
+  private static void readBySegments(BlobReader reader, long length) {
+    for (long from = 0; from < length; from += 2 * Segments.STORED_BYTES) {
+      long to = Math.min(length, from + 2 * Segments.STORED_BYTES);
+      assertArrayEquals(
+          CodedCluster.content(from, to),
+          get(reader.readRange(new StoredRange(from, to)).toCompletableFuture()));
+    }
+  }
+
+  /** The lengths are those of copies, of packed shards, of a short stripe, and of more than one. */
+  @ParameterizedTest
+  @ValueSource(ints = {100_000, 700_001, 2 * CHUNK + 5, 5 * CHUNK + 70_000})
+  void rangesNeedNoWholeCellsEvenWithTwoNodesDown(int length) {
+    var blob = cluster.write(length);
+    for (int down = 0; down <= 2; down++) {
+      readBySegments(cluster.node(5).blobs.open(REGION, blob, length), length);
+      cluster.node(down).down = true;
+      cluster.node(down).silent = true;
+    }
+    assertEquals(0, cluster.calls("read/"));
+    cluster.assertIdle();
+  }
+
+  @Test
+  void earlierReleaseSendsWholeCells() {
+    var blob = cluster.write(4L * CHUNK);
+    cluster.node(0).unknown = path -> path.startsWith("range/");
+    readBySegments(cluster.node(5).blobs.open(REGION, blob, 4L * CHUNK), CHUNK);
+    assertEquals(8, cluster.calls("read/"));
+  }
+
+  @Test
+  void rangeOnANodeThatHangsFailsSoon() {
+    var reader = cluster.node(5).blobs.open(REGION, cluster.write(4L * CHUNK), 4L * CHUNK);
+    cluster.node(0).hangs = _ -> true;
+    var range = reader.readRange(new StoredRange(0, 10)).toCompletableFuture();
+    cluster.pass(RangeReads.TIMEOUT);
+    assertTrue(range.isCompletedExceptionally());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, true", "8, false", "10, true", "10, false"})
+  void pausedUploadHoldsNoChunk(int chunks, boolean announced) {
+    long length = (long) chunks * CHUNK;
+    var writer =
+        cluster
+            .node(0)
+            .blobs
+            .begin(REGION, announced ? OptionalLong.of(length) : OptionalLong.empty());
+    for (int chunk = 0; chunk < chunks; chunk++) {
+      get(cluster.append(writer, chunk, length));
+      writer.pause();
+      assertEquals(0, cluster.resources.writing().reserved());
+      assertEquals(chunk + 1, cluster.reused.size());
+    }
+    get(writer.finish().toCompletableFuture());
+    assertEquals(6, cluster.shards(writer.blobId()));
+    get(cluster.download(cluster.node(1), writer.blobId(), length));
+    cluster.assertIdle();
+  }
+
+  @Test
+  void pausedUploadOfCopiesHoldsNoChunk() {
+    var writer = cluster.node(0).blobs.beginUncoded(REGION, OptionalLong.of(2L * CHUNK));
+    get(cluster.append(writer, 0, 2L * CHUNK));
+    writer.pause();
+    assertEquals(1, cluster.reused.size());
+    get(cluster.download(cluster.node(1), get(cluster.upload(writer, 1, 2L * CHUNK)), 2L * CHUNK));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  void pausedUploadSurvivesTheLossOfOneNodeOfThree(int lostAt) {
+    var three = new CodedCluster(1, 3, 2).coded("4+2");
+    long length = 9L * CHUNK;
+    var writer = three.node(0).blobs.begin(REGION, OptionalLong.of(length));
+    for (int chunk = 0; chunk < 9; chunk++) {
+      three.node(1).down = chunk >= lostAt;
+      three.node(1).silent = chunk >= lostAt;
+      three.look(1);
+      get(three.append(writer, chunk, length));
+      writer.pause();
+    }
+    get(writer.finish().toCompletableFuture());
+    get(three.download(three.node(2), writer.blobId(), length));
+    three.assertIdle();
+  }
+}
