@@ -9,7 +9,7 @@ import random
 import unittest
 
 from differential import checks, stores
-from differential.history import KEYS, NESTED, ONLY_IN_COFFER, History
+from differential.history import HEADERS, KEYS, NESTED, ONLY_IN_COFFER, History
 from differential.reader import listing, read
 
 FIRST, LAST = map(int, os.environ["SEEDS"].split("-"))
@@ -120,6 +120,18 @@ class Differential(unittest.TestCase):
         stores.settled(bucket, resync=True)
         after = listing(store, copy)
         self.object_to([f"another resync has changed\n  {before} to\n  {after}"] * (before != after), bucket, "")
+
+    def test_each_standard_header_reaches_each_site(self) -> None:
+        """A few random histories do not send every header to every kind of store."""
+        objects = {f"k{number}": {"ContentType": "a/b"} | headers for number, headers in enumerate(HEADERS)}
+        sites = {COFFER.bucket(f"headers-{number}"): self.destinations[number] for number in (0, 2)}
+        for bucket, (store, site) in sites.items():
+            stores.replicate(bucket, site, [stores.rule(store.bucket(bucket))])
+            for key, headers in objects.items():
+                COFFER.s3.put_object(Bucket=bucket, Key=key, Body=b"x", **headers)
+        for bucket, (store, _) in sites.items():
+            status = stores.settled(bucket)
+            self.assertEqual(read(COFFER, bucket, objects), read(store, bucket, objects), status)
 
     def test_checks_object_to_each_kind_of_difference(self):
         source, target = COFFER.bucket("sabotaged", locked=True), self.minio.bucket("sabotaged", locked=True)

@@ -22,7 +22,10 @@ def word(text):
 METADATA = [{}, {"a": "b"}, {"price$": "1"}, {"shot": word("9.41.00\u202fAM")}, {"two": "a  b", "x.y_z": "<&>"}, {"snow": word("雪")},
             {"edge": word(" padded ")}, {"long": "v" * 1500}]
 HEADERS = [{}, {"ContentEncoding": "gzip"}, {"CacheControl": "max-age=1, public", "ContentLanguage": "de"},
-           {"ContentDisposition": 'attachment; filename="9.41\u202fAM.png"'}, {"Expires": datetime.datetime(2040, 1, 1)}]
+           {"ContentDisposition": 'attachment; filename="9.41\u202fAM.png"'}, {"Expires": datetime.datetime(2040, 1, 1)},
+           {"ContentEncoding": "gzip, br", "ContentLanguage": "de, en"},
+           {"ContentEncoding": "deflate,gzip", "ContentLanguage": "de,en", "CacheControl": 'no-cache="a, b" ,  no-store,private'},
+           {"ContentType": 'video/mp4; codecs="avc1, mp4a"', "ContentDisposition": 'inline; filename="a,  b,c"'}]
 TAGS = [{}, {"a": "b"}, {"a b": "c+d/=", "empty": ""}]
 SIZES = [0, 1, 4, 4, 4, 1000, 70_000, 600_000]
 

@@ -19,7 +19,6 @@ public final class CanonicalRequest {
    * @param path the result of {@link #path}
    * @param query the result of {@link #query}
    * @param signedHeaders in the order given by the client
-   * @param valueSeparator the separator between several values of a header
    */
   static String of(
       String method,
@@ -27,17 +26,11 @@ public final class CanonicalRequest {
       String query,
       Headers headers,
       List<String> signedHeaders,
-      String valueSeparator,
       String payloadHash) {
     var text = new StringBuilder(512);
     text.append(method).append('\n').append(path).append('\n').append(query).append('\n');
     for (var name : signedHeaders) {
-      text.append(name).append(':');
-      text.append(
-          name.equals("content-encoding")
-              ? joined(headers.all(name)).replaceAll(", *", valueSeparator)
-              : joined(headers.all(name)));
-      text.append('\n');
+      text.append(name).append(':').append(joined(headers.all(name))).append('\n');
     }
     return text.append('\n')
         .append(String.join(";", signedHeaders))
@@ -94,7 +87,8 @@ public final class CanonicalRequest {
     return text.toString();
   }
 
-  private static String joined(List<String> values) {
+  /** Returns the canonical form of the values of one header. */
+  static String joined(List<String> values) {
     return values.size() == 1
         ? trimmed(values.getFirst())
         : String.join(",", values.stream().map(CanonicalRequest::trimmed).toList());

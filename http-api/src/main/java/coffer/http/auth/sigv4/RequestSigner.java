@@ -78,7 +78,7 @@ public final class RequestSigner {
     all.put("x-amz-date", time);
     sessionToken.ifPresent(token -> all.put("x-amz-security-token", token));
     var names = List.copyOf(all.keySet());
-    var canonical = CanonicalRequest.of(method, path, query, Headers.of(all), names, ",", hash);
+    var canonical = CanonicalRequest.of(method, path, query, Headers.of(all), names, hash);
     var scope = String.join("/", day, region, service, "aws4_request");
     var toSign = CanonicalRequest.toSign(time, scope, canonical);
     var signature = Crypto.hmacHex(keys.of(secret, day, region, service), toSign);

@@ -19,6 +19,7 @@ import java.util.Set;
  */
 public final class SigV4Verifier {
   private static final Set<String> GLOBAL = Set.of("iam", "sts", "coffer");
+  private static final String ENCODING = "content-encoding";
 
   private final String region;
   private final Clock clock;
@@ -135,8 +136,7 @@ public final class SigV4Verifier {
 
   /**
    * The possible canonical requests. Some clients sign the path as sent, although S3 would encode
-   * it differently; both variants decode to the same key. A Content-Encoding header with commas is
-   * tried with and without spaces after them, because the HTTP server may have changed them.
+   * it differently; both variants decode to the same key.
    */
   private static List<String> candidates(
       S3Request request, Headers headers, SignedRequest signed, Set<String> payloadHashes) {
@@ -144,28 +144,36 @@ public final class SigV4Verifier {
     var encoded = CanonicalRequest.path(request.rawPath());
     var sent = request.rawPath();
     var paths = encoded.equals(sent) ? List.of(sent) : List.of(encoded, sent);
-    boolean spaced =
-        signed.signedHeaders().contains("content-encoding")
-            && request.headers().all("content-encoding").stream().anyMatch(v -> v.contains(","));
+    var spellings = spellings(headers, signed);
     var candidates = new ArrayList<String>();
     for (var hash : payloadHashes) {
       for (var path : paths) {
-        for (var separator : spaced ? List.of(",", ", ") : List.of(",")) {
+        for (var spelling : spellings) {
           for (var query : queries) {
             candidates.add(
                 CanonicalRequest.of(
-                    request.method(),
-                    path,
-                    query,
-                    headers,
-                    signed.signedHeaders(),
-                    separator,
-                    hash));
+                    request.method(), path, query, spelling, signed.signedHeaders(), hash));
           }
         }
       }
     }
     return candidates;
+  }
+
+  /**
+   * The headers as the client may have written them. The HTTP server changes the spaces after the
+   * commas of Content-Encoding, so that header is tried with and without them.
+   */
+  private static List<Headers> spellings(Headers headers, SignedRequest signed) {
+    if (!signed.signedHeaders().contains(ENCODING)) {
+      return List.of(headers);
+    }
+    var codings = CanonicalRequest.joined(headers.all(ENCODING));
+    return codings.contains(",")
+        ? List.of(
+            headers.with(ENCODING, codings.replaceAll(", *", ",")),
+            headers.with(ENCODING, codings.replaceAll(", *", ", ")))
+        : List.of(headers);
   }
 
   /** Checks the region. Clients of stores without regions leave it empty. */

@@ -9,9 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The signatures of Coffer's own requests, compared with those of an independent signer. */
 final class RequestSignerTest {
@@ -30,6 +33,21 @@ final class RequestSignerTest {
         new Signer("AKID", "secret", "s3")
             .sign("PUT", path + "?" + query, Map.of("range", "bytes=0-9"), body);
     assertEquals(signature(expected), signature(signed));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"content-encoding", "content-language", "cache-control", "x-amz-meta-a"})
+  void listsAreSignedAsTheyAreSent(String name) {
+    var signer = new RequestSigner("AKID", "secret", Optional.empty(), "us-east-1", "s3");
+    var body = new byte[0];
+    for (var list : List.of("gzip, br", "gzip,br", "gzip , br,zstd")) {
+      var signed =
+          signer.sign("PUT", "/b/k", "", Map.of("host", "127.0.0.1", name, list), body, NOW);
+      var expected =
+          new Signer("AKID", "secret", "s3").sign("PUT", "/b/k", Map.of(name, list), body);
+      assertEquals(list, signed.get(name));
+      assertEquals(signature(expected), signature(signed), list);
+    }
   }
 
   /** boto3 signs so with {@code region_name=""}. */
