@@ -37,6 +37,12 @@ trustedProxies: []
 # A Secret with the key token. Status and metrics then require authentication, and the ServiceMonitor sends that token.
 monitoringSecret: ""
 
+# A pod that is told to stop turns unready, accepts connections for delaySeconds more, and then gives transfers up to
+# timeoutSeconds to finish. Its grace period is a minute longer than both. These values override "drain" in config.
+drain:
+  delaySeconds: 10
+  timeoutSeconds: 120
+
 storage:
   size: 100Gi
   className: ""                  # default: that of the cluster

@@ -16,6 +16,14 @@
 {{- end }}
 {{- $folders = append $folders (printf "/drives/%d" (add $index 2)) }}
 {{- end }}
+{{- /* Values from an earlier chart have no drain either. */}}
+{{- $drain := dict "delaySeconds" 10 "timeoutSeconds" 120 }}
+{{- range $key, $seconds := .Values.drain }}
+{{- if or (not (hasKey $drain (toString $key))) (not (regexMatch "^(0|[1-9][0-9]{0,4})$" (toString $seconds))) (gt (int $seconds) 86400) }}
+{{- fail "drain takes delaySeconds and timeoutSeconds, as whole numbers from 0 to 86400" }}
+{{- end }}
+{{- $_ := set $drain $key (int $seconds) }}
+{{- end }}
 {{- range $zone := .Values.zones }}
 ---
 apiVersion: apps/v1
@@ -49,7 +57,7 @@ spec:
       automountServiceAccountToken: false
       # The variables for a Service named coffer would begin with COFFER_, like those of the node.
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: {{ add $drain.delaySeconds $drain.timeoutSeconds 60 }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -118,6 +126,9 @@ spec:
             {{- with $folders }}
             - { name: COFFER_DRIVES, value: {{ join ":" . | quote }} }
             {{- end }}
+            # These are not in coffer.conf, because a pod of an earlier release would refuse that file.
+            - { name: COFFER_DRAIN_DELAY, value: {{ $drain.delaySeconds }}s }
+            - { name: COFFER_DRAIN_TIMEOUT, value: {{ $drain.timeoutSeconds }}s }
             - { name: COFFER_LOG_FORMAT, value: {{ $.Values.logFormat }} }
             {{- with $.Values.javaOptions }}
             - { name: COFFER_JAVA_OPTS, value: {{ . | quote }} }

@@ -29,6 +29,8 @@ import picocli.CommandLine.Command;
       "                       PIN or token for the setting root-key-seal, if it is not in a file",
       "  COFFER_REGION        the region (default: us-east-1)",
       "  COFFER_DRIVES        folders of further drives, like --drive, separated by colons",
+      "  COFFER_DRAIN_DELAY, COFFER_DRAIN_TIMEOUT",
+      "                       how long a stopping node accepts, then finishes requests (0s, 10s)",
       "  COFFER_JOIN_TOKEN    same as --token, but not visible in the process list",
       "  COFFER_TARGET_SECRET the secret of a webhook or site, for coffer target",
       "  COFFER_LOG_LEVEL     ERROR, WARN, INFO or DEBUG (default: INFO)",

@@ -13,6 +13,7 @@ import coffer.node.config.StartException;
 import coffer.node.start.Node;
 import coffer.node.start.NodeSupervisor;
 import java.io.Console;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,9 @@ public final class ServeCommand implements Runnable {
     var systemd = SystemdNotifier.ofThisProcess();
     var running = new NodeSupervisor(settings, OffsetClock.system());
     var started = start(running, settings);
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(running, systemd), "coffer-stop"));
+    var drain = settings.clients().endpoint().drain().total();
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> stop(running, systemd, drain), "coffer-stop"));
     started
         .rootCredentials()
         .filter(kept -> kept.fresh() && !systemd.isPresent() && isTerminal() && kept.isCurrent())
@@ -120,9 +123,9 @@ public final class ServeCommand implements Runnable {
   }
 
   /** Exits with 0: the JVM would exit with 143 after SIGTERM, but a requested stop is a success. */
-  private static void stop(NodeSupervisor node, SystemdNotifier systemd) {
+  private static void stop(NodeSupervisor node, SystemdNotifier systemd, Duration drain) {
     System.out.println("coffer: stopping");
-    systemd.stopping();
+    systemd.stopping(drain);
     node.close();
     System.out.println("coffer: stopped");
     System.out.flush();

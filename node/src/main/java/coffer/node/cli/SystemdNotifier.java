@@ -13,7 +13,9 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,9 @@ final class SystemdNotifier {
 
   /** Of {@code sun_path}. */
   private static final int PATH_BYTES_MAX = 108;
+
+  /** The time that a node may take to stop, apart from its drain. */
+  private static final Duration STOP_MAX = Duration.ofMinutes(2);
 
   private final Optional<String> socket;
 
@@ -57,8 +62,9 @@ final class SystemdNotifier {
     send("READY=1");
   }
 
-  void stopping() {
-    send("STOPPING=1");
+  /** Also asks systemd to wait for the drain, however short the unit's TimeoutStopSec is. */
+  void stopping(Duration drain) {
+    send("STOPPING=1\nEXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(drain.plus(STOP_MAX)));
   }
 
   private void send(String state) {

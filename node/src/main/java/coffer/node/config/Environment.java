@@ -30,6 +30,8 @@ record Environment(Map<String, String> variables) {
           "COFFER_SEAL_TOKEN",
           "COFFER_REGION",
           DriveFolders.VARIABLE,
+          DrainSettings.DELAY_VARIABLE,
+          DrainSettings.TIMEOUT_VARIABLE,
           "COFFER_JOIN_TOKEN",
           "COFFER_TARGET_SECRET",
           "COFFER_LOG_LEVEL",
@@ -89,6 +91,11 @@ record Environment(Map<String, String> variables) {
     return Optional.ofNullable(variables.get(name))
         .map(value -> value.replace("\uFEFF", "").strip())
         .filter(value -> !value.isEmpty());
+  }
+
+  /** Returns a value that is parsed like those of the configuration file. */
+  Optional<Setting> setting(String name) {
+    return text(name).map(text -> Setting.ofVariable(name, text));
   }
 
   /**

@@ -283,7 +283,7 @@ public record NodeSettings(
     var data = options.data().or(() -> file.path("data")).orElse(DATA).toAbsolutePath();
     var store = ClusterId.given(options, file, data);
     var account = file.text("account").orElse("000000000000");
-    var clients = ClientSettings.of(options, file, account);
+    var clients = ClientSettings.of(options, file, environment, account);
     var settings =
         new NodeSettings(
             data,

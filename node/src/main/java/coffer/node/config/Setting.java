@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,13 +13,14 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A value of the configuration file. Errors name its file and line, its name, the value unless it
- * is secret, and what was expected.
+ * A value of the configuration file or the environment. Errors name its place, its name, the value
+ * unless it is secret, and what was expected.
  *
  * @param name the full name, for example {@code lifecycle.interval}
  */
 record Setting(String name, ConfigValue value) {
   private static final String KEY = "it";
+  private static final String ENVIRONMENT = "the environment";
   private static final int SHOWN_CHARS_MAX = 60;
   private static final Pattern ZERO = Pattern.compile("0+(\\.0+)?");
 
@@ -29,6 +31,10 @@ record Setting(String name, ConfigValue value) {
   /** The settings that hold secrets. */
   private static final List<String> SECRET = List.of("secret-access-key");
 
+  static Setting ofVariable(String name, String text) {
+    return new Setting(name, ConfigValueFactory.fromAnyRef(text, ENVIRONMENT));
+  }
+
   /** Returns {@code the configuration file FILE, line N}. */
   static String place(ConfigOrigin origin) {
     var file =
@@ -38,7 +44,7 @@ record Setting(String name, ConfigValue value) {
   }
 
   String place() {
-    return place(value.origin());
+    return value.origin().description().equals(ENVIRONMENT) ? ENVIRONMENT : place(value.origin());
   }
 
   /**

@@ -44,6 +44,7 @@ final class SettingsFile {
           ClientSettings.SIGV4,
           ClientSettings.PARTS,
           ClientSettings.STRICT,
+          DrainSettings.GROUP,
           SignOnSection.GROUP,
           "domains",
           "account",
@@ -100,6 +101,7 @@ final class SettingsFile {
           Map.entry("audit", AUDIT.keySet()),
           Map.entry("access-log", ACCESS_LOG.keySet()),
           Map.entry("metrics", METRICS.keySet()),
+          Map.entry(DrainSettings.GROUP, DrainSettings.NAMES),
           Map.entry(MonitoringSettings.GROUP, MonitoringSettings.NAMES),
           Map.entry(UpkeepSettings.REPAIR, UpkeepSettings.REPAIR_NAMES),
           Map.entry(UpkeepSettings.SCRUB, UpkeepSettings.SCRUB_NAMES));

@@ -111,7 +111,11 @@ final class ClientServices {
 
   /** Builds the gateway and starts listening; returns the port. */
   int serve(
-      DataFolder folder, RootKey rootKey, Credentials rootCredentials, Optional<Mirrors> mirrors) {
+      DataFolder folder,
+      RootKey rootKey,
+      Credentials rootCredentials,
+      Optional<Mirrors> mirrors,
+      Drain drain) {
     settings.clients().certificate().ifPresent(this::watch);
     var quarantine = base.others().map(ClusterServices::quarantine).orElseGet(this::ownQuarantine);
     var events = new NodeEvents(base, stopWith);
@@ -150,7 +154,8 @@ final class ClientServices {
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(base.workers().group());
       int port =
-          keys.listen(new KeyServiceGateway(keys.dependencies())::handle, Optional.of(trace));
+          keys.listen(
+              new KeyServiceGateway(keys.dependencies())::handle, Optional.of(trace), drain);
       EndpointRoutes.addTo(admin, settings.withPort(port), keys.dependencies().ready());
       NodeAdmin.serve(admin, folder.path(), base, stopWith);
       return port;
@@ -260,7 +265,8 @@ final class ClientServices {
     int port =
         keys.listen(
             settings.s3() ? gateway::handle : new KeyServiceGateway(services)::handle,
-            Optional.of(ExchangeListener.both(trace, deliveries.logs(metrics, clock))));
+            Optional.of(ExchangeListener.both(trace, deliveries.logs(metrics, clock))),
+            drain);
     housekeeping.every(
         Listeners.REVIEW_INTERVAL,
         "review of listeners",

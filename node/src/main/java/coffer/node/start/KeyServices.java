@@ -63,7 +63,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -76,7 +75,6 @@ import org.slf4j.LoggerFactory;
  */
 final class KeyServices {
   private static final Logger LOG = LoggerFactory.getLogger(KeyServices.class);
-  private static final Duration DRAIN = Duration.ofSeconds(10);
   private static final Duration DEADLINES_INTERVAL = Duration.ofMinutes(1);
   private static final Duration KEY_USES_INTERVAL = Duration.ofSeconds(30);
   private static final Duration CERTIFICATE_INTERVAL = Duration.ofHours(1);
@@ -413,7 +411,9 @@ final class KeyServices {
    * @param more begins each request and hears of its end, beside access log and traces
    */
   int listen(
-      Function<S3Request, CompletionStage<S3Response>> handler, Optional<ExchangeListener> more) {
+      Function<S3Request, CompletionStage<S3Response>> handler,
+      Optional<ExchangeListener> more,
+      Drain drain) {
     var where =
         new HttpServer.Settings(
             settings.host(),
@@ -437,8 +437,7 @@ final class KeyServices {
     } catch (RuntimeException failed) {
       throw ListenFailure.of(settings.host(), settings.port(), failed);
     }
-    stopWith.accept(
-        "HTTP", () -> bound.terminate(DRAIN).toCompletableFuture().get(15, TimeUnit.SECONDS));
+    stopWith.accept("HTTP", drain.attach(bound));
     return bound.port();
   }
 }

@@ -55,6 +55,7 @@ public final class Node implements AutoCloseable {
   private final Home home;
   private final NodeSettings settings;
   private final Clock clock;
+  private final Drain drain;
   private volatile boolean ready;
   private volatile boolean restarting;
   private volatile boolean leavingHome;
@@ -81,6 +82,7 @@ public final class Node implements AutoCloseable {
     this.settings = home.settings();
     this.clock = clock;
     this.restart = restart;
+    this.drain = new Drain(settings.clients().endpoint().drain());
   }
 
   /**
@@ -131,6 +133,7 @@ public final class Node implements AutoCloseable {
       try {
         return node.start(earlier);
       } catch (RuntimeException failed) {
+        node.drain.hurry();
         node.close();
         if (!node.home.isToBlame(failed) || !damaged.add(node.folder())) {
           throw failed;
@@ -249,14 +252,16 @@ public final class Node implements AutoCloseable {
       stopWith("mirrors", mirrors.get());
       stopWith("list of the drives", () -> lastDrives = inService(base.disk()));
     }
+    base.others().ifPresent(others -> stopWith("new leadership", () -> resignAgain(others)));
     var port =
         new ClientServices(settings, clock, base, pacing, () -> ready, this::stopWith)
-            .serve(folder, rootKey, credentials, mirrors);
+            .serve(folder, rootKey, credentials, mirrors, drain);
     base.others().ifPresent(others -> others.listensAt(port));
     var backups = NodeBackups.start(settings, folder, base, rootKey, kept);
     stopWith("backups", backups);
     stopWith("cleanup of backups", backups.startCleanup(workers)::stop);
     base.others().ifPresent(others -> stopWith("leadership", others::transferLeadership));
+    stopWith("drain delay", drain::begin);
     stopWith("readiness", () -> ready = false);
     ready = true;
     // Started late, since both cores are busy until then.
@@ -271,6 +276,13 @@ public final class Node implements AutoCloseable {
         settings.tls() && settings.clients().certificate().isEmpty()
             ? base.authority().map(authority -> authority.certificateFile().toString())
             : Optional.empty());
+  }
+
+  /** The node may have been elected again while it waited for long transfers. */
+  private void resignAgain(ClusterServices others) {
+    if (drain.tookLong()) {
+      others.transferLeadership();
+    }
   }
 
   private static List<Path> inService(Drives drives) {
@@ -291,6 +303,7 @@ public final class Node implements AutoCloseable {
   /** Ends the wait for a leader first, since a restart waits for the start. */
   private void restart() {
     restarting = true;
+    drain.hurry();
     restart.run();
   }
 
@@ -306,7 +319,7 @@ public final class Node implements AutoCloseable {
     running.push(new Running(name, stop));
   }
 
-  /** Waits for requests in progress, then stops all parts in reverse order. */
+  /** Drains the node as its settings say, and stops all parts in reverse order. */
   @Override
   public synchronized void close() {
     watch.ifPresent(FolderWatch::lookNow);

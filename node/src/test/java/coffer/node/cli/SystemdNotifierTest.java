@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,9 +33,10 @@ final class SystemdNotifierTest {
         assertEquals("bound", heard.readLine());
         var systemd = new SystemdNotifier(Optional.of(name));
         systemd.ready();
-        systemd.stopping();
+        systemd.stopping(Duration.ofMinutes(8));
         assertEquals("READY=1", heard.readLine());
         assertEquals("STOPPING=1", heard.readLine());
+        assertEquals("EXTEND_TIMEOUT_USEC=600000000", heard.readLine());
       } finally {
         listener.destroy();
       }

@@ -9,6 +9,7 @@ import coffer.http.server.TrustedProxies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The settings of certificate and proxies. */
+/** The settings of the port for clients. */
 final class ClientSettingsTest {
   @TempDir Path folder;
 
@@ -58,6 +59,9 @@ final class ClientSettingsTest {
           trusted-proxies = [proxy.example.org] | trusted-proxies = proxy.example.org: expected an IP
           trusted-proxies = [10/8]              | trusted-proxies = 10/8: expected an IP
           trusted-proxies = 10.0.0.0/8          | expected a list
+          drain.delay = 5                       | drain.delay = 5: expected a unit
+          drain.timeout = 25h                   | drain.timeout = 25h: expected at most 24h
+          drain.timeot = 5s                     | unknown setting drain.timeot
           tls-key-file = a.pem                  | must be set together
           tls = false, tls-key-file = a, tls-certificate-file = a | tls = false: expected true
           """)
@@ -71,5 +75,21 @@ final class ClientSettingsTest {
     assertEquals(
         Optional.of(false),
         read("kms-parts-require-decrypt = false").clients().kmsPartsRequireDecrypt());
+  }
+
+  @Test
+  void environmentOverridesTheDrainOfTheFile() throws IOException {
+    var file = Files.writeString(folder.resolve("c"), "drain { delay = 3s, timeout = 1m }");
+    var options = NodeOptions.parse("--config", file.toString());
+    assertEquals(
+        new DrainSettings(Duration.ofSeconds(3), Duration.ofHours(1)),
+        NodeSettings.of(options, Map.of("COFFER_DRAIN_TIMEOUT", "1h"))
+            .clients()
+            .endpoint()
+            .drain());
+    var wrong = Map.of("COFFER_DRAIN_DELAY", "2d");
+    assertEquals(
+        "the environment: COFFER_DRAIN_DELAY = 2d: expected at most 24h",
+        assertThrows(StartException.class, () -> NodeSettings.of(options, wrong)).getMessage());
   }
 }
