@@ -48,6 +48,7 @@ import coffer.metrics.Metrics;
 import coffer.store.accesspoint.FileSystems;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Buckets;
+import coffer.store.bucket.RegionAliases;
 import coffer.store.event.Site;
 import coffer.store.event.Targets;
 import coffer.store.event.queue.Queues;
@@ -133,6 +134,7 @@ public final class Gateway {
    *     AWS
    * @param tagsGrantWithoutAbac whether the tags of a bucket grant access before ABAC is enabled
    *     for it
+   * @param regionAliases other regions that S3 requests may name
    */
   public record Settings(
       Supplier<Set<String>> zones,
@@ -142,13 +144,14 @@ public final class Gateway {
       List<String> domains,
       boolean kmsRequiresSigV4,
       boolean kmsPartsRequireDecrypt,
-      boolean tagsGrantWithoutAbac) {}
+      boolean tagsGrantWithoutAbac,
+      RegionAliases regionAliases) {}
 
   public Gateway(Dependencies parts) {
     this.dependencies = parts;
     var shared = parts.services();
     var region = shared.region();
-    var verifier = new SigV4Verifier(region, shared.clock());
+    var verifier = new SigV4Verifier(region, parts.settings().regionAliases(), shared.clock());
     this.authentication =
         new Authentication(
                 shared.identities(),
@@ -237,6 +240,7 @@ public final class Gateway {
         settings.strictSessions(),
         new NewBucketDefaults(
             shared.region(),
+            settings.regionAliases(),
             settings.zones(),
             settings.newBucketsUnblocked(),
             settings.newBucketOwnership()),

@@ -14,6 +14,7 @@ import coffer.http.wire.S3Response;
 import coffer.kms.key.KmsException;
 import coffer.metrics.Metrics;
 import coffer.store.acl.ObjectOwnership;
+import coffer.store.bucket.RegionAliases;
 import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -220,7 +221,8 @@ final class GatewayObjectsTest {
             List.of(),
             asOnAws,
             asOnAws,
-            false));
+            false,
+            RegionAliases.NONE));
   }
 
   private String uploadId(Map<String, String> headers) {

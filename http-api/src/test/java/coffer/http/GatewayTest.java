@@ -20,6 +20,7 @@ import coffer.metrics.Metrics;
 import coffer.policy.PolicyDocument;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.PublicAccessBlock;
+import coffer.store.bucket.RegionAliases;
 import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
@@ -108,7 +109,8 @@ final class GatewayTest {
                 List.of("example.org"),
                 false,
                 false,
-                true),
+                true,
+                RegionAliases.NONE),
             monitoring);
   }
 

@@ -4,6 +4,7 @@ import coffer.kms.rootkey.OutsideSeal;
 import coffer.logfile.Rotation;
 import coffer.node.config.NodeSettings.Lifecycle;
 import coffer.store.acl.ObjectOwnership;
+import coffer.store.bucket.RegionAliases;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
@@ -37,6 +38,7 @@ final class SettingsFile {
           "port",
           "zone",
           "region",
+          RegionAliases.SETTING,
           "tls",
           ClientSettings.CERTIFICATE,
           ClientSettings.KEY,

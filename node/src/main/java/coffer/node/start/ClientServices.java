@@ -237,7 +237,8 @@ final class ClientServices {
                         .clients()
                         .kmsPartsRequireDecrypt()
                         .orElse(defaults.kmsPartsRequireDecrypt()),
-                    !defaults.tagsRequireAbac()),
+                    !defaults.tagsRequireAbac(),
+                    settings.clients().endpoint().regionAliases()),
                 notifications,
                 queues.queues().with(principals),
                 new AccessPoints(index.keyRing(), index::requireAccessPoints, principals),

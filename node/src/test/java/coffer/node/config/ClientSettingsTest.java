@@ -59,6 +59,8 @@ final class ClientSettingsTest {
           trusted-proxies = [proxy.example.org] | trusted-proxies = proxy.example.org: expected an IP
           trusted-proxies = [10/8]              | trusted-proxies = 10/8: expected an IP
           trusted-proxies = 10.0.0.0/8          | expected a list
+          region-aliases = auto                 | expected a list
+          region-aliases = ["eu-*"]             | region-aliases = eu-*: expected the name
           drain.delay = 5                       | drain.delay = 5: expected a unit
           drain.timeout = 25h                   | drain.timeout = 25h: expected at most 24h
           drain.timeot = 5s                     | unknown setting drain.timeot
@@ -91,5 +93,12 @@ final class ClientSettingsTest {
     assertEquals(
         "the environment: COFFER_DRAIN_DELAY = 2d: expected at most 24h",
         assertThrows(StartException.class, () -> NodeSettings.of(options, wrong)).getMessage());
+  }
+
+  @Test
+  void starStandsForEveryNameOfARegion() throws IOException {
+    var aliases = read("region-aliases = [\"*\"]").clients().endpoint().regionAliases();
+    var asked = Stream.of("auto", "US", "", "a b", "x".repeat(65));
+    assertEquals(List.of("auto", "US"), asked.filter(aliases::includes).toList());
   }
 }

@@ -4,6 +4,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.Headers;
 import coffer.http.wire.S3Request;
+import coffer.store.bucket.RegionAliases;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -19,9 +20,11 @@ import java.util.Set;
  */
 public final class SigV4Verifier {
   private static final Set<String> GLOBAL = Set.of("iam", "sts", "coffer");
+  private static final Set<String> S3 = Set.of("s3", "s3express");
   private static final String ENCODING = "content-encoding";
 
   private final String region;
+  private final RegionAliases aliases;
   private final Clock clock;
   private final SigningKey keys = new SigningKey();
 
@@ -30,7 +33,15 @@ public final class SigV4Verifier {
    *     us-east-1, the region of these services' global endpoints on AWS
    */
   public SigV4Verifier(String region, Clock clock) {
+    this(region, RegionAliases.NONE, clock);
+  }
+
+  /**
+   * @param aliases further regions, for S3 only
+   */
+  public SigV4Verifier(String region, RegionAliases aliases, Clock clock) {
     this.region = region;
+    this.aliases = aliases;
     this.clock = clock;
   }
 
@@ -180,10 +191,12 @@ public final class SigV4Verifier {
   private void checkRegion(SignedRequest signed) {
     var given = signed.region();
     boolean global = GLOBAL.contains(signed.service()) && given.equals("us-east-1");
-    if (!given.equals(region) && !given.isEmpty() && !global) {
+    boolean s3 = S3.contains(signed.service());
+    if (!given.equals(region) && !given.isEmpty() && !global && !(s3 && aliases.includes(given))) {
+      var advice = s3 ? ". " + RegionAliases.advice(region) : "";
       throw SigV4Errors.credential(
           signed.presigned(),
-          "the region '" + signed.region() + "' is wrong; expecting '" + region + "'",
+          "the region '" + signed.region() + "' is wrong; expecting '" + region + "'" + advice,
           Map.of("Region", region, "x-amz-bucket-region", region));
     }
   }

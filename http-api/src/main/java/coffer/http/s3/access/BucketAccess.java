@@ -120,7 +120,7 @@ public final class BucketAccess {
   /** Fails if the ACL of an object is public, and the bucket or the access point blocks that. */
   public void requireNotBlocked(String action, String key, Acl acl) {
     if (acl.isPublic() && points.block(call, bucket).blockPublicAcls()) {
-      throw PublicAccess.blockedAcl(call, action, bucket.arn() + "/" + key, bucket.account());
+      throw PublicAccess.blockedAcl(call, action, bucket.arn() + "/" + key, bucket);
     }
   }
 

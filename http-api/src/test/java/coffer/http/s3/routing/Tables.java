@@ -16,6 +16,7 @@ import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.http.s3.operation.bucket.NewBucketDefaults;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Buckets;
+import coffer.store.bucket.RegionAliases;
 import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
@@ -61,7 +62,8 @@ final class Tables {
             new InMemorySessions(),
             new ConfiguredIdentities(List.of()),
             false,
-            new NewBucketDefaults(region, Set::of, false, ObjectOwnership.BUCKET_OWNER_ENFORCED),
+            new NewBucketDefaults(
+                region, RegionAliases.NONE, Set::of, false, ObjectOwnership.BUCKET_OWNER_ENFORCED),
             clock,
             random,
             EmptyServices.notifications(buckets, clock),

@@ -8,6 +8,7 @@ import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import coffer.store.bucket.PublicAccessBlock;
+import coffer.store.bucket.RegionAliases;
 import coffer.store.object.TagSet;
 import coffer.store.text.XmlElement;
 import java.util.List;
@@ -20,12 +21,17 @@ import java.util.function.Supplier;
  * The location and initial configuration of new buckets. Parses the {@code
  * CreateBucketConfiguration} of CreateBucket.
  *
+ * @param aliases other location constraints that mean this region
  * @param zones the available zones of this region; empty to accept any
  * @param unblocked whether new buckets have no public access block
  * @param ownership the setting of general purpose buckets whose creator chooses none
  */
 public record NewBucketDefaults(
-    String region, Supplier<Set<String>> zones, boolean unblocked, ObjectOwnership ownership) {
+    String region,
+    RegionAliases aliases,
+    Supplier<Set<String>> zones,
+    boolean unblocked,
+    ObjectOwnership ownership) {
   private static final Set<String> ZONE_TYPES = Set.of("AvailabilityZone", "LocalZone");
 
   /**
@@ -55,6 +61,8 @@ public record NewBucketDefaults(
     var location =
         configuration
             .childText("LocationConstraint")
+            // Policies see where the bucket will really be.
+            .map(given -> aliases.includes(given) ? region : given)
             .or(() -> configuration.child("Location").flatMap(one -> one.childText("Name")));
     return new RequestedConfiguration(locationType(kind, name, configuration), location, tags);
   }
@@ -116,17 +124,20 @@ public record NewBucketDefaults(
     }
     var constraint = configuration.childText("LocationConstraint").filter(text -> !text.isEmpty());
     if (constraint.isEmpty()) {
-      if (!region.equals("us-east-1")) {
+      if (!region.equals("us-east-1") && !aliases.includes("us-east-1")) {
         throw new S3Exception(
             S3Error.IllegalLocationConstraintException,
             "The unspecified location constraint is incompatible for the region specific endpoint"
-                + " this request was sent to.");
+                + " this request was sent to. "
+                + RegionAliases.advice(region));
       }
       return;
     }
     var wanted = constraint.get().equals("EU") ? "eu-west-1" : constraint.get();
-    if (!wanted.equals(region)) {
-      throw new S3Exception(S3Error.InvalidLocationConstraint);
+    if (!wanted.equals(region) && !aliases.includes(constraint.get())) {
+      throw new S3Exception(
+          S3Error.InvalidLocationConstraint,
+          S3Error.InvalidLocationConstraint.message() + ". " + RegionAliases.advice(region));
     }
   }
 

@@ -125,8 +125,7 @@ public final class PolicyKind implements ConfigurationKind {
     if (bucket.publicAccessBlock().filter(PublicAccessBlock::blockPublicPolicy).isPresent()
         && policy.isPublic()) {
       var service = bucket.kind() == BucketKind.DIRECTORY ? "s3express" : "s3";
-      throw PublicAccess.blockedPolicy(
-          call, service + ":PutBucketPolicy", bucket.arn(), bucket.account());
+      throw PublicAccess.blockedPolicy(call, service + ":PutBucketPolicy", bucket);
     }
   }
 
