@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The verifier of SigV4 signatures, which compares them in constant time. All {@code x-amz-*}
@@ -22,6 +23,9 @@ public final class SigV4Verifier {
   private static final Set<String> GLOBAL = Set.of("iam", "sts", "coffer");
   private static final Set<String> S3 = Set.of("s3", "s3express");
   private static final String ENCODING = "content-encoding";
+  private static final List<String> SEPARATORS = List.of(",", ", ");
+  private static final Pattern BESIDE_CHUNKED =
+      Pattern.compile(", ?(?=aws-chunked)|(?<=aws-chunked), ?");
 
   private final String region;
   private final RegionAliases aliases;
@@ -173,18 +177,24 @@ public final class SigV4Verifier {
 
   /**
    * The headers as the client may have written them. The HTTP server changes the spaces after the
-   * commas of Content-Encoding, so that header is tried with and without them.
+   * commas of Content-Encoding, so that header is tried with and without them. An SDK adds {@code
+   * aws-chunked} to the program's list with a separator of its own.
    */
   private static List<Headers> spellings(Headers headers, SignedRequest signed) {
     if (!signed.signedHeaders().contains(ENCODING)) {
       return List.of(headers);
     }
     var codings = CanonicalRequest.joined(headers.all(ENCODING));
-    return codings.contains(",")
-        ? List.of(
-            headers.with(ENCODING, codings.replaceAll(", *", ",")),
-            headers.with(ENCODING, codings.replaceAll(", *", ", ")))
-        : List.of(headers);
+    if (!codings.contains(",")) {
+      return List.of(headers);
+    }
+    var lists = new LinkedHashSet<String>();
+    for (var ofProgram : SEPARATORS) {
+      for (var ofSdk : SEPARATORS) {
+        lists.add(BESIDE_CHUNKED.matcher(codings.replaceAll(", *", ofProgram)).replaceAll(ofSdk));
+      }
+    }
+    return lists.stream().map(list -> headers.with(ENCODING, list)).toList();
   }
 
   /** Checks the region. Clients of stores without regions leave it empty. */

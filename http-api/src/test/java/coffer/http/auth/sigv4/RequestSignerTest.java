@@ -2,13 +2,16 @@ package coffer.http.auth.sigv4;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.http.error.S3Exception;
 import coffer.http.fakes.Signer;
 import coffer.http.wire.RawTarget;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +58,23 @@ final class RequestSignerTest {
   void emptyRegionIsAccepted() {
     var signer = new RequestSigner("AKID", "secret", Optional.empty(), "", "s3");
     var headers = signer.sign("GET", "/", "", Map.of("host", "127.0.0.1"), new byte[0], NOW);
+    assertAccepted(headers);
+  }
+
+  /** boto3 sends the first of these over HTTPS. */
+  @ParameterizedTest
+  @ValueSource(strings = {"gzip, br,aws-chunked", "aws-chunked,gzip, br", "gzip,br, aws-chunked"})
+  void codingsAreAcceptedAfterTheServerHasChangedTheirSpaces(String sent) {
+    var signer = new RequestSigner("AKID", "secret", Optional.empty(), "eu-west-1", "s3");
+    var given = Map.of("host", "127.0.0.1", "content-encoding", sent);
+    var headers = new HashMap<>(signer.sign("GET", "/", "", given, new byte[0], NOW));
+    headers.put("content-encoding", sent.replaceAll(", *", ", "));
+    assertAccepted(headers);
+    headers.put("content-encoding", "gzip, aws-chunked");
+    assertThrows(S3Exception.class, () -> assertAccepted(headers));
+  }
+
+  private static void assertAccepted(Map<String, String> headers) {
     var request =
         Requests.of(
             "GET",
