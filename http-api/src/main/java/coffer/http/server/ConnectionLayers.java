@@ -57,6 +57,7 @@ final class ConnectionLayers implements Acceptor.Handler {
   private final ConnectionRegistry connections;
   private final Materializer materializer;
   private final Map<SocketStage, OutgoingResponses> open = new ConcurrentHashMap<>();
+  private volatile boolean keepAlive = true;
   private volatile boolean stopping;
 
   ConnectionLayers(
@@ -89,7 +90,7 @@ final class ConnectionLayers implements Acceptor.Handler {
         .map(
             response ->
                 (org.apache.pekko.http.scaladsl.model.HttpResponse)
-                    (stopping ? closing(response) : response))
+                    (keepAlive ? response : closing(response)))
         .join(protocol);
   }
 
@@ -129,6 +130,10 @@ final class ConnectionLayers implements Acceptor.Handler {
             });
   }
 
+  void disableKeepAlive() {
+    keepAlive = false;
+  }
+
   boolean hasTls() {
     return tls.isPresent();
   }
@@ -138,6 +143,7 @@ final class ConnectionLayers implements Acceptor.Handler {
    * the deadline. Pekko HTTP's own termination is not used, because it cuts downloads off at once.
    */
   CompletionStage<Void> terminate(Duration hardDeadline) {
+    disableKeepAlive();
     stopping = true;
     connections.flush();
     var sockets = List.copyOf(open.keySet());

@@ -11,12 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.Connection;
 
 /**
  * The HTTP/1.1 server, which converts between HTTP messages and {@link S3Request} and {@link
@@ -48,12 +45,10 @@ public final class HttpServer {
   public static final class Bound {
     private final Acceptor acceptor;
     private final ConnectionLayers connections;
-    private final AtomicBoolean keepAlive;
 
-    private Bound(Acceptor acceptor, ConnectionLayers connections, AtomicBoolean keepAlive) {
+    private Bound(Acceptor acceptor, ConnectionLayers connections) {
       this.acceptor = acceptor;
       this.connections = connections;
-      this.keepAlive = keepAlive;
     }
 
     public int port() {
@@ -62,7 +57,7 @@ public final class HttpServer {
 
     /** Closes each connection after its next response, so that its client can go elsewhere. */
     public void disableKeepAlive() {
-      keepAlive.set(false);
+      connections.disableKeepAlive();
     }
 
     /**
@@ -104,25 +99,13 @@ public final class HttpServer {
     var http = LimitedHttp.of(classic);
     var exchange = new Exchange(system, settings, http.connections(), handler, listener);
     var wire = (org.apache.pekko.http.scaladsl.settings.ServerSettings) WireSettings.of(classic);
-    var keepAlive = new AtomicBoolean(true);
-    var layers =
-        new ConnectionLayers(
-            http,
-            settings.tls(),
-            wire,
-            request ->
-                exchange.handle(request).thenApply(one -> keepAlive.get() ? one : last(one)));
+    var layers = new ConnectionLayers(http, settings.tls(), wire, exchange::handle);
     try {
       var address = new InetSocketAddress(settings.host(), settings.port());
       return CompletableFuture.completedFuture(
-          new Bound(http.listen(address, wire, layers), layers, keepAlive));
+          new Bound(http.listen(address, wire, layers), layers));
     } catch (IOException failed) {
       return CompletableFuture.failedFuture(failed);
     }
-  }
-
-  /** Marks a response as the last one of its connection. */
-  private static HttpResponse last(HttpResponse response) {
-    return response.removeHeader("connection").addHeader(Connection.create("close"));
   }
 }
