@@ -40,7 +40,7 @@ final class EnduranceCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var time = Duration.ofMinutes(NumberRange.check("--minutes", minutes, 1, 1_440));
-    var setup = new Setup(folder, "127.0.0.1", true, BUDGET_MIB, SPACE_BYTES);
+    var setup = new Setup(folder, "127.0.0.1", true, 3, BUDGET_MIB, SPACE_BYTES);
     var coffer = new Coffer("coffer", Checkout.launcher());
     try (var cluster = Cluster.start(setup, coffer, 3)) {
       return new Endurance(cluster, System.out).run(ROUNDS, time.dividedBy(ROUNDS))

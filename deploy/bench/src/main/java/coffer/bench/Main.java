@@ -50,6 +50,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       ExpiryCommand.class,
       TenantsCommand.class,
       OverloadCommand.class,
+      SlowCommand.class,
       EnduranceCommand.class,
       EventsCommand.class,
       JobsCommand.class,

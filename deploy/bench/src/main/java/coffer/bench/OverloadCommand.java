@@ -3,7 +3,6 @@ package coffer.bench;
 import coffer.bench.option.Checkout;
 import coffer.bench.option.NumberRange;
 import coffer.bench.overload.Coffer;
-import coffer.bench.overload.Minio;
 import coffer.bench.overload.Overload;
 import coffer.bench.overload.OverloadPlan;
 import coffer.bench.overload.Setup;
@@ -11,7 +10,6 @@ import coffer.bench.overload.Store;
 import coffer.bench.overload.Transfers;
 import coffer.bench.work.ByteSize;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -126,7 +124,8 @@ final class OverloadCommand implements Callable<Integer> {
             Duration.ofSeconds(NumberRange.check("--seconds", seconds, 1, 3_600)),
             logs);
     var host = System.getProperty("bench.host", "127.0.0.1");
-    var setup = new Setup(folder, host, tls, ByteSize.parse(memory) >> 20, ByteSize.parse(space));
+    var setup =
+        new Setup(folder, host, tls, 3, ByteSize.parse(memory) >> 20, ByteSize.parse(space));
     return new Overload(plan, setup, System.out).run() ? 0 : Main.FAILED;
   }
 
@@ -142,17 +141,7 @@ final class OverloadCommand implements Callable<Integer> {
   private List<Store> stores() {
     var stores = new ArrayList<Store>();
     stores.add(new Coffer("coffer", Checkout.launcher()));
-    for (var word : others.map(text -> List.of(text.split(",", -1))).orElse(List.of())) {
-      var launcher = Path.of(word, "deploy/bin/coffer").toAbsolutePath();
-      if (word.equals("minio")) {
-        stores.add(new Minio());
-      } else if (Files.isExecutable(launcher)) {
-        var name = Path.of(word).toAbsolutePath().normalize().getFileName();
-        stores.add(new Coffer("vs-" + name, launcher));
-      } else {
-        throw new IllegalArgumentException("--vs takes minio or a checkout, not " + word);
-      }
-    }
+    others.map(Store::list).ifPresent(stores::addAll);
     return stores;
   }
 }

@@ -58,7 +58,8 @@ public record Sides(
         first.signBodies());
   }
 
-  private static Credentials credentials(String prefix, Map<String, String> environment) {
+  /** Reads the credentials from the variables that begin with the prefix. */
+  public static Credentials credentials(String prefix, Map<String, String> environment) {
     return Credentials.of(
         required(environment, prefix + "_ACCESS_KEY_ID"),
         required(environment, prefix + "_SECRET_ACCESS_KEY"),

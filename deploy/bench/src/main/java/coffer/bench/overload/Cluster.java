@@ -1,5 +1,6 @@
 package coffer.bench.overload;
 
+import coffer.bench.store.LiveHeap;
 import coffer.bench.wire.Client;
 import coffer.bench.wire.Credentials;
 import coffer.bench.wire.Encryption;
@@ -128,7 +129,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   public List<Path> drives(int node) {
-    return IntStream.range(0, Setup.DRIVES)
+    return IntStream.range(0, setup.drives())
         .mapToObj(drive -> folder.resolve("node" + node + "-drive" + drive))
         .toList();
   }
@@ -139,6 +140,22 @@ public final class Cluster implements AutoCloseable {
 
   Path pauseLog(int node) {
     return folder.resolve("node" + node + "-pauses.log");
+  }
+
+  /** Returns the heap of a node of Coffer. */
+  public LiveHeap heap(int node) {
+    return new LiveHeap(folder.resolve("node" + node + "-gc.log"));
+  }
+
+  /** Copies the logs of all nodes into a new folder below the given one. */
+  public void copyLogs(Path parent) throws IOException {
+    var prefix = store.name() + "-" + size + "-";
+    var copies = Files.createTempDirectory(Files.createDirectories(parent), prefix);
+    try (var logs = Files.newDirectoryStream(folder, "*.log")) {
+      for (var log : logs) {
+        Files.copy(log, copies.resolve(log.getFileName()));
+      }
+    }
   }
 
   Endpoint endpoint(int node) {
@@ -184,7 +201,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   /** Runs a command to its end, and returns what it has printed. */
-  static String output(ProcessBuilder command) throws IOException, InterruptedException {
+  public static String output(ProcessBuilder command) throws IOException, InterruptedException {
     var process = command.redirectErrorStream(true).start();
     var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {

@@ -26,6 +26,13 @@ public record Coffer(String name, Path launcher) implements Store {
   private static final String SETTINGS =
       "lifecycle { garbage-interval = 5s, garbage-grace = 10s }\n";
 
+  /** Returns the checkout in a folder; empty if there is none. */
+  public static Optional<Coffer> in(Path folder, String name) {
+    return Optional.of(folder.resolve("deploy/bin/coffer").toAbsolutePath())
+        .filter(Files::isExecutable)
+        .map(found -> new Coffer(name, found));
+  }
+
   @Override
   public void start(Cluster cluster) throws IOException, InterruptedException {
     var settings = Files.writeString(cluster.folder().resolve("coffer.conf"), SETTINGS);
@@ -117,6 +124,7 @@ public record Coffer(String name, Path launcher) implements Store {
 
   private static Map<String, String> environment(Cluster cluster, int node) {
     var pauses = "-Xlog:safepoint:file=%s::filecount=0".formatted(cluster.pauseLog(node));
+    var collections = cluster.heap(node).jvmOption();
     return Map.of(
         "COFFER_BUILD",
         "never",
@@ -127,7 +135,7 @@ public record Coffer(String name, Path launcher) implements Store {
         "COFFER_MEMORY",
         cluster.setup().budgetMib() + "MiB",
         "COFFER_JAVA_OPTS",
-        System.getenv().getOrDefault("COFFER_JAVA_OPTS", "") + " " + pauses);
+        System.getenv().getOrDefault("COFFER_JAVA_OPTS", "") + " " + pauses + " " + collections);
   }
 
   @Override

@@ -29,7 +29,7 @@ public record Minio() implements Store {
             "MINIO_KMS_SECRET_KEY",
             "bench:" + Base64.getEncoder().encodeToString(key),
             "MINIO_STORAGE_CLASS_STANDARD",
-            cluster.size() == 1 ? "EC:1" : "EC:4",
+            cluster.size() == 1 ? "EC:" + cluster.setup().drives() / 3 : "EC:4",
             "MINIO_API_DELETE_CLEANUP_INTERVAL",
             "10s",
             // Allows drives on the root file system.

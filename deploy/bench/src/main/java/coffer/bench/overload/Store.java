@@ -1,12 +1,34 @@
 package coffer.bench.overload;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** A product that is measured: how it is started, and what it tells about itself. */
 public sealed interface Store permits Coffer, Minio {
+  /**
+   * Parses the option {@code --vs}: {@code minio} and folders of checkouts, with commas between.
+   */
+  static List<Store> list(String text) {
+    var stores = new ArrayList<Store>();
+    for (var word : text.split(",", -1)) {
+      var folder = Path.of(word).toAbsolutePath().normalize();
+      stores.add(
+          word.equals("minio")
+              ? new Minio()
+              : Coffer.in(folder, "vs-" + folder.getFileName())
+                  .orElseThrow(
+                      () ->
+                          new IllegalArgumentException(
+                              "--vs takes minio or a checkout, not " + word)));
+    }
+    return stores;
+  }
+
   String name();
 
   /** Starts the processes, and waits until they serve. */

@@ -4,8 +4,6 @@ import coffer.bench.turn.ServerProcesses;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -201,18 +199,8 @@ final class StoreRuns implements AutoCloseable {
     if (cluster != null) {
       try (cluster) {
         if (plan.logs().isPresent()) {
-          copyLogs(cluster, plan.logs().get());
+          cluster.copyLogs(plan.logs().get());
         }
-      }
-    }
-  }
-
-  private void copyLogs(Cluster cluster, Path parent) throws IOException {
-    var prefix = store.name() + "-" + nodes + "-";
-    var copies = Files.createTempDirectory(Files.createDirectories(parent), prefix);
-    try (var logs = Files.newDirectoryStream(cluster.folder(), "*.log")) {
-      for (var log : logs) {
-        Files.copy(log, copies.resolve(log.getFileName()));
       }
     }
   }

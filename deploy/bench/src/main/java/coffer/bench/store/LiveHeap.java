@@ -66,6 +66,13 @@ public final class LiveHeap {
     return call.waitFor() == 0;
   }
 
+  /** Forces a collection, and returns the MiB that it has left. */
+  public long now(Process jvm) throws IOException, InterruptedException {
+    int before = Files.readString(log).length();
+    collect(jvm);
+    return peak(Files.readString(log).substring(before));
+  }
+
   /** The peak in MiB of a JVM that goes on. */
   public long peakSoFar() throws IOException {
     return peak(Files.readString(log));

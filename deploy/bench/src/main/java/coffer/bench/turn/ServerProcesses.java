@@ -158,6 +158,16 @@ public final class ServerProcesses {
         .sum();
   }
 
+  /**
+   * Returns the total bytes that the processes have got from {@code read} and its variants: from
+   * disks, from the page cache and from sockets.
+   *
+   * @throws UncheckedIOException if one has ended
+   */
+  public long readBytes() {
+    return processes.stream().mapToLong(process -> number(process.resolve("io"), "rchar:")).sum();
+  }
+
   private static long number(Path file, String name) {
     try {
       for (var line : Files.readAllLines(file)) {

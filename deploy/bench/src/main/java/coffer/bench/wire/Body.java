@@ -17,6 +17,7 @@ public final class Body {
   /** The empty body. */
   public static final Body EMPTY = of(new byte[0]);
 
+  private static final int PRIME_BYTES = 65_521;
   private static final byte[] PATTERN = pattern();
   private static final ByteBuffer SENT_PATTERN =
       ByteBuffer.allocateDirect(PATTERN.length).put(PATTERN).flip();
@@ -49,6 +50,28 @@ public final class Body {
    */
   public static Body ofLength(long length) {
     return new Body(PATTERN, SENT_PATTERN, length);
+  }
+
+  /**
+   * Creates a body that differs for each seed. Its pattern has a prime length, so that a chunk from
+   * another place of the same object differs too.
+   */
+  public static Body distinct(long seed, long length) {
+    var pattern = new byte[PRIME_BYTES];
+    new Random(seed).nextBytes(pattern);
+    return new Body(pattern, ByteBuffer.wrap(pattern), length);
+  }
+
+  /** Returns a copy of a range. */
+  Body range(long from, long count) throws IOException {
+    var bytes = ByteBuffer.allocate(Math.toIntExact(count));
+    pieces(from, count, bytes::put);
+    return of(bytes.array());
+  }
+
+  /** Whether this body was made by {@link #ofLength}. */
+  boolean dependsOnlyOnLength() {
+    return pattern == PATTERN;
   }
 
   private static byte[] pattern() {

@@ -54,6 +54,11 @@ public final class Client implements AutoCloseable {
         credentials, endpoint.authority(), target.region(), Clock.systemUTC());
   }
 
+  /** Makes this a slow client from its next request on, which opens a new connection. */
+  public void throttle(Throttle throttle) {
+    connection.throttle(throttle);
+  }
+
   /** Opens the connection, and a session for a directory bucket, in advance. */
   public void connect() throws IOException {
     if (directory) {
@@ -279,6 +284,9 @@ public final class Client implements AutoCloseable {
     long left = whole.length();
     for (int number = 1; left > 0; number++) {
       var body = left >= part.length() ? part : Body.ofLength(left);
+      if (!whole.dependsOnlyOnLength()) {
+        body = whole.range(whole.length() - left, body.length());
+      }
       var query = "partNumber=" + number + "&" + upload;
       var answer =
           call("PUT", key, query, target.encryption().whenUsing(), body, new ContentSink.Text());

@@ -1,6 +1,9 @@
 package coffer.bench.wire;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Locale;
 import javax.net.ssl.SSLSocketFactory;
@@ -15,6 +18,7 @@ final class Connection implements AutoCloseable {
   private final SSLSocketFactory tls;
   private final ReadTimeouts timeouts;
   private @Nullable Open open;
+  private @Nullable Throttle throttle;
 
   /**
    * The head of a response.
@@ -41,11 +45,37 @@ final class Connection implements AutoCloseable {
     used();
   }
 
+  /** Closes the connection, and throttles those that follow. */
+  void throttle(Throttle next) {
+    close();
+    throttle = next;
+  }
+
+  private Transport transport() throws IOException {
+    var slow = throttle;
+    var socket = endpoint.tls() ? new Socket() : SocketChannel.open().socket();
+    try {
+      if (slow != null) {
+        // Linux would otherwise grow the buffers to megabytes, which hide a client's pace.
+        socket.setReceiveBufferSize(ThrottledTransport.BUFFER_BYTES);
+        socket.setSendBufferSize(ThrottledTransport.BUFFER_BYTES);
+      }
+      socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()));
+      Transport wire =
+          endpoint.tls()
+              ? TlsTransport.over(socket, endpoint, tls)
+              : new TcpTransport(socket.getChannel(), timeouts);
+      return slow == null ? wire : new ThrottledTransport(wire, slow);
+    } catch (IOException failed) {
+      socket.close();
+      throw failed;
+    }
+  }
+
   private Open used() throws IOException {
     var used = open;
     if (used == null) {
-      Transport wire =
-          endpoint.tls() ? TlsTransport.to(endpoint, tls) : TcpTransport.to(endpoint, timeouts);
+      var wire = transport();
       used = new Open(wire, new ResponseReader(wire));
       open = used;
     }

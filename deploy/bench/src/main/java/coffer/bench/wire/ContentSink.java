@@ -64,8 +64,7 @@ public sealed interface ContentSink {
 
     void require(Body expected, long from, long count) throws IOException {
       if (length != count || crc.getValue() != expected.crc32c(from, count)) {
-        throw new IOException(
-            "a read returned " + length + " bytes that differ from the written data");
+        throw new WrongContentException(length);
       }
     }
   }

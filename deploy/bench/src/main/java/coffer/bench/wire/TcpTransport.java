@@ -1,9 +1,7 @@
 package coffer.bench.wire;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
-import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.SocketChannel;
@@ -29,15 +27,6 @@ public final class TcpTransport implements Transport {
     this.timeouts = timeouts;
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     timeouts.watch(this);
-  }
-
-  /** Opens a connection. */
-  static TcpTransport to(Endpoint endpoint, ReadTimeouts timeouts) throws IOException {
-    var address = new InetSocketAddress(endpoint.host(), endpoint.port());
-    if (address.isUnresolved()) {
-      throw new UnknownHostException(endpoint.host());
-    }
-    return new TcpTransport(SocketChannel.open(address), timeouts);
   }
 
   @Override

@@ -18,9 +18,9 @@ final class TlsTransport implements Transport {
     this.socket = socket;
   }
 
-  /** Opens a connection, including the TLS handshake. */
-  static TlsTransport to(Endpoint endpoint, SSLSocketFactory tls) throws IOException {
-    var plain = new Socket(endpoint.host(), endpoint.port());
+  /** Performs the TLS handshake on an open connection. */
+  static TlsTransport over(Socket plain, Endpoint endpoint, SSLSocketFactory tls)
+      throws IOException {
     plain.setTcpNoDelay(true);
     plain.setSoTimeout(READ_TIMEOUT_MILLIS);
     var secure = (SSLSocket) tls.createSocket(plain, endpoint.host(), endpoint.port(), true);

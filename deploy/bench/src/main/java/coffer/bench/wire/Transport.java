@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** A bidirectional connection. Not thread-safe, except for {@link #close}. */
-public sealed interface Transport extends AutoCloseable permits TcpTransport, TlsTransport {
+public sealed interface Transport extends AutoCloseable
+    permits TcpTransport, ThrottledTransport, TlsTransport {
 
   /** Allocates a buffer that can be read into without a copy. */
   ByteBuffer buffer(int bytes);

@@ -24,7 +24,7 @@ final class EnduranceTest {
   void oneRoundMeasuresEverythingAndProvesNothing(@TempDir Path folder) throws Exception {
     var printed = new ByteArrayOutputStream();
     var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-    var setup = new Setup(folder, "127.0.0.1", false, 2048, Long.MAX_VALUE);
+    var setup = new Setup(folder, "127.0.0.1", false, 3, 2048, Long.MAX_VALUE);
     try (var node = Cluster.start(setup, new Coffer("coffer", Path.of("../bin/coffer")), 1)) {
       assertFalse(new Endurance(node, out).run(1, Duration.ZERO));
     }
