@@ -60,9 +60,6 @@ def version(s3, name, key=None):
             return version(s3, name, CUSTOMER)
         raise
     headers = got["ResponseMetadata"]["HTTPHeaders"]
-    # Coffer puts a space after each comma of this list, which does not change its meaning.
-    if "content-encoding" in headers:
-        headers["content-encoding"] = headers["content-encoding"].replace(", ", ",")
     return Version(
         content=hashlib.sha256(got["Body"].read()).hexdigest()[:16],
         metadata={field: decoded(value) for field, value in headers.items() if field in HEADERS or field.startswith("x-amz-meta-")},

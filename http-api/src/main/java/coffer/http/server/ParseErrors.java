@@ -37,6 +37,9 @@ public final class ParseErrors extends ParsingErrorHandler {
     if (summary.contains("request-target")) {
       return new S3Exception(S3Error.InvalidURI);
     }
+    if (summary.contains("configured limit") && summary.endsWith(" headers")) {
+      return new S3Exception(S3Error.RequestHeaderSectionTooLarge);
+    }
     return summary.contains("Content-Length") || summary.contains("Transfer-Encoding")
         ? new S3Exception(S3Error.InvalidRequest, INVALID_LENGTH)
         : new S3Exception(S3Error.InvalidRequest);

@@ -37,10 +37,12 @@ final class RequestFraming {
   private final int stopsMax;
   private final LongPredicate waitsFor;
   private final byte[] line = new byte[LINE_BYTES_KEPT];
+  private final HeadEscapes escapes = new HeadEscapes();
   private State state = State.HEAD;
   private int lineLength;
   private int headBytes;
   private boolean inHeaders;
+  private boolean needsPadding;
   private boolean chunked;
   private boolean separate;
   private long left;
@@ -51,7 +53,7 @@ final class RequestFraming {
   private int ahead;
   private boolean tooLong;
   private boolean lengthInvalid;
-  private @Nullable String capitalHost;
+  private @Nullable String capitalized;
 
   /**
    * @param headBytesMax maximum size of a request line with its headers
@@ -68,8 +70,8 @@ final class RequestFraming {
   /**
    * Scans the next bytes. Stops early after many requests, at the beginning of a long or chunked
    * body, before and after a request that is to be passed on together with its body, and after a
-   * Host header {@linkplain #takeCapitalHost with capitals} or a header with an {@linkplain
-   * #isLengthInvalid invalid length}.
+   * Host or Expect header {@linkplain #takeCapitalized with capitals} or a header with an
+   * {@linkplain #isLengthInvalid invalid length}.
    *
    * @return the number of bytes from {@code from} on that may be passed to the parser at once. If
    *     these are all remaining bytes, they must be passed together with the {@link
@@ -97,6 +99,9 @@ final class RequestFraming {
         tooLong = true;
         return at - from;
       }
+      if (needsEscape(next)) {
+        escapes.mark(at - 1);
+      }
       if (next != '\n') {
         if (lineLength < LINE_BYTES_KEPT) {
           line[lineLength++] = next;
@@ -112,11 +117,28 @@ final class RequestFraming {
           return at - from;
         }
         begun = state == State.HEAD ? at : begun;
-      } else if (capitalHost != null || lengthInvalid) {
+      } else if (capitalized != null || lengthInvalid) {
         return at - from;
       }
     }
     return at - from;
+  }
+
+  private boolean needsEscape(byte next) {
+    if (next < 0) {
+      needsPadding = inHeaders;
+      return !inHeaders;
+    }
+    if (needsPadding && (next == '\r' || next == '\n')) {
+      needsPadding = false;
+      return true;
+    }
+    return next == ':' && inHeaders && HeadEscapes.isHidden(line, lineLength);
+  }
+
+  /** The changes to the scanned bytes, which must be made before another array is scanned. */
+  HeadEscapes escapes() {
+    return escapes;
   }
 
   /** The number of bytes that are still to come of a body whose length is known. */
@@ -207,10 +229,12 @@ final class RequestFraming {
         && (line[3] | ' ') == 't';
   }
 
-  /** Returns and clears the value of a Host header with capitals that was just scanned. */
-  @Nullable String takeCapitalHost() {
-    var taken = capitalHost;
-    capitalHost = null;
+  /**
+   * Returns and clears the value of a Host or Expect header with capitals that was just scanned.
+   */
+  @Nullable String takeCapitalized() {
+    var taken = capitalized;
+    capitalized = null;
     return taken;
   }
 
@@ -235,13 +259,14 @@ final class RequestFraming {
         lengthInvalid = !whole || !value(text, colon).equalsIgnoreCase("chunked");
       } else if (name.equalsIgnoreCase("expect")) {
         separate = true; // the client waits for 100 Continue
+        capitalized = hasCapitals(text.substring(colon)) ? value(text, colon) : null;
       } else if (name.equalsIgnoreCase("content-length")) {
         separate |= left > 0; // the parser rejects duplicates
         var length = value(text, colon);
         lengthInvalid = !whole || !isLength(length);
         left = lengthInvalid ? 0 : Long.parseLong(length);
       } else if (name.equalsIgnoreCase("host") && hasCapitals(text.substring(colon))) {
-        capitalHost = value(text, colon);
+        capitalized = value(text, colon);
       }
     }
     inHeaders = true;

@@ -274,10 +274,9 @@ final class RequestLimits
         refuse(bytes, length, INVALID_LENGTH_HEADER);
         return;
       }
-      var host = framing.takeCapitalHost();
-      if (host != null) {
-        var head =
-            ByteString.fromArray(pending, sent, length).concat(OriginalHostHeader.header(host));
+      var capitalized = framing.takeCapitalized();
+      if (capitalized != null) {
+        var head = copy(length).concat(OriginalCase.header(capitalized));
         sent += length;
         push(out, bytes.copy(bytes.session(), head));
         afterPush();
@@ -287,17 +286,19 @@ final class RequestLimits
       int body = framing.joinedBodyBytes();
       int awaited = framing.missingBodyBytes();
       if (awaited > 0 && toTheEnd && !ended) {
-        var head = ByteString.fromArray(pending, sent, length - body);
+        var head = copy(length - body);
         sent += length - body;
         buffered = new BufferedRequest(head, new byte[body + awaited]);
         hold(length + awaited);
         buffer(buffered, body);
         return;
       }
-      var piece =
-          toTheEnd && sent == 0 && body <= HELD_BYTES_MIN
-              ? bytes
-              : bytes.copy(bytes.session(), part(length, body));
+      var piece = bytes;
+      if (!toTheEnd || sent > 0 || body > HELD_BYTES_MIN) {
+        piece = bytes.copy(bytes.session(), part(length, body));
+      } else if (!framing.escapes().isEmpty()) {
+        piece = bytes.copy(bytes.session(), copy(length));
+      }
       sent += length;
       push(out, piece);
       afterPush();
@@ -366,11 +367,15 @@ final class RequestLimits
      * would retain the whole read.
      */
     private ByteString part(int length, int body) {
-      if (body == 0 && length > HEAD_BYTES_MAX) {
+      if (body == 0 && length > HEAD_BYTES_MAX && framing.escapes().isEmpty()) {
         return ByteString.fromArrayUnsafe(pending, sent, length);
       }
-      return ByteString.fromArray(pending, sent, length - body)
+      return copy(length - body)
           .concat(ByteString.fromArrayUnsafe(pending, sent + length - body, body));
+    }
+
+    private ByteString copy(int length) {
+      return framing.escapes().copy(pending, sent, length);
     }
 
     /** Releases the data, because the connection may be idle for long. */
@@ -386,7 +391,7 @@ final class RequestLimits
      */
     private void refuse(TLSProtocol.SessionBytes bytes, int length, ByteString header) {
       refused = true;
-      var head = ByteString.fromArrayUnsafe(pending, sent, length);
+      var head = copy(length);
       forget();
       push(out, bytes.copy(bytes.session(), head.concat(header)));
     }

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RequestEntity;
+import org.apache.pekko.http.javadsl.model.headers.Host;
 import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
 import org.apache.pekko.http.javadsl.model.headers.TimeoutAccess;
 
@@ -54,7 +55,8 @@ final class Requests {
       RequestFacts facts) {
     var headers = headers(request);
     var target = RawTarget.parse(originForm(target(request), headers));
-    if (headers.all("host").size() != 1) {
+    // The parser requires a Host header except in HTTP/1.0, and leaves invalid ones raw.
+    if (headers.all("host").size() != (hasValidHost(request) ? 1 : 0)) {
       throw new S3Exception(S3Error.InvalidRequest, "There must be one Host header.");
     }
     var addressing =
@@ -78,6 +80,15 @@ final class Requests {
         facts,
         Optional.empty(),
         Strictness.LENIENT);
+  }
+
+  private static boolean hasValidHost(HttpRequest request) {
+    for (var header : request.getHeaders()) {
+      if (header instanceof Host) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -146,15 +157,16 @@ final class Requests {
   }
 
   /**
-   * Returns all headers, including those that the server has removed from the list: content length,
-   * transfer encoding and a parsed content type.
+   * Returns all headers, including those that the server has removed from the list: content length
+   * and transfer encoding.
    */
   private static Headers headers(HttpRequest request) {
     var values = new LinkedHashMap<String, List<String>>();
     for (var header : request.getHeaders()) {
       if (!(header instanceof RawRequestURI || header instanceof TimeoutAccess)) {
         values
-            .computeIfAbsent(header.lowercaseName(), name -> new ArrayList<>())
+            .computeIfAbsent(
+                HeadEscapes.originalName(header.lowercaseName()), name -> new ArrayList<>())
             .add(header.value());
       }
     }
@@ -163,11 +175,7 @@ final class Requests {
         .ifPresentOrElse(
             length -> values.put("content-length", List.of(Long.toString(length))),
             () -> values.put("transfer-encoding", List.of("chunked")));
-    var type = entity.getContentType();
-    if (type.mediaType().isMultipart()) {
-      values.putIfAbsent("content-type", List.of(type.toString()));
-    }
-    OriginalHostHeader.restore(values);
+    OriginalCase.restore(values);
     values.replaceAll((name, all) -> List.copyOf(all));
     return new Headers(Collections.unmodifiableMap(values));
   }

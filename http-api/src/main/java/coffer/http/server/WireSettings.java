@@ -3,6 +3,7 @@ package coffer.http.server;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.javadsl.model.Uri;
+import org.apache.pekko.http.javadsl.model.headers.Host;
 import org.apache.pekko.http.javadsl.model.headers.ProductVersion;
 import org.apache.pekko.http.javadsl.model.headers.Server;
 import org.apache.pekko.http.javadsl.settings.ParserSettings;
@@ -19,7 +20,11 @@ final class WireSettings {
    */
   private static final int URI_CHARS_MAX = 16 * 1024;
 
-  private static final int HEADERS_MAX = 256;
+  /** 2 KB of user metadata can be 700 headers with values. */
+  static final int HEADERS_MAX = 768;
+
+  /** This lets HTTP/1.0 omit Host, as health checks do. Only the unused parsed URI contains it. */
+  private static final Host DEFAULT_HOST = Host.create("localhost");
 
   /** A name of user metadata may take all of its 2 KB; a longer one gets MetadataTooLarge. */
   private static final int HEADER_NAME_CHARS_MAX = 8 * 1024;
@@ -45,9 +50,10 @@ final class WireSettings {
         .withVerboseErrorMessages(false)
         .withEnableHttp2(false)
         .withMaxConnections(ConnectionLimit.ofThisProcess())
+        .withDefaultHostHeader(DEFAULT_HOST)
         .withBacklog(BACKLOG)
         .withParsingErrorHandler(ParseErrors.class.getName())
-        .withParserSettings(VerbatimContentType.preservedBy(parser(settings.getParserSettings())));
+        .withParserSettings(parser(settings.getParserSettings()));
   }
 
   private static ParserSettings parser(ParserSettings settings) {
@@ -57,7 +63,7 @@ final class WireSettings {
         .withIncludeSslSessionAttribute(true)
         .withModeledHeaderParsing(false)
         .withIllegalHeaderWarnings(false)
-        .withMaxHeaderCount(HEADERS_MAX)
+        .withMaxHeaderCount(HEADERS_MAX + 1) // The parser counts the empty line, too.
         .withMaxHeaderNameLength(HEADER_NAME_CHARS_MAX)
         .withMaxHeaderValueLength(HEADER_VALUE_CHARS_MAX)
         .withMaxContentLength(Long.MAX_VALUE)

@@ -120,6 +120,7 @@ class HttpServerTest {
         "text/plain;  x=\"y\"",
         "foo",
         "multipart/form-data; boundary=abc",
+        "Multipart/Related;type=\"a\";boundary=\"b\"",
       })
   void contentTypeArrivesVerbatim(String type) throws Exception {
     var answer = exchange("PUT /b/k HTTP/1.1\r\nContent-Type: " + type + "\r\n", "x");
@@ -128,7 +129,16 @@ class HttpServerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"text/html; charset=utf-8;x=\"y\"", "Image/PNG", "multipart/mixed; a=b"})
+  @ValueSource(
+      strings = {
+        "text/html; charset=utf-8;x=\"y\"",
+        "Image/PNG",
+        "multipart/mixed; a=b",
+        "Multipart/Mixed",
+        "foo",
+        "image/*",
+        "*/*"
+      })
   void contentTypeIsSentVerbatim(String type) throws Exception {
     handler =
         request ->
@@ -196,12 +206,20 @@ class HttpServerTest {
 
   /** Some clients sign the host with capitals. */
   @ParameterizedTest
-  @ValueSource(strings = {"B.S3.Test:9000", "b.s3.test:9000", "S3.TEST"})
+  @ValueSource(
+      strings = {
+        "B.S3.Test:9000",
+        "b.s3.test:9000",
+        "S3.TEST",
+        "my_store_1:9000",
+        "[::A]:80",
+        "1.2.3.4.s3.test."
+      })
   void hostKeepsCapitalization(String host) throws Exception {
     try (var client = new RawClient(server.port())) {
       for (var body : List.of("", "hello")) {
         client.send(
-            "PUT /k HTTP/1.1\r\nX-Coffer-Host: other\r\nHost: "
+            "PUT /k HTTP/1.1\r\nX-Coffer-Original-Case: other\r\nHost: "
                 + host
                 + "\r\nContent-Length: "
                 + body.length()
@@ -210,7 +228,7 @@ class HttpServerTest {
         assertTrue(client.readHead().startsWith("HTTP/1.1 200"));
         var headers = request().headers();
         assertEquals(List.of(host), headers.all("host"));
-        assertFalse(headers.has("x-coffer-host"));
+        assertFalse(headers.has("x-coffer-original-case"));
       }
     }
   }
@@ -352,6 +370,7 @@ class HttpServerTest {
         "GET http://other/b/k HTTP/1.1\r\nHost: h\r\n\r\n",
         "GET / HTTP/1.1\r\nHost: a\r\nHost: b\r\n\r\n",
         "GET / HTTP/1.1\r\n\r\n",
+        "GET / HTTP/1.0\r\nHost: a/b\r\n\r\n",
         "BREW / HTTP/1.1\r\nHost: h\r\n\r\n",
         "GET nonsense HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n",
       })
@@ -395,8 +414,92 @@ class HttpServerTest {
     assertTrue(target.contains("<Code>InvalidURI</Code>"), target);
     var value = exchange("GET / HTTP/1.1\r\nx-amz-meta-a: " + "a".repeat(20_000) + "\r\n", "");
     assertTrue(value.contains("<Error>"), value);
-    var many = exchange("GET / HTTP/1.1\r\n" + "x-a: b\r\n".repeat(300), "");
-    assertTrue(many.contains("<Error>"), many);
+  }
+
+  @Test
+  void headerCountIsLimited() throws Exception {
+    var head = new StringBuilder("GET / HTTP/1.1\r\n");
+    int count = WireSettings.HEADERS_MAX - 2;
+    for (int number = 0; number < count; number++) {
+      head.append("x-amz-meta-").append(number).append(": v\r\n");
+    }
+    exchange(head.toString(), "");
+    assertEquals(count, request().headers().startingWith("x-amz-meta-").size());
+    var answer = exchange(head + "one: more\r\n", "");
+    assertTrue(answer.contains("<Code>RequestHeaderSectionTooLarge</Code>"), answer);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "content-encoding|GZIP",
+        "content-encoding|gzip , br,aws-chunked",
+        "expect|100-Continue",
+        "expect|other",
+        "upgrade|h2c,websocket"
+      })
+  void headersThatPekkoKnowsArriveVerbatim(String name, String value) throws Exception {
+    var answer = exchange("PUT /b/k HTTP/1.1\r\n" + name + ": " + value + "\r\n", "x");
+    assertEquals(List.of(value), request().headers().all(name));
+    assertTrue(answer.contains("HTTP/1.1 200 "), answer);
+  }
+
+  /** Bodies of these lengths take different ways to the parser. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 100, 20_000, 68_000, 200_000})
+  void pipelinedRequestsKeepRepeatedHeadersAndBodies(int length) throws Exception {
+    var body = "\nContent-Type: a/b\r\n".repeat(length / 20);
+    var bodies = new LinkedBlockingQueue<String>();
+    handler =
+        request ->
+            request
+                .entity()
+                .collect(length)
+                .thenAccept(bytes -> bodies.add(new String(bytes, StandardCharsets.UTF_8)))
+                .thenApply(_ -> S3Response.empty(200));
+    var head = "PUT /b/k HTTP/1.1\r\nContent-Type: multipart/A\r\nCONTENT-TYPE:multipart/b\r\n";
+    var pair =
+        head
+            + "Host: h\r\n\r\n"
+            + head
+            + "Host: h\r\nContent-Length: "
+            + length
+            + "\r\n\r\n"
+            + body;
+    exchange(pair + pair + head, "");
+    assertEquals(List.of("", body, "", body, ""), List.copyOf(bodies));
+    for (var request : seen) {
+      assertEquals(List.of("multipart/A", "multipart/b"), request.headers().all("content-type"));
+    }
+  }
+
+  /** Python's http.client sends headers in Latin-1. */
+  @ParameterizedTest
+  @ValueSource(strings = {"café", "année", "año", "Fuß"})
+  void latin1ValueDoesNotSwallowTheNextHeader(String value) throws Exception {
+    exchange("GET /b/k HTTP/1.1\r\nx-a: " + value + "\r\nx-b: next\r\n", "");
+    assertEquals(List.of("next"), request().headers().all("x-b"));
+  }
+
+  @Test
+  void targetAndHeadersMayHoldRawUtf8() throws Exception {
+    var raw = new String("é".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    exchange("GET /b/%s?a=%s HTTP/1.1\r\nx-a: %s\r\n".formatted(raw, raw, raw), "");
+    var request = request();
+    assertEquals(Optional.of("é"), request.key());
+    assertEquals(Optional.of("é"), request.query().first("a"));
+    assertEquals(Optional.of("é"), request.headers().first("x-a"));
+  }
+
+  /** HAProxy's health checks look like this. */
+  @Test
+  void http10NeedsNoHost() throws Exception {
+    try (var client = new RawClient(server.port())) {
+      var answer = client.send("GET /-/ready HTTP/1.0\r\n\r\n").readAll();
+      assertTrue(answer.startsWith("HTTP/1.1 200 "), answer);
+    }
+    assertFalse(request().headers().has("host"));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -180,6 +181,23 @@ final class RequestFramingTest {
   void validLengthsArePassed(String header) {
     followWhole("PUT / HTTP/1.1\r\n" + header + "\r\n\r\n");
     assertFalse(framing.isLengthInvalid());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 7, 100})
+  void escapesAreIndependentOfPacketSizes(int size) {
+    var bytes =
+        "GET /é HTTP/1.1\r\nUpgrade: é:\r\nUpgrades: é\n\r\n".getBytes(StandardCharsets.ISO_8859_1);
+    var passed = new StringBuilder();
+    for (int at = 0; at < bytes.length; at += size) {
+      var read = Arrays.copyOfRange(bytes, at, Math.min(at + size, bytes.length));
+      int length = framing.scan(read, 0);
+      passed.append(
+          framing.escapes().copy(read, 0, length).decodeString(StandardCharsets.ISO_8859_1));
+    }
+    assertEquals(
+        "GET /%E9 HTTP/1.1\r\nUpgrade-suffix: é:   \r\nUpgrades: é   \n\r\n",
+        passed.toString().replaceAll("[0-9a-f]{16}", "suffix"));
   }
 
   @Test

@@ -88,7 +88,7 @@ public final class CanonicalRequest {
   }
 
   /** Returns the canonical form of the values of one header. */
-  static String joined(List<String> values) {
+  private static String joined(List<String> values) {
     return values.size() == 1
         ? trimmed(values.getFirst())
         : String.join(",", values.stream().map(CanonicalRequest::trimmed).toList());

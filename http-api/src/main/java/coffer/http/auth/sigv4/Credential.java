@@ -15,7 +15,7 @@ record Credential(String accessKeyId, String date, String region, String service
   private static final int HEADER_NAME_CHARS_MAX = 8 * 1024;
   private static final String TOKEN_MARKS = "!#$%&'*+.^_`|~-";
   private static final int ACCESS_KEY_ID_CHARS_MAX = 128;
-  private static final int SIGNED_HEADERS_MAX = 256;
+  private static final int SIGNED_HEADERS_MAX = 768;
 
   /**
    * @param signedDate the request's {@code x-amz-date}; the date in the scope must match its day

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * The verifier of SigV4 signatures, which compares them in constant time. All {@code x-amz-*}
@@ -22,10 +21,6 @@ import java.util.regex.Pattern;
 public final class SigV4Verifier {
   private static final Set<String> GLOBAL = Set.of("iam", "sts", "coffer");
   private static final Set<String> S3 = Set.of("s3", "s3express");
-  private static final String ENCODING = "content-encoding";
-  private static final List<String> SEPARATORS = List.of(",", ", ");
-  private static final Pattern BESIDE_CHUNKED =
-      Pattern.compile(", ?(?=aws-chunked)|(?<=aws-chunked), ?");
 
   private final String region;
   private final RegionAliases aliases;
@@ -126,8 +121,7 @@ public final class SigV4Verifier {
     if (isSigned(candidates, signed, key)) {
       return key;
     }
-    for (var host : HostHeaderVariants.others(request.headers().first("host").orElse(""))) {
-      var headers = request.headers().with("host", host);
+    for (var headers : variants(request.headers())) {
       if (isSigned(candidates(request, headers, signed, payloadHashes), signed, key)) {
         return key;
       }
@@ -137,6 +131,22 @@ public final class SigV4Verifier {
         signed,
         CanonicalRequest.toSign(signed.date(), signed.scope(), canonical),
         Optional.of(canonical));
+  }
+
+  /**
+   * The other forms in which a client may have signed its headers. Coffer up to 0.4.0, which may
+   * replicate to this node, signs Content-Encoding without the spaces that it sends after commas.
+   */
+  private static List<Headers> variants(Headers sent) {
+    var variants = new ArrayList<Headers>();
+    for (var host : HostHeaderVariants.others(sent.first("host").orElse(""))) {
+      variants.add(sent.with("host", host));
+    }
+    var codings = String.join(",", sent.all("content-encoding"));
+    if (codings.contains(", ")) {
+      variants.add(sent.with("content-encoding", codings.replaceAll(", +", ",")));
+    }
+    return variants;
   }
 
   private static boolean isSigned(List<String> candidates, SignedRequest signed, byte[] key) {
@@ -159,42 +169,17 @@ public final class SigV4Verifier {
     var encoded = CanonicalRequest.path(request.rawPath());
     var sent = request.rawPath();
     var paths = encoded.equals(sent) ? List.of(sent) : List.of(encoded, sent);
-    var spellings = spellings(headers, signed);
     var candidates = new ArrayList<String>();
     for (var hash : payloadHashes) {
       for (var path : paths) {
-        for (var spelling : spellings) {
-          for (var query : queries) {
-            candidates.add(
-                CanonicalRequest.of(
-                    request.method(), path, query, spelling, signed.signedHeaders(), hash));
-          }
+        for (var query : queries) {
+          candidates.add(
+              CanonicalRequest.of(
+                  request.method(), path, query, headers, signed.signedHeaders(), hash));
         }
       }
     }
     return candidates;
-  }
-
-  /**
-   * The headers as the client may have written them. The HTTP server changes the spaces after the
-   * commas of Content-Encoding, so that header is tried with and without them. An SDK adds {@code
-   * aws-chunked} to the program's list with a separator of its own.
-   */
-  private static List<Headers> spellings(Headers headers, SignedRequest signed) {
-    if (!signed.signedHeaders().contains(ENCODING)) {
-      return List.of(headers);
-    }
-    var codings = CanonicalRequest.joined(headers.all(ENCODING));
-    if (!codings.contains(",")) {
-      return List.of(headers);
-    }
-    var lists = new LinkedHashSet<String>();
-    for (var ofProgram : SEPARATORS) {
-      for (var ofSdk : SEPARATORS) {
-        lists.add(BESIDE_CHUNKED.matcher(codings.replaceAll(", *", ofProgram)).replaceAll(ofSdk));
-      }
-    }
-    return lists.stream().map(list -> headers.with(ENCODING, list)).toList();
   }
 
   /** Checks the region. Clients of stores without regions leave it empty. */

@@ -133,11 +133,10 @@ public final class ObjectHeaders {
     if (values.isEmpty()) {
       return "";
     }
-    return values.stream()
-        .flatMap(value -> Arrays.stream(value.split(",")))
-        .map(String::strip)
-        .filter(coding -> !coding.isEmpty() && !coding.equalsIgnoreCase("aws-chunked"))
-        .collect(Collectors.joining(", "));
+    return Arrays.stream(String.join(", ", values).split(","))
+        .filter(coding -> !coding.isBlank() && !coding.strip().equalsIgnoreCase("aws-chunked"))
+        .collect(Collectors.joining(","))
+        .strip();
   }
 
   private static void keep(Map<String, String> kept, String name, String value) {

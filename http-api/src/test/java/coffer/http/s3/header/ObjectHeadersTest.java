@@ -45,8 +45,9 @@ class ObjectHeadersTest {
     var kept = ObjectHeaders.ofRequest(GENERAL, headers("Content-Encoding", "aws-chunked"));
     assertFalse(kept.containsKey("content-encoding"));
     kept =
-        ObjectHeaders.ofRequest(GENERAL, headers("Content-Encoding", "deflate, aws-chunked,gzip"));
-    assertEquals("deflate, gzip", kept.get("content-encoding"));
+        ObjectHeaders.ofRequest(
+            GENERAL, headers("Content-Encoding", "deflate, aws-chunked,GZIP , br"));
+    assertEquals("deflate,GZIP , br", kept.get("content-encoding"));
   }
 
   @Test
