@@ -1,7 +1,7 @@
 package coffer.node;
 
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.start.Node;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ final class Training {
    */
   public static void main(String[] arguments) {
     var lone = NodeOptions.parsePlain(List.of("--data", arguments[0], "--port", "0"));
-    var settings = NodeSettings.of(lone.orElseThrow(), Map.of());
+    var settings = NodeConfiguration.of(lone.orElseThrow(), Map.of()).settings();
     Node.start(settings, OffsetClock.system(), () -> {}).node().close();
     Main.main(Arrays.copyOfRange(arguments, 1, arguments.length));
   }

@@ -1,7 +1,7 @@
 package coffer.clients;
 
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.start.NodeSupervisor;
 import java.time.Clock;
 import java.util.List;
@@ -20,8 +20,9 @@ final class EmbeddedNode implements StartedServer.Run {
    * @param options those of {@code coffer serve}
    */
   EmbeddedNode(List<String> options, Map<String, String> environment, Clock clock) {
-    var settings = NodeSettings.of(NodeOptions.parse(options.toArray(String[]::new)), environment);
-    supervisor = new NodeSupervisor(settings, clock);
+    var configuration =
+        NodeConfiguration.of(NodeOptions.parse(options.toArray(String[]::new)), environment);
+    supervisor = new NodeSupervisor(configuration, clock);
     supervisor.start();
   }
 

@@ -1,7 +1,7 @@
 package coffer.node.cli;
 
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.start.ClusterFolder;
@@ -25,7 +25,7 @@ final class InitCommand implements Runnable {
       throw new StartException(
           "coffer init creates only the data folder: give --drive to coffer serve");
     }
-    var settings = NodeSettings.of(options, System.getenv());
+    var settings = NodeConfiguration.of(options, System.getenv()).settings();
     var token = ClusterFolder.init(settings, OffsetClock.system());
     options.clusterIdFile().ifPresent(file -> file.remember(settings.data()));
     System.out.println("cluster " + token.clusterId());

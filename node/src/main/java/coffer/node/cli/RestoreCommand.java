@@ -6,6 +6,7 @@ import coffer.node.backup.restore.BucketRestore;
 import coffer.node.backup.restore.Restore;
 import coffer.node.cli.folder.FolderRestore;
 import coffer.node.cli.option.LocalOnly;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
@@ -197,7 +198,8 @@ final class RestoreCommand implements Runnable {
   }
 
   private NodeSettings settings() {
-    return NodeSettings.of(NodeOptions.ofFolder(data, config, drives), System.getenv());
+    return NodeConfiguration.of(NodeOptions.ofFolder(data, config, drives), System.getenv())
+        .settings();
   }
 
   private static void tell(String text) {

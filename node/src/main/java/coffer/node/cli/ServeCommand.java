@@ -5,6 +5,7 @@ import coffer.leniency.Strictness;
 import coffer.node.cli.folder.FolderRestore;
 import coffer.node.cluster.local.LocalCluster;
 import coffer.node.config.MirrorPaths;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
@@ -50,14 +51,15 @@ public final class ServeCommand implements Runnable {
 
   @Override
   public void run() {
-    var settings = NodeSettings.of(options, System.getenv());
+    var configuration = NodeConfiguration.of(options, System.getenv());
+    var settings = configuration.settings();
     FolderRestore.requireWhole(settings.data());
     System.out.println("coffer: zone " + settings.zone());
     System.out.println("coffer: data in " + settings.data());
     var systemd = SystemdNotifier.ofThisProcess();
-    var running = new NodeSupervisor(settings, OffsetClock.system());
+    var running = new NodeSupervisor(configuration, OffsetClock.system());
     var started = start(running, settings);
-    var drain = settings.clients().endpoint().drain().total();
+    var drain = configuration.endpoint().drain().total();
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> stop(running, systemd, drain), "coffer-stop"));
     started

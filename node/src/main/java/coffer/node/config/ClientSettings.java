@@ -56,8 +56,7 @@ public record ClientSettings(
   /**
    * @throws StartException for an invalid value
    */
-  static ClientSettings of(
-      NodeOptions options, SettingsFile file, Environment environment, String account) {
+  static ClientSettings of(NodeOptions options, SettingsFile file, String account) {
     return new ClientSettings(
         certificate(options, file),
         proxies(options, file),
@@ -67,13 +66,7 @@ public record ClientSettings(
         Strictness.of(file.flag(STRICT) || options.strict()),
         file.find(MonitoringSettings.GROUP)
             .map(MonitoringSettings::of)
-            .orElse(MonitoringSettings.OPEN)
-            .with(EndpointSettings.of(file, environment)));
-  }
-
-  /** The settings that are newer than the components of this record. */
-  public EndpointSettings endpoint() {
-    return monitoring.endpoint();
+            .orElse(MonitoringSettings.OPEN));
   }
 
   private static Optional<OperatorCertificate> certificate(NodeOptions options, SettingsFile file) {

@@ -6,28 +6,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Who may read {@code /-/status} and {@code /-/metrics}.
- *
- * @param endpoint is only carried here for {@link ClientSettings#endpoint}, because a new component
- *     of that record would break programs that use the Java API
- */
-public record MonitoringSettings(
-    boolean requireAuthentication, Optional<Path> tokenFile, EndpointSettings endpoint) {
+/** Who may read {@code /-/status} and {@code /-/metrics}. */
+public record MonitoringSettings(boolean requireAuthentication, Optional<Path> tokenFile) {
   static final MonitoringSettings OPEN = new MonitoringSettings(false, Optional.empty());
 
   static final String GROUP = "monitoring";
   private static final String REQUIRE = "require-authentication";
   private static final String TOKEN_FILE = "token-file";
   static final Set<String> NAMES = Set.of(REQUIRE, TOKEN_FILE);
-
-  public MonitoringSettings(boolean requireAuthentication, Optional<Path> tokenFile) {
-    this(requireAuthentication, tokenFile, EndpointSettings.DEFAULT);
-  }
-
-  MonitoringSettings with(EndpointSettings other) {
-    return new MonitoringSettings(requireAuthentication, tokenFile, other);
-  }
 
   static MonitoringSettings of(Setting group) {
     var section = Section.in(group, NAMES);

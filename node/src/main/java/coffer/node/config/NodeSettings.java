@@ -272,18 +272,26 @@ public record NodeSettings(
   }
 
   /**
-   * Resolves the settings: the command line takes precedence over environment, configuration file
-   * and defaults. The default zone is that of an existing data folder.
+   * Resolves the settings as {@link NodeConfiguration#of(NodeOptions, Map)} does.
    *
-   * @throws StartException for an invalid value
+   * @throws StartException for an invalid value, or for a setting that this record cannot hold and
+   *     that differs from its default
    */
   public static NodeSettings of(NodeOptions options, Map<String, String> variables) {
-    var environment = Environment.of(variables);
-    var file = SettingsFile.read(options.config());
+    var all = NodeConfiguration.of(options, variables);
+    if (!all.equals(NodeConfiguration.of(all.settings()))) {
+      throw new StartException(
+          "NodeSettings cannot hold settings that are newer than 0.4.0, such as drain and"
+              + " region-aliases. Call NodeConfiguration.of in place of NodeSettings.of");
+    }
+    return all.settings();
+  }
+
+  static NodeSettings of(NodeOptions options, SettingsFile file, Environment environment) {
     var data = options.data().or(() -> file.path("data")).orElse(DATA).toAbsolutePath();
     var store = ClusterId.given(options, file, data);
     var account = file.text("account").orElse("000000000000");
-    var clients = ClientSettings.of(options, file, environment, account);
+    var clients = ClientSettings.of(options, file, account);
     var settings =
         new NodeSettings(
             data,

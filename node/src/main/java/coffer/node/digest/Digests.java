@@ -1,7 +1,7 @@
 package coffer.node.digest;
 
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.folder.mirror.Home;
 import coffer.node.index.RowContents;
 import coffer.node.storage.disk.BlobContents;
@@ -45,7 +45,7 @@ public final class Digests {
   private static Path home(List<Path> drives) {
     var paths = drives.stream().map(drive -> drive.toAbsolutePath().toString()).toList();
     var options = NodeOptions.ofFolder(paths.getFirst(), null, paths.subList(1, paths.size()));
-    return Home.find(NodeSettings.of(options, Map.of())).data();
+    return Home.find(NodeConfiguration.of(options, Map.of()).settings()).data();
   }
 
   private static void printRows(Path home, PrintStream out) {

@@ -27,6 +27,8 @@ import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.health.PaceMetrics;
 import coffer.node.cluster.status.OverloadReport;
 import coffer.node.config.DataFolder;
+import coffer.node.config.EndpointSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.StoreDefaults;
@@ -84,6 +86,7 @@ final class ClientServices {
   private static final Duration SWEEP_DELAY_MAX = Duration.ofMinutes(10);
 
   private final NodeSettings settings;
+  private final EndpointSettings endpoint;
   private final Clock clock;
   private final NodeComponents base;
   private final Pacing pacing;
@@ -95,13 +98,14 @@ final class ClientServices {
    * @param stopWith registers started services, to be stopped in reverse order
    */
   ClientServices(
-      NodeSettings settings,
+      NodeConfiguration configuration,
       Clock clock,
       NodeComponents base,
       Pacing pacing,
       BooleanSupplier ready,
       BiConsumer<String, AutoCloseable> stopWith) {
-    this.settings = settings;
+    this.settings = configuration.settings();
+    this.endpoint = configuration.endpoint();
     this.clock = clock;
     this.base = base;
     this.pacing = pacing;
@@ -238,7 +242,7 @@ final class ClientServices {
                         .kmsPartsRequireDecrypt()
                         .orElse(defaults.kmsPartsRequireDecrypt()),
                     !defaults.tagsRequireAbac(),
-                    settings.clients().endpoint().regionAliases()),
+                    endpoint.regionAliases()),
                 notifications,
                 queues.queues().with(principals),
                 new AccessPoints(index.keyRing(), index::requireAccessPoints, principals),

@@ -9,6 +9,7 @@ import coffer.node.cluster.local.LocalCluster;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.DataFolder.Place;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -116,6 +117,6 @@ public final class ClusterFolder implements LocalCluster.Commands {
   }
 
   private NodeSettings settings(NodeOptions options) {
-    return NodeSettings.of(options, environment);
+    return NodeConfiguration.of(options, environment).settings();
   }
 }

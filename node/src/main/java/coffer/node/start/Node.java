@@ -7,6 +7,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
@@ -53,6 +54,7 @@ public final class Node implements AutoCloseable {
   private final AbandonedParts abandoned = new AbandonedParts();
   private final Workers workers = new Workers();
   private final Home home;
+  private final NodeConfiguration configuration;
   private final NodeSettings settings;
   private final Clock clock;
   private final Drain drain;
@@ -76,13 +78,15 @@ public final class Node implements AutoCloseable {
   private final Runnable restart;
   private final Runnable displaced;
 
-  private Node(Home home, Clock clock, Runnable restart, Runnable displaced) {
+  private Node(
+      Home home, NodeConfiguration given, Clock clock, Runnable restart, Runnable displaced) {
     this.displaced = displaced;
     this.home = home;
     this.settings = home.settings();
+    this.configuration = given.with(settings);
     this.clock = clock;
     this.restart = restart;
-    this.drain = new Drain(settings.clients().endpoint().drain());
+    this.drain = new Drain(given.endpoint().drain());
   }
 
   /**
@@ -101,16 +105,26 @@ public final class Node implements AutoCloseable {
    * @param restart called, on any thread, when the node must be closed and started again
    * @throws RuntimeException when a part cannot start; started parts are stopped again
    */
+  public static Started start(NodeConfiguration configuration, Clock clock, Runnable restart) {
+    return start(configuration, clock, restart, () -> {});
+  }
+
+  /** Starts a node with the defaults of the settings that only {@link NodeConfiguration} has. */
   public static Started start(NodeSettings settings, Clock clock, Runnable restart) {
-    return start(settings, clock, restart, () -> {});
+    return start(NodeConfiguration.of(settings), clock, restart);
   }
 
   /**
    * @param displaced ends the process; see {@link FolderWatch}
    */
-  static Started start(NodeSettings settings, Clock clock, Runnable restart, Runnable displaced) {
+  static Started start(
+      NodeConfiguration configuration, Clock clock, Runnable restart, Runnable displaced) {
+    var settings = configuration.settings();
     LateMounts.await(settings);
-    return start(settings, Optional.empty(), home -> new Node(home, clock, restart, displaced));
+    return start(
+        settings,
+        Optional.empty(),
+        home -> new Node(home, configuration, clock, restart, displaced));
   }
 
   /**
@@ -120,7 +134,10 @@ public final class Node implements AutoCloseable {
   Started startAgain(NodeSettings given) {
     var added = lastDrives.stream().filter(path -> !path.equals(given.data().normalize()));
     var all = Stream.concat(given.drives().stream(), added).distinct().toList();
-    return start(given.withDrives(all), store, next -> new Node(next, clock, restart, displaced));
+    return start(
+        given.withDrives(all),
+        store,
+        next -> new Node(next, configuration, clock, restart, displaced));
   }
 
   private static Started start(
@@ -254,7 +271,7 @@ public final class Node implements AutoCloseable {
     }
     base.others().ifPresent(others -> stopWith("new leadership", () -> resignAgain(others)));
     var port =
-        new ClientServices(settings, clock, base, pacing, () -> ready, this::stopWith)
+        new ClientServices(configuration, clock, base, pacing, () -> ready, this::stopWith)
             .serve(folder, rootKey, credentials, mirrors, drain);
     base.others().ifPresent(others -> others.listensAt(port));
     var backups = NodeBackups.start(settings, folder, base, rootKey, kept);

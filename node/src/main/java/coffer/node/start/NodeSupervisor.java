@@ -2,7 +2,7 @@ package coffer.node.start;
 
 import coffer.node.cluster.recover.Fence;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.start.Node.Started;
 import java.nio.file.Path;
@@ -25,22 +25,22 @@ public final class NodeSupervisor implements AutoCloseable {
 
   private final Clock clock;
   private volatile Path data;
-  private NodeSettings settings;
+  private NodeConfiguration configuration;
   private Optional<Node> node = Optional.empty();
   private boolean closed;
   private boolean restarting;
   private volatile boolean standalone;
 
-  public NodeSupervisor(NodeSettings settings, Clock clock) {
-    this.settings = settings;
+  public NodeSupervisor(NodeConfiguration configuration, Clock clock) {
+    this.configuration = configuration;
     this.clock = clock;
-    data = settings.data();
+    data = configuration.settings().data();
   }
 
   /** Starts the node; blocks until it serves requests. */
   public synchronized Started start() {
     return supervise(
-        Node.start(settings, clock, this::restart, () -> Runtime.getRuntime().halt(1)));
+        Node.start(configuration, clock, this::restart, () -> Runtime.getRuntime().halt(1)));
   }
 
   private Started supervise(Started started) {
@@ -48,7 +48,7 @@ public final class NodeSupervisor implements AutoCloseable {
     node = Optional.of(started.node());
     standalone = started.node().isStandalone();
     // Clients know the port of the first start, which any free one was.
-    settings = settings.withPort(started.port());
+    configuration = configuration.with(configuration.settings().withPort(started.port()));
     return started;
   }
 
@@ -93,7 +93,7 @@ public final class NodeSupervisor implements AutoCloseable {
    */
   private boolean started(int attempt) {
     try {
-      supervise(node.orElseThrow().startAgain(settings));
+      supervise(node.orElseThrow().startAgain(configuration.settings()));
       return true;
     } catch (RuntimeException failed) {
       exitIfFenced();

@@ -85,10 +85,7 @@ final class ClientSettingsTest {
     var options = NodeOptions.parse("--config", file.toString());
     assertEquals(
         new DrainSettings(Duration.ofSeconds(3), Duration.ofHours(1)),
-        NodeSettings.of(options, Map.of("COFFER_DRAIN_TIMEOUT", "1h"))
-            .clients()
-            .endpoint()
-            .drain());
+        NodeConfiguration.of(options, Map.of("COFFER_DRAIN_TIMEOUT", "1h")).endpoint().drain());
     var wrong = Map.of("COFFER_DRAIN_DELAY", "2d");
     assertEquals(
         "the environment: COFFER_DRAIN_DELAY = 2d: expected at most 24h",
@@ -96,8 +93,19 @@ final class ClientSettingsTest {
   }
 
   @Test
+  void releasedRecordRefusesSettingsThatItWouldLose() throws IOException {
+    for (var text : List.of("drain.delay = 1s", "region-aliases = [auto]")) {
+      var refused = assertThrows(StartException.class, () -> read(text));
+      assertTrue(String.valueOf(refused.getMessage()).contains("Call NodeConfiguration.of"));
+    }
+    assertEquals(read(""), read("drain.timeout = 10s"));
+  }
+
+  @Test
   void starStandsForEveryNameOfARegion() throws IOException {
-    var aliases = read("region-aliases = [\"*\"]").clients().endpoint().regionAliases();
+    var file = Files.writeString(folder.resolve("c"), "region-aliases = [\"*\"]");
+    var options = NodeOptions.parse("--config", file.toString());
+    var aliases = NodeConfiguration.of(options, Map.of()).endpoint().regionAliases();
     var asked = Stream.of("auto", "US", "", "a b", "x".repeat(65));
     assertEquals(List.of("auto", "US"), asked.filter(aliases::includes).toList());
   }

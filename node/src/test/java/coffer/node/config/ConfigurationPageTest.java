@@ -122,8 +122,9 @@ final class ConfigurationPageTest {
     assertEquals(read(""), read(String.join("\n", defaults)));
   }
 
-  private NodeSettings read(String text) throws IOException {
-    return settings("--config", Files.writeString(folder.resolve("coffer.conf"), text).toString());
+  private NodeConfiguration read(String text) throws IOException {
+    return configuration(
+        "--config", Files.writeString(folder.resolve("coffer.conf"), text).toString());
   }
 
   /** All settings of commit 7904da4, as its page showed them. */
@@ -133,8 +134,8 @@ final class ConfigurationPageTest {
   }
 
   private static void assertShowsTheDefaults(Path file) {
-    var shown = settings("--config", file.toString());
-    var defaults = settings();
+    var shown = configuration("--config", file.toString()).settings();
+    var defaults = configuration().settings();
     assertEquals(defaults.host(), shown.host());
     assertEquals(defaults.port(), shown.port());
     assertEquals(defaults.zone(), shown.zone());
@@ -154,7 +155,7 @@ final class ConfigurationPageTest {
     assertEquals("alice", shown.accounts().getFirst().users().getFirst().name());
   }
 
-  private static NodeSettings settings(String... options) {
-    return NodeSettings.of(NodeOptions.parse(options), Map.of());
+  private static NodeConfiguration configuration(String... options) {
+    return NodeConfiguration.of(NodeOptions.parse(options), Map.of());
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -28,7 +29,7 @@ final class NodeSupervisorIT {
   void aNodeOnAnyFreePortKeepsItsPort() throws IOException {
     var options = NodeOptions.parse("--data", folder.toString(), "--port", "0");
     try (var supervisor =
-        new NodeSupervisor(NodeSettings.of(options, Map.of()), Clock.systemUTC())) {
+        new NodeSupervisor(NodeConfiguration.of(options, Map.of()), Clock.systemUTC())) {
       int port = supervisor.start().port();
       supervisor.startAgain();
       try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {

@@ -135,6 +135,7 @@ public final class FolderRestore {
     }
   }
 
+  /** This node has no clients, so it starts without the configured drain and region aliases. */
   private static Node start(Supplier<NodeSettings> settings, Clock clock) {
     return Node.start(onLoopback(settings.get()), clock, () -> {}).node();
   }

@@ -8,6 +8,7 @@ import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -88,7 +89,7 @@ public final class RootKeyTransfer {
 
   private NodeSettings settings(
       @Nullable String data, List<String> drives, @Nullable String config) {
-    return NodeSettings.of(NodeOptions.ofFolder(data, config, drives), environment);
+    return NodeConfiguration.of(NodeOptions.ofFolder(data, config, drives), environment).settings();
   }
 
   /** The source that the files in the data folder belong to. */

@@ -1,6 +1,7 @@
 package coffer.node.cli.option;
 
 import coffer.node.config.DataFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -72,7 +73,8 @@ public final class FolderOptions {
 
   /** Returns the settings with the data folder as it is named. */
   public NodeSettings configured() {
-    return NodeSettings.of(NodeOptions.ofFolder(data, config, drives), System.getenv());
+    return NodeConfiguration.of(NodeOptions.ofFolder(data, config, drives), System.getenv())
+        .settings();
   }
 
   /** Whether the folder has a store, or may have one that this user cannot see. */

@@ -1,0 +1,64 @@
+package coffer.node.config;
+
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All settings of a node: the {@link NodeSettings}, and those that are newer than release 0.4.0.
+ * New settings belong here. This is a class because a released record cannot gain a component
+ * without breaking the programs that match it with a pattern.
+ */
+public final class NodeConfiguration {
+  private final NodeSettings settings;
+  private final EndpointSettings endpoint;
+
+  private NodeConfiguration(NodeSettings settings, EndpointSettings endpoint) {
+    this.settings = settings;
+    this.endpoint = endpoint;
+  }
+
+  /**
+   * Resolves the settings: the command line takes precedence over environment, configuration file
+   * and defaults. The default zone is that of an existing data folder.
+   *
+   * @throws StartException for an invalid value
+   */
+  public static NodeConfiguration of(NodeOptions options, Map<String, String> variables) {
+    var environment = Environment.of(variables);
+    var file = SettingsFile.read(options.config());
+    return new NodeConfiguration(
+        NodeSettings.of(options, file, environment), EndpointSettings.of(file, environment));
+  }
+
+  /** Returns these settings with the defaults of all newer ones. */
+  public static NodeConfiguration of(NodeSettings settings) {
+    return new NodeConfiguration(settings, EndpointSettings.DEFAULT);
+  }
+
+  public NodeSettings settings() {
+    return settings;
+  }
+
+  /** This method and its result are not part of the Java API. */
+  public EndpointSettings endpoint() {
+    return endpoint;
+  }
+
+  /** Replaces the {@link NodeSettings}, and keeps the newer settings. */
+  public NodeConfiguration with(NodeSettings other) {
+    return new NodeConfiguration(other, endpoint);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NodeConfiguration that
+        && settings.equals(that.settings)
+        && endpoint.equals(that.endpoint);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(settings, endpoint);
+  }
+}
