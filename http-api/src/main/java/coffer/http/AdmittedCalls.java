@@ -55,7 +55,8 @@ record AdmittedCalls(Admission admission, Buckets buckets, LoadControl load) {
   private static CompletionStage<S3Response> paced(
       S3Call call, Meter meter, Function<S3Call, CompletionStage<S3Response>> operation) {
     return meter.limitsBytes()
-        ? meter.handle(call.request(), request -> operation.apply(call.with(request)))
+        ? meter.handle(
+            call.request(), call.turn()::pace, request -> operation.apply(call.with(request)))
         : operation.apply(call);
   }
 }

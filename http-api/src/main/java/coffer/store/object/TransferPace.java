@@ -24,4 +24,10 @@ public interface TransferPace {
 
   /** Keeps the transfer admitted at any speed, because it holds memory that it cannot release. */
   default void keepAdmitted() {}
+
+  /**
+   * Treats the client as slow from now on, because its account has used up its share of the
+   * buffers. It must not block.
+   */
+  default void keepSlow() {}
 }

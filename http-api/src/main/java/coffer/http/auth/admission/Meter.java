@@ -1,5 +1,6 @@
 package coffer.http.auth.admission;
 
+import coffer.http.auth.admission.SlotLease.Wait;
 import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -7,15 +8,13 @@ import coffer.kms.stage.RequestScope;
 import coffer.kms.stage.Span;
 import coffer.kms.stage.Step;
 import coffer.store.object.Plaintext;
-import java.util.ArrayList;
+import coffer.store.object.TransferPace;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
+import java.util.function.Supplier;
 
 /**
  * The allowances that one request draws on. A body that is already in memory is only charged; a
@@ -55,29 +54,33 @@ public final class Meter {
   /**
    * Handles a request within the limits of bytes. One that may be large first waits for its turn,
    * and fails with SlowDown if that does not come.
+   *
+   * @param pace is asked only while a body is moving
    */
   public CompletionStage<S3Response> handle(
-      S3Request request, Function<S3Request, CompletionStage<S3Response>> operation) {
+      S3Request request,
+      Supplier<TransferPace> pace,
+      Function<S3Request, CompletionStage<S3Response>> operation) {
     if (!Transfer.isPossible(request)) {
       return operation.apply(paced(request)).thenApply(this::paced);
     }
-    var ended = new CompletableFuture<Boolean>();
+    var lease = new SlotLease(nanoTime, () -> pace.get().keepSlow());
     CompletionStage<Boolean> turn = CompletableFuture.completedFuture(true);
     for (var allowance : allowances) {
-      turn = turn.thenCompose(earlier -> slot(allowance, ended));
+      turn = turn.thenCompose(earlier -> slot(allowance, lease));
     }
     return RequestScope.keep(Span.begin(Step.QUEUE).watch(turn))
-        .thenCompose(taken -> operation.apply(paced(request)))
-        .thenApply(response -> paced(response).whenSent(() -> ended.complete(true)))
+        .thenCompose(taken -> operation.apply(paced(request, lease)))
+        .thenApply(response -> paced(response, lease).whenSent(lease::end))
         .whenComplete(
             (response, failure) -> {
               if (failure != null) {
-                ended.complete(false);
+                lease.end();
               }
             });
   }
 
-  private CompletionStage<Boolean> slot(Allowance allowance, CompletableFuture<Boolean> ended) {
+  private CompletionStage<Boolean> slot(Allowance allowance, SlotLease lease) {
     var slots = allowance.transfers();
     return slots
         .take()
@@ -86,7 +89,7 @@ public final class Meter {
               if (!taken) {
                 throw refusal.apply(allowance.bytesRefusal());
               }
-              ended.thenRun(slots::release);
+              lease.add(slots);
               return true;
             });
   }
@@ -97,6 +100,10 @@ public final class Meter {
 
   /** The request with a body that is charged as it is read. */
   public S3Request paced(S3Request request) {
+    return paced(request, withoutSlots());
+  }
+
+  private S3Request paced(S3Request request, SlotLease lease) {
     if (!limitsBytes()) {
       return request;
     }
@@ -107,7 +114,11 @@ public final class Meter {
       }
       case Entity.Streamed(var length, var bytes, var materializer) ->
           request.with(
-              request.contentLength(), new Entity.Streamed(length, paced(bytes), materializer));
+              request.contentLength(),
+              new Entity.Streamed(
+                  length,
+                  bytes.via(new PacedBody(this, lease, Wait.CLIENT, Wait.STORE)),
+                  materializer));
     };
   }
 
@@ -121,46 +132,42 @@ public final class Meter {
         takeBytes(content.size());
         yield copied;
       }
-      case Plaintext.Streamed(var bytes) -> new Plaintext.Streamed(paced(bytes));
+      case Plaintext.Streamed(var bytes) ->
+          new Plaintext.Streamed(
+              bytes.via(new PacedBody(this, withoutSlots(), Wait.STORE, Wait.STORE)));
     };
   }
 
   /** The response with a body that is charged as it is sent. */
   S3Response paced(S3Response response) {
+    return paced(response, withoutSlots());
+  }
+
+  private S3Response paced(S3Response response, SlotLease lease) {
+    var stage = new PacedBody(this, lease, Wait.STORE, Wait.CLIENT);
     return switch (response.content()) {
       case S3Response.Whole(var bytes) -> {
         takeBytes(bytes.length);
         yield response;
       }
       case S3Response.Streamed(var length, var bytes) ->
-          response.with(new S3Response.Streamed(length, paced(bytes)));
-      case S3Response.Chunked(var bytes) -> response.with(new S3Response.Chunked(paced(bytes)));
+          response.with(new S3Response.Streamed(length, bytes.via(stage)));
+      case S3Response.Chunked(var bytes) -> response.with(new S3Response.Chunked(bytes.via(stage)));
       case S3Response.Empty _, S3Response.LengthOnly _ -> response;
     };
   }
 
-  private <M> Source<ByteString, M> paced(Source<ByteString, M> bytes) {
-    return bytes.mapConcat(this::slices).mapAsync(1, this::whenPaid);
+  private SlotLease withoutSlots() {
+    return new SlotLease(nanoTime, () -> {});
   }
 
-  private List<ByteString> slices(ByteString piece) {
-    int most = allowances.stream().mapToInt(Allowance::sliceBytes).min().orElseThrow();
-    var slices = new ArrayList<ByteString>();
-    for (int at = 0; at < piece.size(); at += most) {
-      slices.add(piece.slice(at, Math.min(piece.size(), at + most)));
-    }
-    return slices;
-  }
-
-  private CompletionStage<ByteString> whenPaid(ByteString slice) {
-    long wait = takeBytes(slice.size());
-    return wait == 0
-        ? CompletableFuture.completedFuture(slice)
-        : new CompletableFuture<ByteString>().completeOnTimeout(slice, wait, TimeUnit.NANOSECONDS);
+  /** The most that a body takes at a time. */
+  int sliceBytes() {
+    return allowances.stream().mapToInt(Allowance::sliceBytes).min().orElseThrow();
   }
 
   /** Returns the nanoseconds until all allowances have paid. */
-  private long takeBytes(long count) {
+  long takeBytes(long count) {
     long now = nanoTime.getAsLong();
     long wait = 0;
     for (var allowance : allowances) {

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The transfers that a holder of a limit has under way. A paced body keeps its buffers for longer,
- * so that without a bound it would take the node's memory for transfers from everybody else.
- * Thread-safe.
+ * The transfers that a holder of a limit has under way, except those that mostly wait for their
+ * clients. A paced body keeps its buffers for longer, so that without a bound it would take the
+ * node's memory for transfers from everybody else. Thread-safe.
  */
 final class TransferSlots {
   /** Each waits on a connection of its own, which bounds their number. */
@@ -41,6 +41,15 @@ final class TransferSlots {
     waiting.add(turn);
     Timeouts.SHARED.unless(turn.given(), waitMax.toNanos(), () -> expire(turn));
     return turn.given();
+  }
+
+  /**
+   * Takes a slot for a transfer that has begun, and so cannot be refused. It must be released.
+   * Returns false if none was free: new transfers then wait until the excess has gone too.
+   */
+  synchronized boolean takeAtOnce() {
+    taken++;
+    return taken <= slots;
   }
 
   synchronized void release() {

@@ -14,6 +14,7 @@ import coffer.http.wire.Headers;
 import coffer.http.wire.Query;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import coffer.http.wire.Turn;
 import coffer.iam.directory.KnownAccounts;
 import coffer.iam.record.Account;
 import coffer.iam.record.RateLimit;
@@ -149,10 +150,10 @@ final class AdmissionTest {
           return answer;
         };
     for (int count = 0; count < 15; count++) {
-      admission.meter(ROOT).handle(request("GET"), operation);
+      admission.meter(ROOT).handle(request("GET"), Turn.AT_ONCE::pace, operation);
     }
     assertEquals(12, begun.size());
-    admission.meter(ROOT).handle(request("DELETE"), operation);
+    admission.meter(ROOT).handle(request("DELETE"), Turn.AT_ONCE::pace, operation);
     var first = new ArrayList<CompletableFuture<S3Response>>();
     assertEquals(13, begun.drainTo(first));
 
@@ -165,7 +166,7 @@ final class AdmissionTest {
     assertNotNull(begun.poll(10, TimeUnit.SECONDS));
   }
 
-  private static S3Request request(String method) {
+  static S3Request request(String method) {
     return new S3Request(
         method,
         "/b/k",
