@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * the store are told of a change outside the lock, since they may run other requests.
  *
  * <pre>
- * PROBATION, FAST  to  SLOW       when the client falls behind
+ * PROBATION, FAST  to  SLOW       when the client falls behind, or for good after keepSlow
  * PROBATION        to  FAST       when the client gets ahead
  * SLOW             to  RETURNING  when the client gets ahead
  * RETURNING        to  FAST       when the lane has a place, or to SLOW if it has none for long
@@ -50,6 +50,7 @@ final class AdmittedTransfer implements TransferPace {
   private final boolean download;
   private volatile Runnable releaseBuffers = NOTHING;
   private volatile boolean keepsPlace;
+  private volatile boolean staysSlow;
   private volatile CompletableFuture<?> returned = CompletableFuture.completedFuture(null);
 
   // The lock of this object guards the changes of these fields.
@@ -116,6 +117,11 @@ final class AdmittedTransfer implements TransferPace {
     keepsPlace = true;
   }
 
+  @Override
+  public void keepSlow() {
+    staysSlow = true;
+  }
+
   /**
    * Records progress, or with no bytes only the passing of time.
    *
@@ -151,7 +157,7 @@ final class AdmittedTransfer implements TransferPace {
   /** Changes the state, and returns what must be done outside the lock. */
   private Runnable decide() {
     var behindMax = state == State.PROBATION ? CHECK_INTERVAL : BEHIND_MAX;
-    if (needsChecks() && speed.behindNanos() >= behindMax.toNanos()) {
+    if (needsChecks() && (staysSlow || speed.behindNanos() >= behindMax.toNanos())) {
       become(State.SLOW);
       var vacated = place;
       return () -> {
@@ -162,6 +168,7 @@ final class AdmittedTransfer implements TransferPace {
     if (state == State.PROBATION && speed.aheadBytes() >= PROOF_BYTES) {
       become(State.FAST);
     } else if (state == State.SLOW
+        && !staysSlow
         && speed.aheadBytes() >= (download ? DOWNLOAD_RETURN_BYTES : PROOF_BYTES)) {
       become(State.RETURNING);
       return this::queueAgain;

@@ -92,6 +92,18 @@ final class AdmittedTransferTest {
   }
 
   @Test
+  void transferThatIsKeptSlowHasNoPlaceAtAnySpeed() {
+    var download = download();
+    download.keepSlow();
+    run(download, FAST, 50);
+    for (int check = 0; check < 20; check++) {
+      assertTrue(download.isSlow());
+      run(download, FAST, 50);
+    }
+    assertTrue(enter().admitted().isDone());
+  }
+
+  @Test
   void pauseOfTheNodeOrTheStoreMakesNoClientSlow() {
     var download = download();
     for (int pause = 0; pause < 5; pause++) {
