@@ -43,6 +43,10 @@ final class RequestFraming {
   private int headBytes;
   private boolean inHeaders;
   private boolean needsPadding;
+
+  /** The last byte of the request line, which is 0 for HTTP/1.0. That version has no chunks. */
+  private byte minorVersion;
+
   private boolean chunked;
   private boolean separate;
   private long left;
@@ -103,6 +107,7 @@ final class RequestFraming {
         escapes.mark(at - 1);
       }
       if (next != '\n') {
+        minorVersion = inHeaders || next == '\r' ? minorVersion : next;
         if (lineLength < LINE_BYTES_KEPT) {
           line[lineLength++] = next;
         }
@@ -256,7 +261,8 @@ final class RequestFraming {
       var name = text.substring(0, colon);
       if (name.equalsIgnoreCase("transfer-encoding")) {
         chunked = true;
-        lengthInvalid = !whole || !value(text, colon).equalsIgnoreCase("chunked");
+        lengthInvalid =
+            !whole || minorVersion == '0' || !value(text, colon).equalsIgnoreCase("chunked");
       } else if (name.equalsIgnoreCase("expect")) {
         separate = true; // the client waits for 100 Continue
         capitalized = hasCapitals(text.substring(colon)) ? value(text, colon) : null;

@@ -371,6 +371,7 @@ class HttpServerTest {
         "GET / HTTP/1.1\r\nHost: a\r\nHost: b\r\n\r\n",
         "GET / HTTP/1.1\r\n\r\n",
         "GET / HTTP/1.0\r\nHost: a/b\r\n\r\n",
+        "PUT / HTTP/1.0\r\nHost: h\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
         "BREW / HTTP/1.1\r\nHost: h\r\n\r\n",
         "GET nonsense HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n",
       })
