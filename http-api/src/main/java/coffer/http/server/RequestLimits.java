@@ -167,6 +167,7 @@ final class RequestLimits
       super(shape);
       this.register = register;
       this.readSize = readSize;
+      readSize.allowLongReadsWhile(() -> memory.hasAmpleSpace(ReadSize.BYTES_MAX));
       this.memory = memory;
       this.headTimeMax = headTimeMax;
       this.in = shape.in();
@@ -223,7 +224,7 @@ final class RequestLimits
               } else {
                 release();
                 if (!hasBeenPulled(in)) {
-                  readSize.expect(mayReadMuch() ? bodyBytesLeft() : 0);
+                  readSize.expect(readsSignedBody() ? bodyBytesLeft() : 0);
                   pull(in);
                 }
               }
@@ -245,10 +246,8 @@ final class RequestLimits
      * Long reads are cheaper, and are held like all others: so a request that waits for admission
      * gets none.
      */
-    private boolean mayReadMuch() {
-      return connection != null
-          && connection.readsSignedBody()
-          && memory.hasAmpleSpace(ReadSize.BYTES_MAX);
+    private boolean readsSignedBody() {
+      return connection != null && connection.readsSignedBody();
     }
 
     private void nextInTurn(TLSProtocol.SessionBytes bytes) {
@@ -337,7 +336,7 @@ final class RequestLimits
     }
 
     private boolean hasPassedBody() {
-      return connection != null && connection.readsSignedBody() && bodyBytesLeft() == 0;
+      return readsSignedBody() && bodyBytesLeft() == 0;
     }
 
     /** Adds the next bytes to the buffered request. */

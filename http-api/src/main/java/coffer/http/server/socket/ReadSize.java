@@ -1,5 +1,6 @@
 package coffer.http.server.socket;
 
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.stream.Attributes;
 
 /**
@@ -14,6 +15,15 @@ public final class ReadSize implements Attributes.Attribute {
   public static final int BYTES_MAX = 256 * 1024;
 
   private int bytes = USUAL_BYTES;
+  private BooleanSupplier hasMemory = () -> true;
+
+  /**
+   * Sets what is asked just before each long read. A slow client's may come long after it was
+   * announced.
+   */
+  public void allowLongReadsWhile(BooleanSupplier condition) {
+    hasMemory = condition;
+  }
 
   /** Announces that this many bytes will follow and may be held; 0 if none are known to. */
   public void expect(long coming) {
@@ -21,6 +31,6 @@ public final class ReadSize implements Attributes.Attribute {
   }
 
   public int bytes() {
-    return bytes;
+    return bytes > USUAL_BYTES && hasMemory.getAsBoolean() ? bytes : USUAL_BYTES;
   }
 }
