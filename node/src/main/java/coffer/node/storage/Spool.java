@@ -1,24 +1,40 @@
 package coffer.node.storage;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * Ciphertext that waits on a local drive for the rest of its chunk or stripe. Its file is never
- * finished, so it is not flushed, and a start deletes it. What is read back is verified by its
+ * Ciphertext that waits on local drives for the rest of its chunk or stripe. Its files are never
+ * finished, so they are not flushed, and a start deletes them. What is read back is verified by its
  * checksum. For one thread at a time.
  */
 public final class Spool {
-  private final BlobWriter file;
+  /**
+   * After a failed write, as on a full drive, it goes on in a new file, which gets another drive.
+   */
+  private static final int FILES_MAX = 4;
+
+  private final Supplier<BlobWriter> opener;
+
+  // Only the calls in the chain of lastCall use these, one after the other.
+  private final List<BlobWriter> files = new ArrayList<>();
+  private final List<Written> written = new ArrayList<>();
+  private int appendsToLastFile;
+
   private CompletionStage<Void> lastCall = CompletableFuture.completedFuture(null);
   private int count;
 
+  private record Written(BlobWriter file, int number) {}
+
   /**
-   * @param file a new file on this node
+   * @param opener starts a new file on this node
    */
-  public Spool(BlobWriter file) {
-    this.file = file;
+  public Spool(Supplier<BlobWriter> opener) {
+    this.opener = opener;
   }
 
   /** The number of calls of {@link #add}. */
@@ -33,21 +49,45 @@ public final class Spool {
    */
   public CompletionStage<Void> add(byte[] bytes, int length, Consumer<byte[]> reuse) {
     count++;
-    lastCall = lastCall.thenCompose(_ -> file.append(bytes, length, reuse));
+    lastCall =
+        lastCall.thenCompose(
+            _ -> append(files.isEmpty() ? nextFile() : files.getLast(), bytes, length, reuse));
     return lastCall;
+  }
+
+  private BlobWriter nextFile() {
+    appendsToLastFile = 0;
+    files.add(opener.get());
+    return files.getLast();
+  }
+
+  /** After a failure the array is not used again, because the failed call may still read it. */
+  private CompletionStage<Void> append(
+      BlobWriter file, byte[] bytes, int length, Consumer<byte[]> reuse) {
+    return file.append(bytes, length, reuse)
+        .thenRun(() -> written.add(new Written(file, appendsToLastFile++)))
+        .exceptionallyCompose(
+            failed ->
+                files.size() < FILES_MAX
+                    ? append(nextFile(), bytes, length, _ -> {})
+                    : CompletableFuture.failedFuture(failed));
   }
 
   /** Passes on the bytes of each {@link #add} in order, once all are written. */
   public CompletionStage<Void> read(Consumer<byte[]> receiver) {
     for (int index = 0; index < count; index++) {
-      int number = index;
-      lastCall = lastCall.thenCompose(_ -> file.reread(number)).thenAccept(receiver);
+      int next = index;
+      lastCall =
+          lastCall
+              .thenApply(_ -> written.get(next))
+              .thenCompose(one -> one.file.reread(one.number))
+              .thenAccept(receiver);
     }
     return lastCall;
   }
 
-  /** Deletes the file, after the calls in progress. */
+  /** Deletes the files, after the calls in progress. */
   public void delete() {
-    lastCall.whenComplete((_, _) -> file.abandon());
+    lastCall.whenComplete((_, _) -> files.forEach(BlobWriter::abandon));
   }
 }

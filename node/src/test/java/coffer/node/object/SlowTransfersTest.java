@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -273,7 +274,17 @@ final class SlowTransfersTest {
   }
 
   @Test
-  void fullSpoolFailsTheUpload() {
+  void spoolOnAFullDriveGoesOnElsewhere() {
+    var rest = new CompletableFuture<ByteString>();
+    var upload = pausedUpload(rest);
+    blobs.spools.fullFor = Set.copyOf(blobs.spools.open)::contains;
+    rest.complete(content(3 * SEGMENT));
+    var whole = content(CHUNK + CHUNK / 2).concat(content(3 * SEGMENT)).concat(content(1));
+    assertArrayEquals(whole.toArray(), collect(download(List.of(upload.join()), 0)).join());
+  }
+
+  @Test
+  void uploadFailsIfAllDrivesAreFull() {
     var rest = new CompletableFuture<ByteString>();
     var upload = pausedUpload(rest);
     blobs.spools.full = true;

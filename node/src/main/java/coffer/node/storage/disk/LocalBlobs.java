@@ -55,7 +55,7 @@ public interface LocalBlobs {
   /** Starts a temporary file; nothing is written before its first bytes. */
   default Spool spool() {
     var unknown = OptionalLong.empty();
-    return new Spool(begin(newBlobId(unknown, /* files= */ true), unknown));
+    return new Spool(() -> begin(newBlobId(unknown, /* files= */ true), unknown));
   }
 
   /**

@@ -38,8 +38,8 @@ public final class NewBlobFile implements AutoCloseable {
 
   private int[] sums = new int[1];
 
-  /** Where each append begins. Only those of a spool can be shorter than a chunk before the end. */
-  private long[] offsets = new long[1];
+  /** Where each append ends. Only those of a spool can be shorter than a chunk before the end. */
+  private long[] ends = new long[1];
 
   private int chunks;
 
@@ -68,7 +68,7 @@ public final class NewBlobFile implements AutoCloseable {
 
   /** Appends the next chunk. */
   public void append(byte[] chunk, int length) throws IOException {
-    long offset = written + restBytes;
+
     beginWrites();
     var sum = new CRC32C();
     var buffer = buffers.take().put(rest, 0, restBytes);
@@ -86,17 +86,17 @@ public final class NewBlobFile implements AutoCloseable {
     }
     if (chunks == sums.length) {
       sums = Arrays.copyOf(sums, 2 * chunks);
-      offsets = Arrays.copyOf(offsets, 2 * chunks);
+      ends = Arrays.copyOf(ends, 2 * chunks);
     }
-    offsets[chunks] = offset;
+    ends[chunks] = written + restBytes;
     sums[chunks] = (int) sum.getValue();
     chunks++;
   }
 
   /** Reads the bytes of an append back, and verifies them. */
   public byte[] reread(int chunk) throws IOException {
-    long from = offsets[Objects.checkIndex(chunk, chunks)];
-    int length = (int) ((chunk + 1 < chunks ? offsets[chunk + 1] : written + restBytes) - from);
+    long from = Objects.checkIndex(chunk, chunks) == 0 ? 0 : ends[chunk - 1];
+    int length = (int) (ends[chunk] - from);
     var bytes = new byte[Math.clamp(written - from, 0, length)];
     try (var file = FileChannel.open(path)) {
       boolean filled = BlobFooter.fill(file, bytes, from);

@@ -71,7 +71,7 @@ final class TlsSocketTest {
         Acceptor.bind(
             selector,
             new InetSocketAddress(LOOPBACK, 0),
-            new Acceptor.Limits(64, 64, 64, Duration.ofSeconds(7)),
+            new Acceptor.Limits(64, 64, 64, Duration.ofSeconds(7), Duration.ofMinutes(2)),
             system.getDispatcher(),
             (_, socket) -> {
               socket.secure(server);
