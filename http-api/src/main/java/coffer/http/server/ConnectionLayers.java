@@ -121,13 +121,7 @@ final class ConnectionLayers implements Acceptor.Handler {
     if (stopping) {
       socket.closeWhenIdle();
     }
-    return socket
-        .closed()
-        .thenRun(
-            () -> {
-              responses.close();
-              open.remove(socket);
-            });
+    return socket.closed().thenRun(() -> open.remove(socket));
   }
 
   void disableKeepAlive() {

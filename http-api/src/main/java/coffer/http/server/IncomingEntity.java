@@ -54,8 +54,15 @@ final class IncomingEntity {
         () -> {
           opened.set(true);
           whenOpened.run();
-          return data.via(new DrainOnCancel(ended));
+          return data.via(new DrainOnCancel(ended)).mapError(Throwable.class, this::explained);
         });
+  }
+
+  private Throwable explained(Throwable failure) {
+    return request
+        .getAttribute(OutgoingResponses.KEY)
+        .map(all -> all.explain(failure))
+        .orElse(failure);
   }
 
   /** The body. A stream can be run once; {@code 100 Continue} is sent when it is pulled. */

@@ -1,5 +1,7 @@
 package coffer.http.server;
 
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
 import coffer.http.server.socket.SendListener;
 import coffer.http.server.socket.SendWindow;
 import java.util.ArrayDeque;
@@ -36,6 +38,7 @@ final class OutgoingResponses implements SendListener {
   private final Deque<Response> unsent = new ArrayDeque<>();
   private int unanswered;
   private boolean closed;
+  private boolean timedOut;
 
   /** The response to which the socket's current element belongs; none for Pekko HTTP's own. */
   private @Nullable Response current;
@@ -105,12 +108,27 @@ final class OutgoingResponses implements SendListener {
     return !unsent.isEmpty();
   }
 
+  @Override
+  public synchronized boolean timedOut() {
+    timedOut = true;
+    return unanswered > 0 && unsent.isEmpty();
+  }
+
+  /**
+   * The error for a request body that has broken off: S3's own if its client was silent for too
+   * long.
+   */
+  synchronized Throwable explain(Throwable failure) {
+    return timedOut ? new S3Exception(S3Error.RequestTimeout) : failure;
+  }
+
   synchronized boolean isSendingFeed() {
     return !unsent.isEmpty() && unsent.getFirst().endless;
   }
 
   /** Ends the responses that a closed connection has left unsent. */
-  void close() {
+  @Override
+  public void closed() {
     List<Response> cut;
     synchronized (this) {
       closed = true;

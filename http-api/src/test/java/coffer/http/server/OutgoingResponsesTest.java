@@ -6,17 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.http.server.socket.Acceptor;
+import coffer.http.server.socket.SocketSelector;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.http.scaladsl.settings.ServerSettings;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
@@ -32,6 +38,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class OutgoingResponsesTest {
   private static final ActorSystem SYSTEM = ActorSystem.create("outgoing-responses-test");
 
+  private static final HttpServer.Settings SETTINGS =
+      new HttpServer.Settings("127.0.0.1", 0, List.of(), Optional.empty(), TrustedProxies.NONE);
+
   /** More than the kernel holds for a connection. */
   private static final int MUCH = 24 << 20;
 
@@ -40,12 +49,11 @@ final class OutgoingResponsesTest {
 
   @BeforeEach
   void bind() throws Exception {
-    var settings =
-        new HttpServer.Settings("127.0.0.1", 0, List.of(), Optional.empty(), TrustedProxies.NONE);
+
     server =
         HttpServer.bind(
                 SYSTEM,
-                settings,
+                SETTINGS,
                 request -> request.entity().collect(10).thenApply(_ -> answer(request)),
                 Optional.of(exchange -> reported.add(exchange.bytesSent())))
             .toCompletableFuture()
@@ -144,6 +152,34 @@ final class OutgoingResponsesTest {
     try (var download = begin("streamed", MUCH)) {
       server.terminate(Duration.ofMillis(100)).toCompletableFuture().get();
       assertThrows(SocketException.class, download::readAll);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"Content-Length: 100000\r\n\r\nx", "Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n"})
+  void stalledUploadGetsRequestTimeout(String begun) throws Exception {
+    var http = LimitedHttp.of(SYSTEM);
+    var exchange =
+        new Exchange(
+            SYSTEM,
+            SETTINGS,
+            http.connections(),
+            request -> request.entity().bytes().run(SYSTEM).thenApply(_ -> S3Response.empty(200)),
+            Optional.empty());
+    var layers =
+        new ConnectionLayers(
+            http, Optional.empty(), (ServerSettings) WireSettings.of(SYSTEM), exchange::handle);
+    var limits = new Acceptor.Limits(1, 1, 1, Duration.ofSeconds(7), Duration.ofSeconds(2));
+    try (var turns = Executors.newSingleThreadExecutor();
+        var selector = SocketSelector.start(turns)) {
+      var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+      try (var client =
+          new RawClient(
+              Acceptor.bind(selector, address, limits, SYSTEM.getDispatcher(), layers).port())) {
+        var answer = client.send("PUT /b/k HTTP/1.1\r\nHost: 127.0.0.1\r\n" + begun).readAll();
+        assertTrue(answer.contains("<Code>RequestTimeout</Code>"), answer);
+      }
     }
   }
 }

@@ -19,6 +19,18 @@ public interface SendListener {
    */
   default void sent(int bytes) {}
 
+  /**
+   * No byte has moved for too long.
+   *
+   * @return whether a request is open, and should get the chance to answer with an error
+   */
+  default boolean timedOut() {
+    return false;
+  }
+
+  /** Nothing more is sent. This comes before {@link SocketStage#closed} completes. */
+  default void closed() {}
+
   /** Whether the kernel has the whole response to each request so far. */
   default boolean isIdle() {
     return false;

@@ -390,10 +390,16 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       if (output.isPending()) {
         write();
       }
-      if (++idleChecks > CHECKS_PER_IDLE_TIME) {
-        reset(new StreamTcpException("no byte has moved for " + idleTime.toSeconds() + " s"));
+      scheduleOnce(IDLE, idleTime.dividedBy(CHECKS_PER_IDLE_TIME));
+      if (++idleChecks <= CHECKS_PER_IDLE_TIME) {
+        return;
+      }
+      if (!isClosed(out) && isAvailable(out) && listener.timedOut()) {
+        // The end of the input fails the request's body. Its error gets the same time again.
+        complete(out);
+        idleChecks = 0;
       } else {
-        scheduleOnce(IDLE, idleTime.dividedBy(CHECKS_PER_IDLE_TIME));
+        reset(new StreamTcpException("no byte has moved for " + idleTime.toSeconds() + " s"));
       }
     }
 
@@ -433,6 +439,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       } else {
         selector.lingering().close(socket, key);
       }
+      listener.closed();
       closed.complete(null);
     }
   }
