@@ -40,6 +40,12 @@ import scala.Option;
  * handler of requests. Pekko HTTP itself stacks them only on the sockets of Pekko's TCP actors.
  */
 final class ConnectionLayers implements Acceptor.Handler {
+  /**
+   * Clients expect a used connection to be closed at any time, but not one that they have just
+   * opened.
+   */
+  private static final Duration FIRST_REQUEST_WAIT = Duration.ofSeconds(2);
+
   /** A feed that begins while the server stops is found after this time. */
   private static final Duration FEED_CHECK = Duration.ofMillis(250);
 
@@ -119,7 +125,7 @@ final class ConnectionLayers implements Acceptor.Handler {
         .run(materializer);
     open.put(socket, responses);
     if (stopping) {
-      socket.closeWhenIdle();
+      drain(socket, responses);
     }
     return socket.closed().thenRun(() -> open.remove(socket));
   }
@@ -141,7 +147,7 @@ final class ConnectionLayers implements Acceptor.Handler {
     stopping = true;
     connections.flush();
     var sockets = List.copyOf(open.keySet());
-    sockets.forEach(SocketStage::closeWhenIdle);
+    open.forEach(ConnectionLayers::drain);
     var closed =
         CompletableFuture.allOf(
             sockets.stream()
@@ -153,6 +159,17 @@ final class ConnectionLayers implements Acceptor.Handler {
         () -> sockets.forEach(socket -> socket.abort("the server has stopped")));
     abortFeedsUntil(closed);
     return closed;
+  }
+
+  private static void drain(SocketStage socket, OutgoingResponses responses) {
+    if (responses.hasHadRequest()) {
+      socket.closeWhenIdle();
+    } else {
+      Timeouts.SHARED.unless(
+          socket.closed().toCompletableFuture(),
+          FIRST_REQUEST_WAIT.toNanos(),
+          socket::closeWhenIdle);
+    }
   }
 
   private void abortFeedsUntil(CompletableFuture<Void> closed) {

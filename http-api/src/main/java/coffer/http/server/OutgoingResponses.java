@@ -37,6 +37,7 @@ final class OutgoingResponses implements SendListener {
   // The lock of this object guards all other fields.
   private final Deque<Response> unsent = new ArrayDeque<>();
   private int unanswered;
+  private boolean used;
   private boolean closed;
   private boolean timedOut;
 
@@ -55,6 +56,11 @@ final class OutgoingResponses implements SendListener {
   /** Counts a request, for which {@link #add} must follow. */
   synchronized void requestArrived() {
     unanswered++;
+    used = true;
+  }
+
+  synchronized boolean hasHadRequest() {
+    return used;
   }
 
   /**

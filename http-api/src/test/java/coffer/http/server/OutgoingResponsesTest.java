@@ -148,6 +148,17 @@ final class OutgoingResponsesTest {
   }
 
   @Test
+  void stopWaitsForTheFirstRequestOfANewConnection() throws Exception {
+    try (var fresh = new RawClient(server.port());
+        var used = begin("whole", 0)) {
+      server.terminate(Duration.ofHours(1));
+      assertEquals("", used.readAll());
+      var answer = fresh.send("GET /whole/1 HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n").readAll();
+      assertTrue(answer.startsWith("HTTP/1.1 200 "), answer);
+    }
+  }
+
+  @Test
   void stopCutsAStalledDownloadOffAtTheDeadline() throws Exception {
     try (var download = begin("streamed", MUCH)) {
       server.terminate(Duration.ofMillis(100)).toCompletableFuture().get();
