@@ -24,6 +24,9 @@ final class AdmittedTransfer implements TransferPace {
 
   static final Duration BEHIND_MAX = Duration.ofMillis(250);
 
+  /** Among many slow clients, one that is so far behind no longer counts as load. */
+  private static final Duration LAG_MIN = Duration.ofMillis(30);
+
   /** The buffers of two sockets take about a MiB, even if the client reads nothing. */
   static final long PROOF_BYTES = 2 << 20;
 
@@ -58,6 +61,7 @@ final class AdmittedTransfer implements TransferPace {
   private Place place;
   private ClientSpeed speed = new ClientSpeed();
   private boolean withClient;
+  private boolean lags;
   private long measuredAt;
 
   AdmittedTransfer(Lane lane, Entry entry, boolean download) {
@@ -173,11 +177,25 @@ final class AdmittedTransfer implements TransferPace {
       become(State.RETURNING);
       return this::queueAgain;
     }
-    return NOTHING;
+    // Otherwise a busy lane with four places could admit only 16 slow clients a second.
+    boolean lagged = lags;
+    setLags(
+        needsChecks()
+            && speed.behindNanos() >= LAG_MIN.toNanos()
+            && lane.slowTransfers() >= SLOW_CROWD);
+    return lags && !lagged ? lane::admitWaiting : NOTHING;
+  }
+
+  private void setLags(boolean now) {
+    if (now != lags) {
+      lags = now;
+      lane.countLagging(now ? 1 : -1);
+    }
   }
 
   private void become(State next) {
     lane.countSlow(Boolean.compare(isWithoutPlace(next), isWithoutPlace(state)));
+    setLags(false);
     state = next;
     speed = new ClientSpeed();
   }

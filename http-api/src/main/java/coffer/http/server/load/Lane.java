@@ -70,6 +70,10 @@ final class Lane {
   private final Period period;
   private final AtomicInteger slow = new AtomicInteger();
   private long bytes;
+
+  /** Transfers that still hold memory, but are no load, since they seem to have slow clients. */
+  private int lagging;
+
   private long entered;
   private long refused;
   private long admittedAt;
@@ -163,6 +167,27 @@ final class Lane {
     answers.forEach(this::dispatch);
   }
 
+  /**
+   * Counts a transfer that begins or ceases to lag. It runs no request, so any lock may be held.
+   */
+  synchronized void countLagging(int more) {
+    lagging += more;
+  }
+
+  /** Admits the requests for which a lagging transfer has made room. */
+  void admitWaiting() {
+    var answers = new ArrayList<Runnable>();
+    synchronized (this) {
+      admit(nanoTime(), answers);
+    }
+    answers.forEach(this::dispatch);
+  }
+
+  /** The number of requests that count against the limit by latency. */
+  private int loading() {
+    return all.running() - lagging;
+  }
+
   /** See {@link Period#count}. */
   synchronized void measured(int moreInStore, long steps) {
     period.count(scheduler.nanoTime.getAsLong(), moreInStore, steps);
@@ -170,7 +195,7 @@ final class Lane {
 
   /** A bucket whose zone is down fills the lane with requests that hang. Others still get one. */
   private boolean hasPlace(Entry entry) {
-    return all.running() < limit.value() * (entry.share().running() == 0 ? 2 : 1);
+    return loading() < limit.value() * (entry.share().running() == 0 ? 2 : 1);
   }
 
   /** Slow clients hold memory for hours, so the last eighth is for accounts that have little. */
@@ -202,7 +227,7 @@ final class Lane {
     bytes += entry.bytes();
     admittedAt = now;
     period.count(now, 1, 0);
-    period.running(all.running());
+    period.running(loading());
   }
 
   private void refuse(Entry entry, String why, List<Runnable> answers) {
@@ -221,7 +246,7 @@ final class Lane {
   private void adjust(long now) {
     if (period.isOver(now)) {
       int peak = period.peak();
-      latencyNanos = period.end(now, all.running());
+      latencyNanos = period.end(now, loading());
       limit.update(latencyNanos, peak);
     }
   }

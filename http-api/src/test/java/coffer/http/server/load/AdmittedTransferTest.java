@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -162,5 +163,20 @@ final class AdmittedTransferTest {
     assertEquals(64 << 10, fast.pieceBytes());
     run(fast, FAST, 50);
     assertFalse(fast.isSlow());
+  }
+
+  @Test
+  void amongManySlowClientsOneThatLagsLetsTheNextRequestIn() {
+    lane.countSlow(AdmittedTransfer.SLOW_CROWD);
+    var applicant = new Applicant("a", "b", 0, now.get(), new NewConnection());
+    var entries = IntStream.range(0, 6).mapToObj(_ -> lane.enter(applicant, 1)).toList();
+    var upload = new AdmittedTransfer(lane, entries.getFirst(), false);
+    upload.progress(0, true);
+    assertEquals(2, lane.state().waiting());
+    run(upload, 64_000, 50);
+    assertFalse(upload.isSlow());
+    assertEquals(1, lane.state().waiting());
+    upload.leave();
+    assertEquals(4, lane.state().running());
   }
 }
