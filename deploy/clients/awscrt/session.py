@@ -3,33 +3,56 @@
 import io
 import json
 import os
+from pathlib import Path
+from typing import IO
 
 import boto3
 from awscrt import auth, http, s3
-from steps import PROXIED, ZONAL_HOST, refused, step
+from samples import PART_BYTES, piped, round_trips
+from steps import DOMAIN, PROXIED, SCHEME, ZONAL_HOST, refused, step
 
 BUCKET = "awscrt--zone1-az1--x-s3"
-HOST = ZONAL_HOST if PROXIED else f"{BUCKET}.localhost:9000"
+HOST = ZONAL_HOST if PROXIED else f"{BUCKET}.{DOMAIN}:9000"
 LARGE = os.urandom(9_000_000)
 signing = s3.create_default_s3_signing_config(region="us-east-1", credential_provider=auth.AwsCredentialsProvider.new_environment())
 client = s3.S3Client(
     region="us-east-1",
+    part_size=PART_BYTES,
     enable_s3express=True,
     signing_config=signing.replace(algorithm=auth.AwsSigningAlgorithm.V4_S3EXPRESS, service="s3express"),
-    tls_mode=s3.S3RequestTlsMode.ENABLED if PROXIED else s3.S3RequestTlsMode.DISABLED,
+    tls_mode=s3.S3RequestTlsMode.ENABLED if SCHEME == "https" else s3.S3RequestTlsMode.DISABLED,
 )
 
 
-def written(path: str, content: bytes, host: str = HOST) -> bool:
-    headers = http.HttpHeaders([("Host", host), ("Content-Length", str(len(content)))])
-    put = http.HttpRequest("PUT", path, headers, io.BytesIO(content))
+def upload(path: str, body: IO[bytes], length: int | None, host: str = HOST) -> None:
+    put = http.HttpRequest("PUT", path, http.HttpHeaders([("Host", host)]), body)
+    if length is not None:
+        put.headers.add("Content-Length", str(length))
     checksum = s3.S3ChecksumConfig(algorithm=s3.S3ChecksumAlgorithm.CRC32C, location=s3.S3ChecksumLocation.TRAILER)
     client.make_request(type=s3.S3RequestType.PUT_OBJECT, request=put, checksum_config=checksum).finished_future.result()
+
+
+def download(path: str, host: str = HOST) -> list[bytes]:
     chunks: list[bytes] = []
     get = http.HttpRequest("GET", path, http.HttpHeaders([("Host", host)]))
     reading = client.make_request(type=s3.S3RequestType.GET_OBJECT, request=get, on_body=lambda chunk, **_: chunks.append(chunk))
     reading.finished_future.result()
-    return b"".join(chunks) == content
+    return chunks
+
+
+def written(path: str, content: bytes, host: str = HOST) -> bool:
+    upload(path, io.BytesIO(content), len(content), host)
+    return b"".join(download(path, host)) == content
+
+
+def put_file(key: str, file: Path) -> None:
+    with file.open("rb") as body:
+        upload(f"/{key}", body, file.stat().st_size)
+
+
+def put_stream(key: str, file: Path) -> None:
+    with piped(file) as body:
+        upload(f"/{key}", body, None)
 
 
 def tls_only() -> bytes:
@@ -55,3 +78,4 @@ if PROXIED:
     step("S3 Control", lambda: boto3.client("s3control").list_access_points(AccountId="000000000000")["AccessPointList"], [])
 else:
     refused("an IP address is refused", lambda: written(f"/{BUCKET}/k", b"k", "127.0.0.1:9000"), "CREATE_SESSION_FAILED")
+    round_trips({"put of a file": put_file, "put of a stream": put_stream}, lambda key: download(f"/{key}"))

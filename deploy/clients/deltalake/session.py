@@ -1,5 +1,7 @@
 """A session of Delta Lake: with a general purpose bucket at the node's endpoint, and with a directory bucket through the proxy."""
 
+import os
+
 import pyarrow
 from deltalake import DeltaTable, write_deltalake
 from steps import LAB_BUCKET, PROXIED, step
@@ -32,3 +34,5 @@ step("append", lambda: appended([3]), [1, 2, 3])
 step("delete rows", deleted, [1, 3])
 step("append after a checkpoint", after_checkpoint, [1, 3, 4])
 step("read the first version", lambda: numbers(0), [1, 2])
+# On a busy machine, the client's native threads may abort the process while Python shuts down.
+os._exit(0)

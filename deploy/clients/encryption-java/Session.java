@@ -1,5 +1,6 @@
 import com.amazonaws.encryptionsdk.AwsCrypto;
 import com.amazonaws.encryptionsdk.kmssdkv2.KmsMasterKeyProvider;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
@@ -16,7 +17,7 @@ import software.amazon.encryption.s3.S3EncryptionClientException;
 final class Session {
   private static final String BUCKET = "encryption-java";
 
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws IOException {
     if (System.getenv("AWS_ENDPOINT_URL") == null) {
       throw new IllegalStateException("sessions run only against a node of check-clients");
     }
@@ -32,6 +33,9 @@ final class Session {
     Steps.step("S3 Encryption Client: another key is refused", () -> otherKey(other));
     Steps.step("Encryption SDK: master key provider", () -> masterKeyProvider(key, other, content));
     Steps.step("Encryption SDK: KMS keyring", () -> keyring(key, kms, content));
+    try (var encrypting = encrypting(key)) {
+      Samples.roundTrips("S3 Encryption Client", encrypting, BUCKET);
+    }
   }
 
   private static S3EncryptionClient encrypting(String key) {

@@ -66,6 +66,19 @@ func main() {
 	for _, name := range []string{"go-client", "go--zone1-az1--x-s3"} {
 		session(client, aws.String(name), strings.HasSuffix(name, "--x-s3"), large)
 	}
+	sizes(client, aws.String("go-sizes"))
+}
+
+func sizes(client *s3.Client, bucket *string) {
+	if _, err := client.CreateBucket(ctx, &s3.CreateBucketInput{Bucket: bucket}); err != nil {
+		panic(err)
+	}
+	roundTrips(func(key string, body io.Reader, _ int64) error {
+		_, err := manager.NewUploader(client).Upload(ctx, &s3.PutObjectInput{Bucket: bucket, Key: &key, Body: body})
+		return err
+	}, func(key string, expected []byte) error {
+		return expect(client, &s3.GetObjectInput{Bucket: bucket, Key: &key}, expected)
+	})
 }
 
 func session(client *s3.Client, bucket *string, directory bool, large []byte) {

@@ -24,6 +24,7 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
  */
 final class Session {
   private static final URI ENDPOINT = URI.create(System.getenv("AWS_ENDPOINT_URL"));
+  private static final String SIZES = "java-sizes";
   static final String KEY = "folder/a b+c&d=e%41 日本語";
 
   static Consumer<CreateBucketRequest.Builder> directory(String bucket) {
@@ -49,13 +50,22 @@ final class Session {
     try (var sync = S3Client.builder().forcePathStyle(true).build()) {
       sync(sync, large);
       directoryBucket(sync, large);
+      sync.createBucket(request -> request.bucket(SIZES));
+      Samples.roundTrips("sync", sync, SIZES);
     }
     try (var async = S3AsyncClient.builder().forcePathStyle(true).build()) {
       AsyncSession.run("async", async, file, large);
+      Samples.roundTrips("async", async, SIZES, false);
     }
-    try (var async = S3AsyncClient.builder().forcePathStyle(true).multipartEnabled(true).build()) {
+    try (var async =
+        S3AsyncClient.builder()
+            .forcePathStyle(true)
+            .multipartEnabled(true)
+            .multipartConfiguration(parts -> parts.minimumPartSizeInBytes(5L << 20))
+            .build()) {
       AsyncSession.run("async multipart", async, file, large);
       AsyncSession.transfer("Transfer Manager", async, file);
+      Samples.roundTrips("async multipart", async, SIZES, true);
     }
     try (var crt =
         S3AsyncClient.crtBuilder()
@@ -65,6 +75,7 @@ final class Session {
             .build()) {
       AsyncSession.run("CRT", crt, file, large);
       AsyncSession.transfer("Transfer Manager on CRT", crt, file);
+      Samples.roundTrips("CRT", crt, SIZES, true);
     }
   }
 

@@ -1,6 +1,7 @@
 // A session of the AWS SDK for JavaScript 3 with both kinds of buckets.
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
+import { createReadStream, readdirSync, readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import * as s3 from "@aws-sdk/client-s3";
 import { Upload } from "@aws-sdk/lib-storage";
@@ -132,4 +133,28 @@ for (const Bucket of ["javascript", "javascript--zone1-az1--x-s3"]) {
     assert.equal(deleted.Deleted.length, Objects.length);
     await send(new s3.DeleteBucketCommand({ Bucket }));
   });
+}
+
+// The SDK sends each buffer of a stream as one HTTP chunk, however large it is.
+const Bucket = "javascript-sizes";
+const put = (Key, Body, ContentLength) => send(new s3.PutObjectCommand({ Bucket, Key, Body, ContentLength }));
+const uploads = {
+  "PutObject of a file": (Key, file) => put(Key, createReadStream(file)),
+  "PutObject of a stream in one HTTP chunk": (Key, file, bytes) => put(Key, Readable.from([bytes]), bytes.length),
+  "Upload of a stream of unknown length": (Key, file) =>
+    new Upload({ client, params: { Bucket, Key, Body: Readable.from(createReadStream(file)) } }).done(),
+};
+await send(new s3.CreateBucketCommand({ Bucket }));
+for (const size of readdirSync(process.env.SAMPLES)) {
+  const file = `${process.env.SAMPLES}/${size}`;
+  const bytes = readFileSync(file);
+  await Promise.all(
+    Object.entries(uploads).map(([name, upload]) =>
+      step(`${name}, ${size} bytes`, async () => {
+        const Key = `${name}/${size}`;
+        await upload(Key, file, bytes);
+        assert(bytes.equals(await content(await send(new s3.GetObjectCommand({ Bucket, Key })))), "other bytes");
+      }),
+    ),
+  );
 }

@@ -1,10 +1,10 @@
-"""A session of Lance with a directory bucket, for which it always uses AWS's host name."""
+"""A session of Lance. For a directory bucket it always uses AWS's host name, so it has one only through the proxy."""
 
 import lance
 import pyarrow
-from steps import LAB_BUCKET, step
+from steps import LAB_BUCKET, PROXIED, step
 
-URI = f"s3://{LAB_BUCKET}/table.lance"
+URI = f"s3://{LAB_BUCKET if PROXIED else 'lance'}/table.lance"
 
 
 def numbers(version: int | None = None) -> list[int]:

@@ -51,19 +51,33 @@ func main() {
 		panic("sessions run only against a node of check-clients")
 	}
 	client, err := minio.New(endpoint.Host, &minio.Options{
-		Creds: credentials.NewStaticV4(os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY"), ""),
+		Secure: endpoint.Scheme == "https",
+		Creds:  credentials.NewStaticV4(os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY"), ""),
 	})
 	if err != nil {
 		panic(err)
 	}
 	plain(client, "minio-go")
 	locked(client, "minio-go-locked")
-	trailing(endpoint.Host, "minio-go-trailing")
+	trailing(endpoint, "minio-go-trailing")
+	sizes(client, "minio-go-sizes")
 }
 
-func trailing(host, bucket string) {
+func sizes(client *minio.Client, bucket string) {
+	if err := client.MakeBucket(ctx, bucket, minio.MakeBucketOptions{}); err != nil {
+		panic(err)
+	}
+	roundTrips(func(key string, body io.Reader, length int64) error {
+		_, err := client.PutObject(ctx, bucket, key, body, length, minio.PutObjectOptions{PartSize: 5 << 20})
+		return err
+	}, func(key string, expected []byte) error {
+		return expect(client, bucket, key, minio.GetObjectOptions{}, expected)
+	})
+}
+
+func trailing(endpoint *url.URL, bucket string) {
 	step("trailing checksums, in one piece and in parts", func() error {
-		client, err := minio.New(host, &minio.Options{Creds: credentials.NewEnvAWS(), TrailingHeaders: true})
+		client, err := minio.New(endpoint.Host, &minio.Options{Secure: endpoint.Scheme == "https", Creds: credentials.NewEnvAWS(), TrailingHeaders: true})
 		if err != nil {
 			return err
 		}

@@ -3,6 +3,7 @@
 import os
 
 from obstore.store import S3Store
+from samples import pieces, round_trips
 from steps import LAB_BUCKET, PROXIED, refused, step
 
 LARGE = os.urandom(6_000_000)
@@ -29,3 +30,5 @@ step("range", lambda: bytes(store.get_range("obstore/large", start=5_000_000, en
 refused("create of an existing key", lambda: store.put("obstore/a b+ü", b"other", mode="create"), "AlreadyExists")
 step("list", keys, ["obstore/a b+ü", "obstore/large"])
 step("delete", deleted, ["obstore/a b+ü"])
+if not PROXIED:
+    round_trips({"put of a file": store.put, "put of a stream": lambda key, file: store.put(key, pieces(file))}, store.get)

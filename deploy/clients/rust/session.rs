@@ -5,6 +5,7 @@ use aws_sdk_s3::primitives::ByteStream;
 use aws_sdk_s3::types::*;
 use aws_sdk_s3::Client;
 use std::future::Future;
+use std::path::Path;
 use std::time::Duration;
 
 type Failure = Box<dyn std::error::Error>;
@@ -98,8 +99,28 @@ async fn absent(client: &Client, bucket: &str) -> Result<(), Failure> {
     check(refused.into_service_error().is_no_such_key(), "not NoSuchKey")
 }
 
+/// The SDK streams a file, and sends a buffer whole. It takes no stream of unknown length.
+async fn round_trip(client: &Client, bucket: &str, key: &str, file: &Path, streamed: bool) -> Result<(), Failure> {
+    let expected = std::fs::read(file)?;
+    let body = if streamed { ByteStream::from_path(file).await? } else { ByteStream::from(expected.clone()) };
+    client.put_object().bucket(bucket).key(key).body(body).send().await?;
+    check(content(client, bucket, key).await? == expected, "other content")
+}
+
+async fn sizes(client: &Client, bucket: &str) -> Result<(), Failure> {
+    create(client, bucket, false).await?;
+    for sample in std::fs::read_dir(std::env::var("SAMPLES")?)? {
+        let file = sample?.path();
+        for (source, streamed) in [("file", true), ("buffer", false)] {
+            let name = format!("put_object of a {source}, {} bytes", file.metadata()?.len());
+            step(name.clone(), round_trip(client, bucket, &name, &file, streamed)).await;
+        }
+    }
+    Ok(())
+}
+
 #[tokio::main]
-async fn main() {
+async fn main() -> Result<(), Failure> {
     assert!(std::env::var("AWS_ENDPOINT_URL").is_ok(), "sessions run only against a node of check-clients");
     let settings = aws_config::load_defaults(aws_config::BehaviorVersion::latest()).await;
     let client = Client::from_conf(aws_sdk_s3::config::Builder::from(&settings).force_path_style(true).build());
@@ -114,4 +135,5 @@ async fn main() {
         }
         step(format!("paginator, delete_objects, delete_bucket{kind}"), remove(&client, bucket)).await;
     }
+    sizes(&client, "rust-sizes").await
 }

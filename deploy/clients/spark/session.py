@@ -5,6 +5,7 @@ import os
 
 from pyspark.sql import SparkSession
 from pyspark.sql.functions import col, sum as total
+from samples import pieces, round_trips
 
 endpoint, client = os.environ["AWS_ENDPOINT_URL"], os.environ["CLIENT"]
 settings = {
@@ -76,6 +77,31 @@ def files():
     same(False, system.exists(hadoop.Path("s3a://spark-files/renamed")))
 
 
+def located(key):
+    path = hadoop.Path("s3a://spark-files/" + key)
+    return path.getFileSystem(spark._jsc.hadoopConfiguration()), path
+
+
+def copy_file(key, file):
+    system, path = located(key)
+    system.copyFromLocalFile(hadoop.Path(file.as_uri()), path)
+
+
+def write_stream(key, file):
+    system, path = located(key)
+    out = system.create(path)
+    for piece in pieces(file):
+        out.write(piece)
+    out.close()
+
+
+def download(key):
+    system, path = located(key)
+    source = system.open(path)
+    yield source.readAllBytes()
+    source.close()
+
+
 def table(url, kind, **options):
     rows = spark.range(200_000).withColumn("part", col("id") % 5).withColumn("text", col("id").cast("string"))
     for _ in range(2):
@@ -115,4 +141,5 @@ step("S3A: create, rename, list and delete files", files)
 step("S3A: Parquet", lambda: table("s3a://spark-files/parquet", "parquet"))
 step("S3A: CSV", lambda: table("s3a://spark-files/csv", "csv", header="true"))
 step("S3A: JSON", lambda: table("s3a://spark-files/json", "json"))
+round_trips({"S3A: copy of a file": copy_file, "S3A: write to a stream": write_stream}, download, at_once=4)
 spark.stop()

@@ -263,7 +263,7 @@ resource "aws_s3_object" "locked" {
   key                           = "locked"
   content                       = "text"
   object_lock_mode              = "GOVERNANCE"
-  object_lock_retain_until_date = "2027-01-20T00:00:00Z"
+  object_lock_retain_until_date = "2099-01-20T00:00:00Z"
   object_lock_legal_hold_status = var.text == "one" ? "ON" : "OFF"
   force_destroy                 = true
 }
