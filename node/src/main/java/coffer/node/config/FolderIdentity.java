@@ -13,7 +13,7 @@ import java.util.Properties;
 
 /**
  * The permanent identity of a data folder. Its file {@code identity} is a {@link CheckedFile} with
- * {@code version} (3; lower until this release has served it), {@code cluster}, {@code node} and
+ * {@code version} (4; lower until this release has served it), {@code cluster}, {@code node} and
  * {@code zone}.
  *
  * @param cluster 32 hex digits, generated with the first folder of the cluster
@@ -22,8 +22,8 @@ import java.util.Properties;
 record FolderIdentity(String cluster, String node, String zone) {
   private static final String FILE = "identity";
   private static final String PREDECESSOR = "predecessor";
-  private static final String VERSION = "3";
-  private static final List<String> VERSIONS = List.of("1", "2", VERSION);
+  private static final String VERSION = "4";
+  private static final List<String> VERSIONS = List.of("1", "2", "3", VERSION);
 
   /**
    * Reads the identity of a locked folder, or creates it.

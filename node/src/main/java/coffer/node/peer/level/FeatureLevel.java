@@ -19,10 +19,13 @@ public enum FeatureLevel {
   PARTITIONS,
 
   /** Release 0.4.0: batch jobs, ended sessions, the guards of replication, and packed shards. */
-  JOBS;
+  JOBS,
+
+  /** Release 0.5.0: a replaced certificate authority, retired key material, and re-encryption. */
+  REVOCATION;
 
   /** That of this release. */
-  public static final FeatureLevel OWN = JOBS;
+  public static final FeatureLevel OWN = REVOCATION;
 
   /** As it is stored, sent and shown; from 1. */
   @SuppressWarnings("EnumOrdinal") // levels are only ever appended
