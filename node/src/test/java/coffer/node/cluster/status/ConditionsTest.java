@@ -59,11 +59,11 @@ final class ConditionsTest {
 
   @Test
   void nodeBelowTheFeatureLevelIsAConditionOnlyOnceThatHasRisen() {
-    assertTrue(StatusPage.text(cluster.status()).contains("  feature level 4\n"));
-    cluster.levels = new Levels(3, Map.of("a", 4, "b", 3, "c", 4));
+    assertTrue(StatusPage.text(cluster.status()).contains("  feature level 5\n"));
+    cluster.levels = new Levels(4, Map.of("a", 5, "b", 4, "c", 5));
     assertEquals(List.of(), cluster.conditions());
-    assertTrue(StatusPage.text(cluster.status()).contains("level 3 of 4, held back by zb/b\n"));
-    cluster.levels = new Levels(4, cluster.levels.members());
+    assertTrue(StatusPage.text(cluster.status()).contains("level 4 of 5, held back by zb/b\n"));
+    cluster.levels = new Levels(5, cluster.levels.members());
     assertEquals(List.of("NODES_BELOW_LEVEL 1"), cluster.conditions());
   }
 

@@ -36,7 +36,7 @@ final class ReportingNodes {
   List<String> voters;
   Margin margin = Margin.UNLIMITED;
   Safeguards safeguards = Safeguards.ofCluster(0);
-  Levels levels = new Levels(4, Map.of("a", 4, "b", 4, "c", 4));
+  Levels levels = new Levels(5, Map.of("a", 5, "b", 5, "c", 5));
 
   /** What a node reports. */
   static final class Node {

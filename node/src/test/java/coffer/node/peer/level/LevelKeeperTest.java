@@ -20,7 +20,7 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
   private final ClusterLevel level = new ClusterLevel();
 
   /** Of the nodes that are up. */
-  private final Map<String, Integer> answers = new HashMap<>(Map.of("b", 4, "c", 3));
+  private final Map<String, Integer> answers = new HashMap<>(Map.of("b", 5, "c", 4));
 
   private final List<List<Sighting>> noted = new ArrayList<>();
   private boolean leads = true;
@@ -70,7 +70,7 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
     answers.remove("c");
     keeper.check();
 
-    assertEquals(List.of(List.of(new Sighting("a", 1, 4), new Sighting("b", 1, 4))), noted);
+    assertEquals(List.of(List.of(new Sighting("a", 1, 5), new Sighting("b", 1, 5))), noted);
   }
 
   @Test
@@ -85,7 +85,7 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
 
   @Test
   void levelRisesWhenTheLastEarlierNodeHasBeenRemoved() {
-    store(3, 4);
+    store(4, 5);
     keeper.check();
 
     assertEquals(List.of(List.of()), noted);
@@ -93,20 +93,20 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
 
   @Test
   void nodeThatWasPutBackIsFoundInOneTurnOfAll() {
-    store(4, 4);
+    store(5, 5);
     all().forEach(each -> keeper.check());
 
     assertEquals(2, questions);
-    assertEquals(List.of(List.of(new Sighting("c", 4, 3))), noted);
+    assertEquals(List.of(List.of(new Sighting("c", 5, 4))), noted);
   }
 
   @Test
   void nodeRestartsAtALevelThatItDoesNotKnow() {
-    store(4, 5);
+    store(5, 6);
     keeper.check();
     assertEquals(0, restarts);
 
-    store(5, 5);
+    store(6, 6);
     keeper.check();
     assertEquals(1, restarts);
   }
