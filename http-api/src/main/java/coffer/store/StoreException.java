@@ -7,6 +7,12 @@ import java.util.Map;
  * There is no stack trace: the code that meets an unexpected fault logs it.
  */
 public final class StoreException extends RuntimeException {
+  /**
+   * The detail with the code of a KMS error, if the state of a key has kept a write from
+   * committing.
+   */
+  public static final String KMS_ERROR = "KmsError";
+
   private static final long serialVersionUID = 1L;
 
   private final Failure failure;

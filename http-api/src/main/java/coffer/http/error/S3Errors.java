@@ -37,6 +37,12 @@ public final class S3Errors {
 
   /** Keeps a specific message, and gives AWS's in place of a default one. */
   private static S3Exception of(StoreException failed) {
+    var kmsError = failed.details().get(StoreException.KMS_ERROR);
+    if (kmsError != null && failed.failure().isRefusal()) {
+      return KmsErrors.toS3(
+          new KmsException(
+              KmsException.Code.valueOf(kmsError), String.valueOf(failed.getMessage())));
+    }
     var error = error(failed.failure());
     var message = failed.getMessage();
     return new S3Exception(

@@ -83,6 +83,11 @@ public final class KmsActorClient implements DataKeys {
         : ask(replyTo -> new KmsActor.Open(under, wrapped, binding, caller, replyTo));
   }
 
+  @Override
+  public boolean isCurrent(SealedKey sealed) {
+    return keys.states().isCurrent(sealed);
+  }
+
   /**
    * Decrypts with a cached key; empty if the key is not cached or any check fails, in which case
    * the actor reports the cause.

@@ -39,6 +39,14 @@ public interface DataKeys {
   CompletionStage<byte[]> wrap(SealedKey under, DataKey key, KeyBinding binding, Principal caller);
 
   /**
+   * Whether no rotation has replaced the material that sealed this key. Whoever keeps a sealed key
+   * for new objects asks before each use. Never blocks.
+   */
+  default boolean isCurrent(SealedKey sealed) {
+    return true;
+  }
+
+  /**
    * A new data key.
    *
    * @param key the plaintext key; the receiver closes it

@@ -25,7 +25,7 @@ public final class KeyFinder {
       case ByAlias(var account, var name) -> {
         var alias = table.alias(account, name);
         if (alias.isEmpty()) {
-          throw absent("Alias " + arns.alias(account, name) + " is not found.");
+          throw absent(table, "Alias " + arns.alias(account, name) + " is not found.");
         }
         var key = byId(new ById(account, alias.get().value().keyId()), call);
         call.resolvedAlias(key.value().arn(), name);
@@ -63,7 +63,9 @@ public final class KeyFinder {
         table
             .key(id.account(), id.keyId())
             .orElseThrow(
-                () -> absent("Key '" + arns.key(id.account(), id.keyId()) + "' does not exist"));
+                () ->
+                    absent(
+                        table, "Key '" + arns.key(id.account(), id.keyId()) + "' does not exist"));
     call.resolvedKey(key.value().arn());
     return key;
   }
@@ -72,7 +74,7 @@ public final class KeyFinder {
    * A node that has not loaded all keys yet answers with a retryable error, because clients treat
    * NotFoundException as final.
    */
-  private KmsException absent(String message) {
+  static KmsException absent(KeyTable table, String message) {
     return table.complete()
         ? new KmsException(Code.NotFoundException, message)
         : new KmsException(

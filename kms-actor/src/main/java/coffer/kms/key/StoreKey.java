@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class StoreKey {
   /** The identifier used in place of an ARN. */
-  static final String NAME = "coffer:store";
+  public static final String NAME = "coffer:store";
 
   private final KmsEnvironment kms;
 

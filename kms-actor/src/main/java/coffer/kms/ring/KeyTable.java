@@ -143,4 +143,14 @@ public final class KeyTable {
   public boolean complete() {
     return ring.complete();
   }
+
+  /** Whether the key ring has a row of any kind with this ID. */
+  public boolean hasRow(String id) {
+    return ring.read(id).isPresent();
+  }
+
+  /** Whether a row with this ID holds the {@link KeyRecord} of a KMS key. */
+  public static boolean isKeyRow(String id) {
+    return id.startsWith(KEYS) || id.startsWith(KEYS_V2);
+  }
 }

@@ -222,6 +222,11 @@ public final class KmsService {
     return found;
   }
 
+  /** The operator's rotation of leaked keys. */
+  public MaterialRetirement retirement() {
+    return new MaterialRetirement(environment);
+  }
+
   /** The scheduled work: rotations and deletions. */
   public KeyDeadlines deadlines() {
     return new KeyDeadlines(environment);

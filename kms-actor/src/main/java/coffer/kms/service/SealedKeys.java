@@ -3,6 +3,7 @@ package coffer.kms.service;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.key.CiphertextBlob;
 import coffer.kms.key.KeyStateRules;
+import coffer.kms.key.KeyStates;
 import coffer.kms.key.KmsCallContext;
 import coffer.kms.key.KmsEnvironment;
 import coffer.kms.key.KmsException;
@@ -15,7 +16,9 @@ import coffer.policy.Principal;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The creation and decryption of {@linkplain SealedKey sealed keys}, each by one KMS call on behalf
@@ -31,12 +34,19 @@ public final class SealedKeys {
   private final KmsService service;
   private final AuditedAccess access;
   private final StoreKey storeKey;
+  private final KeyStates states;
 
   SealedKeys(KmsEnvironment kms, KmsService service, AuditedAccess access) {
     this.kms = kms;
     this.service = service;
     this.access = access;
     this.storeKey = new StoreKey(kms);
+    this.states = new KeyStates(kms.table());
+  }
+
+  /** The states of keys and materials on this node. */
+  public KeyStates states() {
+    return states;
   }
 
   /**
@@ -58,8 +68,11 @@ public final class SealedKeys {
   public CompletionStage<NewSealedKey> create(
       SealedKey.Purpose purpose, String keyArn, Map<String, String> context, Principal caller) {
     return switch (purpose) {
-      case STORE -> storeKey.ensure().thenApply(key -> madeUnderStoreKey(key, context));
+      case STORE -> storeKey.ensure().thenApply(key -> madeUnder(key, purpose, context));
       case BUCKET_KEY, OBJECT_KEY, DUAL_LAYER_KEY -> {
+        if (KeyOperator.is(caller)) {
+          yield asOperator(GENERATE, keyArn, context, key -> madeUnder(key, purpose, context));
+        }
         var request =
             new GenerateDataKey.Request(keyArn, context, null, "AES_256", null, null, null);
         yield service
@@ -82,6 +95,10 @@ public final class SealedKeys {
     return switch (sealed.purpose()) {
       case STORE -> storeKey.ensure().thenApply(key -> openedUnder(key, sealed));
       case BUCKET_KEY, OBJECT_KEY, DUAL_LAYER_KEY -> {
+        if (KeyOperator.is(caller)) {
+          yield asOperator(
+              DECRYPT, sealed.keyArn(), sealed.context(), key -> openedUnder(key, sealed));
+        }
         var request =
             new Decrypt.Request(
                 sealed.blob(), sealed.context(), sealed.keyArn(), null, null, null, null, null);
@@ -93,6 +110,31 @@ public final class SealedKeys {
     };
   }
 
+  private <T> CompletionStage<T> asOperator(
+      String action, String keyArn, Map<String, String> context, Function<KeyRecord, T> use) {
+    try {
+      var key = states.key(keyArn).orElseThrow(() -> states.absent(keyArn));
+      requireState(key, KeyOperator.PRINCIPAL);
+      KeyStateRules.requireSymmetricEncryption(key, "GenerateDataKey");
+      var result = use.apply(key);
+      access.report(action, key, context, byS3(KeyOperator.PRINCIPAL, context), Optional.empty());
+      return CompletableFuture.completedFuture(result);
+    } catch (KmsException refused) {
+      return CompletableFuture.failedFuture(refused);
+    }
+  }
+
+  /** The operator may use a key in any state, as long as it has its material. */
+  private static void requireState(KeyRecord key, Principal caller) {
+    if (!KeyOperator.is(caller) || !key.complete()) {
+      KeyStateRules.requireEnabled(key);
+    }
+  }
+
+  private static boolean needsPermission(SealedKey sealed, Principal caller) {
+    return sealed.purpose() != SealedKey.Purpose.STORE && !KeyOperator.is(caller);
+  }
+
   /**
    * Checks in this node's copy of the key ring that the key is currently usable: its KMS key
    * exists, is enabled and has the key material referenced by the ciphertext. Never blocks.
@@ -102,7 +144,7 @@ public final class SealedKeys {
    *     received the key material yet
    */
   public void requireUsable(SealedKey sealed) {
-    usableKey(sealed);
+    usableKey(sealed, Principal.ANONYMOUS);
   }
 
   /** Whether {@link #requireReadable} would pass, without an audit record if not. */
@@ -119,8 +161,8 @@ public final class SealedKeys {
 
   private boolean allows(String action, SealedKey sealed, Principal caller) {
     try {
-      var key = usableKey(sealed);
-      return sealed.purpose() == SealedKey.Purpose.STORE
+      var key = usableKey(sealed, caller);
+      return !needsPermission(sealed, caller)
           || access.allows(action, key, sealed.context(), byS3(caller, sealed.context()));
     } catch (KmsException unusable) {
       return false;
@@ -146,8 +188,8 @@ public final class SealedKeys {
   }
 
   private KeyRecord require(String action, SealedKey sealed, Principal caller) {
-    var key = usableKey(sealed);
-    if (sealed.purpose() != SealedKey.Purpose.STORE) {
+    var key = usableKey(sealed, caller);
+    if (needsPermission(sealed, caller)) {
       access.require(action, key, sealed.context(), byS3(caller, sealed.context()));
     }
     return key;
@@ -167,7 +209,7 @@ public final class SealedKeys {
     return plaintext;
   }
 
-  private KeyRecord usableKey(SealedKey sealed) {
+  private KeyRecord usableKey(SealedKey sealed, Principal caller) {
     var blob = CiphertextBlob.parse(sealed.blob());
     var key =
         switch (sealed.purpose()) {
@@ -179,7 +221,7 @@ public final class SealedKeys {
                   .value();
           case CUSTOMER_KEY -> throw notManaged();
         };
-    KeyStateRules.requireEnabled(key);
+    requireState(key, caller);
     if (!key.arn().equals(blob.keyArn())) {
       throw CiphertextBlob.invalid();
     }
@@ -199,11 +241,13 @@ public final class SealedKeys {
         Code.DependencyTimeoutException, "The key material is not yet known to this node.");
   }
 
-  private NewSealedKey madeUnderStoreKey(KeyRecord key, Map<String, String> context) {
+  private NewSealedKey madeUnder(
+      KeyRecord key, SealedKey.Purpose purpose, Map<String, String> context) {
     var plaintext = new byte[KEY_BYTES];
     kms.random().nextBytes(plaintext);
     var blob = kms.symmetric().encrypt(key, plaintext, context);
-    return new NewSealedKey(new SealedKey(SealedKey.Purpose.STORE, "", context, blob), plaintext);
+    var keyArn = purpose == SealedKey.Purpose.STORE ? "" : key.arn();
+    return new NewSealedKey(new SealedKey(purpose, keyArn, context, blob), plaintext);
   }
 
   private byte[] openedUnder(KeyRecord key, SealedKey sealed) {

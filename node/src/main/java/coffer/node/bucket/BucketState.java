@@ -49,7 +49,7 @@ record BucketState(
   /**
    * The scope of a bucket key.
    *
-   * @param requester the ARN of the principal that it was created for
+   * @param requester names the principal that it was created for, and the key material of that time
    */
   record KeyUse(String bucketId, String keyArn, String requester, Map<String, String> context) {}
 

@@ -54,7 +54,9 @@ public final class ShardedBucketKeys implements BucketKeys {
   @Override
   public CompletionStage<SealedKey> current(
       Bucket bucket, String keyArn, Map<String, String> context, Principal caller) {
-    var use = new KeyUse(bucket.id(), keyArn, PermissionHolder.of(caller), Map.copyOf(context));
+    // After a rotation, neither this cache nor the actor finds the keys of the earlier material.
+    var requester = PermissionHolder.of(caller) + " " + rights.states().currentMaterial(keyArn);
+    var use = new KeyUse(bucket.id(), keyArn, requester, Map.copyOf(context));
     if (held.size() > HELD_MAX) {
       held.clear();
     }

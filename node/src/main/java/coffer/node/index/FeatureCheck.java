@@ -60,6 +60,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Batch jobs and the inventory of directory buckets, which earlier leaders would not run. */
   public static final String JOBS = "jobs";
 
+  /** Retired key material, under which leaders of earlier releases would still commit writes. */
+  public static final String KEY_STATE = "key-state";
+
   /** Ended sessions, which earlier releases would go on accepting. */
   public static final String ENDED_SESSIONS = "ended-sessions";
 
@@ -88,6 +91,7 @@ public final class FeatureCheck implements PeerHandler {
           Map.entry(ROOT_CREDENTIALS, FeatureLevel.PARTITIONS),
           Map.entry(BUCKET_GUARDS, FeatureLevel.PARTITIONS),
           Map.entry(REPLICATION_GUARDS, FeatureLevel.JOBS),
+          Map.entry(KEY_STATE, FeatureLevel.REVOCATION),
           Map.entry(JOBS, FeatureLevel.JOBS),
           Map.entry(STAYING, FeatureLevel.JOBS),
           Map.entry(ENDED_SESSIONS, FeatureLevel.JOBS));

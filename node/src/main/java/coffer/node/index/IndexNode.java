@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.kms.key.KeyStates;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.stage.Reason;
 import coffer.node.index.call.IndexCall;
@@ -11,6 +12,8 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.database.RowScrubber;
+import coffer.node.index.erasure.ErasedGroup;
+import coffer.node.index.erasure.Erasures;
 import coffer.node.index.group.IndexGroup;
 import coffer.node.index.history.GroupHistories;
 import coffer.node.index.layout.ReplicatedView;
@@ -123,6 +126,12 @@ public final class IndexNode implements AutoCloseable {
     index = new ReplicatedIndex(calls, groups, buckets, this::require);
     keyRing.attach(calls);
     view.attach(calls);
+    groups.forEach(
+        (name, group) -> {
+          if (cluster.isPresent() && !name.equals(REGION)) {
+            group.refreshKeysWith(this::regionCaughtUp);
+          }
+        });
     cluster.ifPresent(others -> others.start(groups, rows, room.restart()));
     var roomCare =
         new DiskFullHandler(
@@ -215,7 +224,8 @@ public final class IndexNode implements AutoCloseable {
                       clocks.dates(),
                       clocks.trusted(),
                       room.forChanges(),
-                      cluster.isEmpty())));
+                      cluster.isEmpty(),
+                      new KeyStates(keyRing))));
       var buckets = new BucketGroups(zone, others.map(ClusterCalls::members));
       return new IndexNode(
           logs, cache, opened, groups, others, keyRing, buckets, room, bound, view, workers);
@@ -235,6 +245,35 @@ public final class IndexNode implements AutoCloseable {
 
   public KeyRing keyRing() {
     return keyRing;
+  }
+
+  /**
+   * Completes once this node has the key ring of the time of the call, and no write that it has
+   * decided by an older one can still commit.
+   */
+  public CompletionStage<Void> obeyKeyRing() {
+    var obeyed = regionCaughtUp();
+    for (var group : groups.keySet()) {
+      obeyed = obeyed.thenCompose(_ -> RowCatchUp.afterNewEntry(group, rows, calls));
+    }
+    return obeyed;
+  }
+
+  /** The requests to erase deleted rows from the files of all nodes. */
+  public Erasures erasures() {
+    return new Erasures(keyRing, view);
+  }
+
+  /** This node's replicas, for its {@link coffer.node.index.erasure.Eraser}: the region's first. */
+  public List<ErasedGroup> erasedGroups() {
+    return rows.entrySet().stream()
+        .map(
+            group ->
+                new ErasedGroup(
+                    group.getValue(),
+                    logs.replicatedLog(group.getKey()),
+                    () -> RowCatchUp.afterNewEntry(group.getKey(), rows, calls)))
+        .toList();
   }
 
   /** Opens the rows of batch jobs; call it once. */

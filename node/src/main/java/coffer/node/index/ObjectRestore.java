@@ -1,6 +1,7 @@
 package coffer.node.index;
 
 import coffer.kms.envelope.SealedKey;
+import coffer.kms.key.KeyStates;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
@@ -78,14 +79,16 @@ public final class ObjectRestore {
    *
    * @param page as {@link SavedBucket#encode} made it
    */
-  public List<RestorePlacement> plan(Target target, NewIds ids, byte[] page) {
+  public List<RestorePlacement> plan(Target target, NewIds ids, byte[] page, KeyStates keys) {
     var rows = new RowChanges();
     RowChanges.decode(page)
         .rows()
         .forEach(
             (key, stored) ->
                 move(key, RowBinding.unchecked(stored.orElseThrow()), target, ids, rows));
-    return replicas.apply(target.group).read(objects(target, ids, rows)::plan);
+    return replicas
+        .apply(target.group)
+        .read(view -> objects(target, ids, rows).plan(view, keys::isEnabled));
   }
 
   /**

@@ -4,7 +4,9 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.database.IndexRows;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,6 +33,18 @@ final class RowCatchUp {
       all = all.thenCombine(following, (one, other) -> one);
     }
     return all;
+  }
+
+  /**
+   * Has a group's leader commit an entry behind all writes that it has decided, and completes when
+   * the rows here have it. The entry deletes a row that never exists.
+   */
+  static CompletionStage<Void> afterNewEntry(
+      String group, Map<String, IndexRows> rows, IndexCalls calls) {
+    var noChange = new IndexCall.RingWrite("barrier", 0, Optional.empty());
+    return calls
+        .call(group, new IndexCall.WriteKeyRing(List.of(noChange)), IndexReply.Flag.class)
+        .thenCompose(_ -> of(Map.of(group, Objects.requireNonNull(rows.get(group))), calls));
   }
 
   private static CompletionStage<Void> reached(IndexRows rows, long index, int checks) {

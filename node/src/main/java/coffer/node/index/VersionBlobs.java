@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.kms.envelope.SealedKey;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,6 +9,7 @@ import java.util.Optional;
  *
  * @param versionId {@code null} as a text for an object without a version; empty for an upload, and
  *     if the row that has it is damaged
+ * @param sealedKeys those that its data keys are wrapped under
  * @param damaged whether one of its rows is damaged or missing
  */
 public record VersionBlobs(
@@ -15,8 +17,10 @@ public record VersionBlobs(
     Optional<String> versionId,
     Optional<String> uploadId,
     List<GroupRows.BlobRow> blobs,
+    List<SealedKey> sealedKeys,
     boolean damaged) {
   public VersionBlobs {
     blobs = List.copyOf(blobs);
+    sealedKeys = List.copyOf(sealedKeys);
   }
 }

@@ -1,10 +1,13 @@
 package coffer.node.index;
 
+import coffer.kms.envelope.SealedKey;
 import coffer.node.index.row.CorruptRowException;
+import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.UploadCodec;
 import coffer.node.index.row.VersionRow;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,17 +28,20 @@ record VersionBlobsReader(String bucketId, Consumer<CorruptRowException> onDamag
     var name = RowKeys.uploadName(cursor.key());
     var key = text(name.key());
     var blobs = new ArrayList<GroupRows.BlobRow>();
+    var sealedKeys = new ArrayList<SealedKey>();
     int parts = 0;
     boolean damaged = false;
     try {
-      cursor.verify();
+      sealedKeys.add(UploadCodec.decode(key, name.uploadId(), cursor.value()).sealedKey());
       var group = RowKeys.uploadGroup(key, name.uploadId());
-      parts = view.forEach(RowKeys.extents(bucketId, group), addingTo(blobs));
+      parts = view.forEach(RowKeys.extents(bucketId, group), addingTo(blobs, sealedKeys));
     } catch (CorruptRowException failure) {
       onDamage.accept(failure);
       damaged = true;
     }
-    page.add(new VersionBlobs(key, Optional.empty(), Optional.of(name.uploadId()), blobs, damaged));
+    page.add(
+        new VersionBlobs(
+            key, Optional.empty(), Optional.of(name.uploadId()), blobs, sealedKeys, damaged));
     return 1 + parts;
   }
 
@@ -55,6 +61,7 @@ record VersionBlobsReader(String bucketId, Consumer<CorruptRowException> onDamag
   private int version(
       IndexView view, String key, Supplier<Optional<ObjectRow>> row, List<VersionBlobs> page) {
     var blobs = new ArrayList<GroupRows.BlobRow>();
+    var sealedKeys = new ArrayList<SealedKey>();
     var versionId = Optional.<String>empty();
     int extents = 0;
     boolean damaged;
@@ -64,18 +71,23 @@ record VersionBlobsReader(String bucketId, Consumer<CorruptRowException> onDamag
         return 1;
       }
       versionId = Optional.of(object.get().versionOrNull().id());
-      extents = object.get().forEachExtent(view, bucketId, addingTo(blobs));
+      object.get().sealedKey().ifPresent(sealedKeys::add);
+      extents = object.get().forEachExtent(view, bucketId, addingTo(blobs, sealedKeys));
       damaged = extents < object.get().extents();
     } catch (CorruptRowException failure) {
       onDamage.accept(failure);
       damaged = true;
     }
-    page.add(new VersionBlobs(key, versionId, Optional.empty(), blobs, damaged));
+    page.add(new VersionBlobs(key, versionId, Optional.empty(), blobs, sealedKeys, damaged));
     return 1 + extents;
   }
 
-  private static BiConsumer<byte[], byte[]> addingTo(List<GroupRows.BlobRow> blobs) {
-    return (key, extent) -> GroupRows.blobRow(key, extent).ifPresent(blobs::add);
+  private static BiConsumer<byte[], byte[]> addingTo(
+      List<GroupRows.BlobRow> blobs, List<SealedKey> sealedKeys) {
+    return (key, extent) -> {
+      GroupRows.blobRow(key, extent).ifPresent(blobs::add);
+      ExtentCodec.ownSealedKey(extent).ifPresent(sealedKeys::add);
+    };
   }
 
   private static String text(byte[] key) {

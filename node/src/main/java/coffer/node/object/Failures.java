@@ -14,6 +14,8 @@ final class Failures {
    */
   static boolean isRefusal(Throwable failure) {
     return StageFailure.cause(failure) instanceof StoreException refused
-        && (refused.failure().isRefusal() || refused.details().containsKey(Bound.FULL_TARGET));
+        && (refused.failure().isRefusal()
+            || refused.details().containsKey(Bound.FULL_TARGET)
+            || refused.details().containsKey(StoreException.KMS_ERROR));
   }
 }

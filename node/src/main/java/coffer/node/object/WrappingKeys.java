@@ -86,7 +86,7 @@ final class WrappingKeys {
   private CompletionStage<SealedKey> storeKey(Bucket bucket, Principal caller) {
     var now = clock.instant();
     var held = storeKeys.get(bucket.id());
-    if (held != null && now.isBefore(held.until)) {
+    if (held != null && now.isBefore(held.until) && keys.isCurrent(held.sealed)) {
       return CompletableFuture.completedFuture(held.sealed);
     }
     return keys.seal(Purpose.STORE, "", Map.of("bucket", bucket.id()), caller)

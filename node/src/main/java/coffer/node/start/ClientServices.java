@@ -33,6 +33,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.StoreDefaults;
 import coffer.node.folder.mirror.Mirrors;
+import coffer.node.index.erasure.Eraser;
 import coffer.node.index.quota.QuotaMetrics;
 import coffer.node.object.StoredObjects;
 import coffer.node.object.StoredStreams;
@@ -122,6 +123,7 @@ final class ClientServices {
       Drain drain) {
     settings.clients().certificate().ifPresent(this::watch);
     var quarantine = base.others().map(ClusterServices::quarantine).orElseGet(this::ownQuarantine);
+    startEraser(folder, mirrors);
     var events = new NodeEvents(base, stopWith);
     var load = HttpServer.loadControl(base.system());
     var health = health(folder, quarantine, mirrors);
@@ -282,6 +284,15 @@ final class ClientServices {
     stopWith.accept("listeners", listeners);
     stopWith.accept("long polls", queues.queues().polls());
     return port;
+  }
+
+  private void startEraser(DataFolder folder, Optional<Mirrors> mirrors) {
+    var index = base.index();
+    Eraser.Mirrors inMirrors = mirrors.isPresent() ? mirrors.get()::erase : _ -> {};
+    stopWith.accept(
+        "erasure",
+        Eraser.start(
+            index.erasures(), index.erasedGroups(), folder.path(), inMirrors, base.workers()));
   }
 
   private void watch(OperatorCertificate certificate) {

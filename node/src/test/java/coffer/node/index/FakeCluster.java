@@ -1,5 +1,7 @@
 package coffer.node.index;
 
+import coffer.kms.key.KeyStates;
+import coffer.kms.ring.MemoryKeyRing;
 import coffer.node.index.call.IndexClient;
 import coffer.node.index.call.IndexHandler;
 import coffer.node.index.database.IndexRows;
@@ -123,7 +125,8 @@ public final class FakeCluster implements AutoCloseable {
               InstantSource.system(),
               Optional::empty,
               () -> true,
-              false);
+              false,
+              new KeyStates(new MemoryKeyRing()));
       var groups = Map.of("region", group);
       handler = new IndexHandler(groups, FakeCluster.this::byRaftPeer);
       client =
@@ -212,6 +215,16 @@ public final class FakeCluster implements AutoCloseable {
       synchronized (FakeCluster.this) {
         return leader < 0 ? Optional.empty() : Optional.of("peer" + leader);
       }
+    }
+
+    @Override
+    public long closeSegment() {
+      throw new UnsupportedOperationException("this log has no files");
+    }
+
+    @Override
+    public boolean erase(long index) {
+      throw new UnsupportedOperationException("this log has no files");
     }
 
     @Override

@@ -27,6 +27,7 @@ import coffer.node.runtime.scratch.ScratchTable;
 import coffer.store.bucket.BucketNames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -266,6 +267,12 @@ public final class BucketRestore {
   }
 
   private void plan(List<SavedVersion> page, FoundBucket bucket, NewIds ids) throws IOException {
+    if (request.overwrite && request.withKeys) {
+      // The plan depends on the state in which the keys come back.
+      for (var arn : page.stream().flatMap(version -> version.keyArn().stream()).toList()) {
+        hasKey(arn);
+      }
+    }
     var placements =
         bucket.id() == null
             ? Collections.nCopies(page.size(), RestorePlacement.CURRENT)
@@ -281,6 +288,10 @@ public final class BucketRestore {
       if (placements.get(at).isWritten() && hasKey(version)) {
         planned.put(key(seen), 0);
         version.blobs().forEach(wanted::add);
+      } else if (placements.get(at) == RestorePlacement.KEY_UNUSABLE && hasKey(version)) {
+        leftOut++;
+        report.accept(
+            "not overwritten, the KMS key of the saved object is not enabled: " + version.name());
       }
       seen++;
     }
@@ -294,7 +305,7 @@ public final class BucketRestore {
       case KEPT -> kept += objects;
       case UNVERSIONED -> unversioned += objects;
       case OLDER -> kept += version.isCurrent() ? 1 : 0;
-      case CURRENT, ON_TOP, MENDED -> {}
+      case CURRENT, ON_TOP, MENDED, KEY_UNUSABLE -> {}
     }
   }
 
@@ -312,9 +323,14 @@ public final class BucketRestore {
     var known = keys.get(arn);
     if (known == null) {
       var row = region.keyRow(arn);
-      var call = new NodeCall.EnsureKey(manifest.unbound(), request.withKeys);
-      known = row.isPresent() && node.call(call, row.get())[0] == 1;
+      var call = new NodeCall.EnsureKey(manifest.unbound(), request.withKeys, manifest.created());
+      var answer = row.isPresent() ? node.call(call, row.get()) : new byte[] {0};
+      known = answer[0] == 1;
       keys.put(arn, known);
+      if (answer.length > 1) {
+        report.accept(
+            "warning: " + new String(answer, 1, answer.length - 1, StandardCharsets.UTF_8));
+      }
       if (!known) {
         report.accept(
             row.isPresent() && !request.withKeys

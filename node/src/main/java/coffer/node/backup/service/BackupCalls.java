@@ -163,11 +163,11 @@ final class BackupCalls {
           here ? NOTHING : broadcast(new NodeCall.RequireObjectRestore(true));
       case NodeCall.OpenBucket open ->
           NodeCall.JSON.writeValueAsBytes(buckets.open(open, call.bytes()));
-      case NodeCall.EnsureKey key ->
-          new byte[] {(byte) (buckets.ensureKey(key, call.bytes()) ? 1 : 0)};
+      case NodeCall.EnsureKey key -> buckets.ensureKey(key, call.bytes());
       case NodeCall.PlanObjects(var from, var target, var ids) when isHere(target.group()) -> {
         awaitIndex();
-        yield NodeCall.JSON.writeValueAsBytes(objects(from).plan(target, ids, call.bytes()));
+        yield NodeCall.JSON.writeValueAsBytes(
+            objects(from).plan(target, ids, call.bytes(), buckets.keys()));
       }
       case NodeCall.PlanObjects plan -> forward(received, "", plan.target().group());
       case NodeCall.WriteObjects(var from, var target, var ids) ->

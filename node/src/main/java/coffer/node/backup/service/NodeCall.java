@@ -124,11 +124,14 @@ public sealed interface NodeCall {
       implements NodeCall {}
 
   /**
-   * Asks whether the cluster has the key whose saved row follows: 1 or 0.
+   * Asks whether the cluster has the key whose saved row follows: 1 or 0. A warning for the
+   * operator may follow the 1, in UTF-8.
    *
    * @param restore whether to restore a KMS key that it lacks
+   * @param savedAt the time of the backup; absent from earlier versions
    */
-  record EnsureKey(boolean unbound, boolean restore) implements NodeCall {}
+  record EnsureKey(boolean unbound, boolean restore, @Nullable String savedAt)
+      implements NodeCall {}
 
   /** Asks for the placement of each saved version whose row follows. */
   record PlanObjects(From from, Target target, NewIds ids) implements NodeCall {}

@@ -1,5 +1,6 @@
 package coffer.node.backup.service;
 
+import coffer.kms.key.KeyStates;
 import coffer.node.backup.format.Manifest;
 import coffer.node.backup.service.NodeCall.FoundBucket;
 import coffer.node.backup.service.NodeCall.OpenBucket;
@@ -11,6 +12,8 @@ import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketNames;
 import coffer.store.event.EventDocuments;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -90,16 +93,23 @@ record RestoredBuckets(IndexNode index) {
             .withDocument(EventDocuments.REPLICATION, Optional.empty());
   }
 
-  /** Whether the cluster has the key of this saved row now. */
-  boolean ensureKey(NodeCall.EnsureKey call, byte[] row) throws IOException {
+  KeyStates keys() {
+    return new KeyStates(index.keyRing());
+  }
+
+  /** Answers whether the cluster has the key of this saved row now. */
+  byte[] ensureKey(NodeCall.EnsureKey call, byte[] row) throws IOException {
+    BackupCalls.done(index.regionCaughtUp().thenApply(_ -> true), "the index does not answer");
+    var savedAt = Optional.ofNullable(call.savedAt()).map(Instant::parse).orElse(Instant.EPOCH);
     var saved = index.backup().objects(Manifest.REGION, call.unbound()).keyRow(row);
     // Twice, since a client's first write makes Coffer's own key, too.
     for (int attempt = 0; attempt < 2 && saved.isPresent(); attempt++) {
-      var there = KeyRestore.ensure(index.keyRing(), saved.get(), call.restore());
+      var there = KeyRestore.ensure(index.keyRing(), saved.get(), call.restore(), savedAt);
       if (BackupCalls.done(there, "a key was not restored")) {
-        return true;
+        var warning = KeyRestore.warning(keys(), saved.get()).getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(1 + warning.length).put((byte) 1).put(warning).array();
       }
     }
-    return false;
+    return new byte[] {0};
   }
 }

@@ -44,6 +44,8 @@ public sealed interface CheckEvent {
 
   /** Why an object cannot be read, the least bad first. */
   enum Cause {
+    /** Nothing is damaged, but its KMS key, or imported material of that key, has been deleted. */
+    KEY_DELETED,
     /** Nodes or drives that may have its data do not answer. */
     UNAVAILABLE,
     /** Its rows in the index are damaged. */

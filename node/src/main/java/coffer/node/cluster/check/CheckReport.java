@@ -36,6 +36,7 @@ public final class CheckReport implements CheckEvent.Sink {
   private long bytes;
   private long badPieces;
   private long unreadable;
+  private long keyDeleted;
 
   /**
    * @param notes for progress and the verdict
@@ -59,8 +60,14 @@ public final class CheckReport implements CheckEvent.Sink {
     switch (event) {
       case Unreadable object -> {
         out.print(
-            json ? (unreadable == 0 ? "{\"unreadable\":[\n" : ",\n") + json(object) : text(object));
-        unreadable++;
+            json
+                ? (unreadable + keyDeleted == 0 ? "{\"unreadable\":[\n" : ",\n") + json(object)
+                : text(object));
+        if (object.cause() == CheckEvent.Cause.KEY_DELETED) {
+          keyDeleted++;
+        } else {
+          unreadable++;
+        }
       }
       case CheckEvent.Gap(var reason) -> {
         if (gaps.size() < GAPS_MAX) {
@@ -93,8 +100,11 @@ public final class CheckReport implements CheckEvent.Sink {
       gaps.add("there is no bucket " + TerminalText.escaped(question.bucket()));
     }
     if (json) {
-      out.print(unreadable == 0 ? "{\"unreadable\":[" : "\n");
+      out.print(unreadable + keyDeleted == 0 ? "{\"unreadable\":[" : "\n");
       out.print("],\"objects\":" + objects + ",\"bytesRead\":" + bytes);
+      if (keyDeleted > 0) {
+        out.print(",\"keyDeleted\":" + keyDeleted);
+      }
       if (badPieces > 0) {
         out.print(",\"badPieces\":" + badPieces);
       }
@@ -116,11 +126,12 @@ public final class CheckReport implements CheckEvent.Sink {
             + ", "
             + unreadable
             + " unreadable"
+            + (keyDeleted == 0 ? "" : " from damage, " + keyDeleted + " whose KMS key is deleted")
             + (mirrors.isEmpty() ? "" : ", " + Count.of(mirrors.size(), "damaged mirror"));
     if (!gaps.isEmpty()) {
       return Optional.of("the check is incomplete (" + found + "): " + String.join("; ", gaps));
     }
-    if (unreadable > 0 || !mirrors.isEmpty()) {
+    if (unreadable + keyDeleted > 0 || !mirrors.isEmpty()) {
       return Optional.of(found);
     }
     notes.println(
@@ -157,6 +168,6 @@ public final class CheckReport implements CheckEvent.Sink {
   }
 
   private static String state(Unreadable object) {
-    return object.cause().name().toLowerCase(Locale.ROOT);
+    return object.cause().name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -1,5 +1,6 @@
 package coffer.node.cluster.check;
 
+import coffer.kms.envelope.SealedKey;
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.census.Holders;
 import coffer.node.cluster.census.Holding;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,7 @@ final class GroupCheck {
 
   private final GroupRows rows;
   private final Holders holders;
+  private final Predicate<SealedKey> keyGone;
   private final Question.Check question;
   private final CheckEvent.Sink sink;
   private long buckets;
@@ -34,7 +37,13 @@ final class GroupCheck {
   private long badPieces;
   private long reportedAt = System.nanoTime();
 
-  GroupCheck(GroupRows rows, Holders holders, Question.Check question, CheckEvent.Sink sink) {
+  GroupCheck(
+      GroupRows rows,
+      Holders holders,
+      Predicate<SealedKey> keyGone,
+      Question.Check question,
+      CheckEvent.Sink sink) {
+    this.keyGone = keyGone;
     this.rows = rows;
     this.holders = holders;
     this.question = question;
@@ -105,6 +114,9 @@ final class GroupCheck {
       var causes = new TreeSet<Cause>();
       if (version.damaged()) {
         causes.add(Cause.DAMAGED);
+      }
+      if (version.sealedKeys().stream().anyMatch(keyGone)) {
+        causes.add(Cause.KEY_DELETED);
       }
       for (var blob : version.blobs()) {
         cause(blob, holdings.next()).ifPresent(causes::add);

@@ -1,5 +1,6 @@
 package coffer.node.cluster.check;
 
+import coffer.kms.envelope.SealedKey;
 import coffer.node.cluster.census.Holders;
 import coffer.node.cluster.census.NodeCopies;
 import coffer.node.cluster.status.StatusPage;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -39,6 +41,7 @@ public final class StoreCheck implements PeerHandler {
 
   private final List<GroupRows> groups;
   private final NodeCopies copies;
+  private final Predicate<SealedKey> keyGone;
   private final ClusterView members;
   private final Optional<Peers> peers;
   private final Optional<Mirrors> mirrors;
@@ -52,16 +55,19 @@ public final class StoreCheck implements PeerHandler {
 
   /**
    * @param groups this node's: the region, then its zone
+   * @param keyGone whether the key material that opens a sealed key has been deleted
    */
   public StoreCheck(
       List<GroupRows> groups,
       NodeCopies copies,
+      Predicate<SealedKey> keyGone,
       ClusterView members,
       Optional<Peers> peers,
       Optional<Mirrors> mirrors) {
     this.mirrors = mirrors;
     this.groups = List.copyOf(groups);
     this.copies = copies;
+    this.keyGone = keyGone;
     this.members = members;
     this.peers = peers;
   }
@@ -121,7 +127,7 @@ public final class StoreCheck implements PeerHandler {
       }
       for (var rows : own) {
         var holders = new Holders(copies, Scope.parse(rows.group()), members.map(), List.of());
-        new GroupCheck(rows, holders, question, sink).run();
+        new GroupCheck(rows, holders, keyGone, question, sink).run();
       }
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,7 @@
 package coffer.node.cluster.health;
 
+import coffer.kms.envelope.SealedKey;
+import coffer.kms.key.KeyStates;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.node.cluster.census.ClusterCopies;
 import coffer.node.cluster.census.NodeCopies;
@@ -20,6 +22,7 @@ import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
+import coffer.node.peer.level.FeatureLevel;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.SuspectChunks;
@@ -36,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -110,7 +114,11 @@ public final class NodeHealth implements AutoCloseable {
       pace = new ClusterPace(parts.pacing(), named, PeerCalls.NONE);
     }
     var asked = peers.map(others -> new StoreCheck.Peers(others.calls(), index::caughtUp));
-    check = new StoreCheck(local.groups(), copies, view, asked, mirrors);
+    var keys = new KeyStates(index.keyRing());
+    // A node of an earlier release could not pass such a finding on.
+    Predicate<SealedKey> keyGone =
+        key -> keys.isGone(key) && index.level().reached(FeatureLevel.REVOCATION);
+    check = new StoreCheck(local.groups(), copies, keyGone, view, asked, mirrors);
   }
 
   private static Optional<String> fileSystemOf(RootKeySource key) {
@@ -162,6 +170,10 @@ public final class NodeHealth implements AutoCloseable {
     boolean keyOnDrive = keyFileSystem.filter(this::hasDriveOn).isPresent();
     var own = new Safeguards(parts.settings().upkeep().minRedundancy(), mirrored, keyOnDrive);
     var status = ClusterStatus.of(parts.store(), reports, own).with(parts.layouts().get());
+    var erasure = parts.index().erasures().status();
+    if (erasure.isPresent()) {
+      status = status.with(erasure.get(), parts.time().dates().instant());
+    }
     return mirrored.map(status::with).orElse(status).with(backlogs.get());
   }
 

@@ -2,8 +2,10 @@ package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.folder.mirror.MirrorStatus;
+import coffer.node.index.erasure.Erasures;
 import coffer.node.peer.Member;
 import coffer.node.runtime.clock.ClockReading;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param layout absent from earlier versions
  * @param backlogs of the targets that have had events lately; absent from earlier versions
  * @param canFail absent from earlier versions
+ * @param erasure absent until key material is first deleted, and from earlier versions
  */
 public record ClusterStatus(
     String cluster,
@@ -37,7 +40,8 @@ public record ClusterStatus(
     @Nullable LevelStatus featureLevel,
     @Nullable LayoutStatus layout,
     List<TargetBacklog> backlogs,
-    @Nullable CanFail canFail) {
+    @Nullable CanFail canFail,
+    Erasures.@Nullable Status erasure) {
 
   /**
    * The status of a node.
@@ -125,7 +129,8 @@ public record ClusterStatus(
         CanFail.of(
             reports.scopes().stream()
                 .map(scope -> ScopeTolerance.of(scope, reports, blobs, own))
-                .toList()));
+                .toList()),
+        null);
   }
 
   /** This status with the layouts, and the conditions that follow from them. */
@@ -152,7 +157,8 @@ public record ClusterStatus(
           featureLevel,
           layout,
           backlogs,
-          canFail);
+          canFail,
+          erasure);
     }
     return with(MirrorConditions.of(mirrors), layout, backlogs);
   }
@@ -160,6 +166,24 @@ public record ClusterStatus(
   /** This status with the backlogs of events, and the conditions that follow from them. */
   public ClusterStatus with(List<TargetBacklog> known) {
     return with(TargetBacklog.conditions(known), layout, known);
+  }
+
+  /** This status with the erasure of deleted keys, and the conditions that follow from it. */
+  public ClusterStatus with(Erasures.Status known, Instant now) {
+    return new ClusterStatus(
+            cluster,
+            healthy,
+            underReplicated,
+            nodes,
+            groups,
+            conditions,
+            blobs,
+            featureLevel,
+            layout,
+            backlogs,
+            canFail,
+            known)
+        .with(ErasureReport.conditions(known, nodes, now), layout, backlogs);
   }
 
   private ClusterStatus with(
@@ -176,7 +200,8 @@ public record ClusterStatus(
         featureLevel,
         layouts,
         targets,
-        canFail);
+        canFail,
+        erasure);
   }
 
   private static List<Condition> worstFirst(Stream<Condition> conditions) {

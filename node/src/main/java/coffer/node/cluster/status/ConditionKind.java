@@ -116,6 +116,9 @@ public enum ConditionKind {
   CERTIFICATE_EXPIRING(
       Severity.WARNING,
       "Find out why it was not renewed. The node reloads the files automatically."),
+  ERASURE_OVERDUE(
+      Severity.WARNING,
+      "Start or upgrade these nodes, or resolve what they wait for. Their logs name any failure."),
   EVENTS_DROPPED(
       Severity.WARNING,
       "Bring the target back, raise its limit, or remove the rules that name a deleted one. A site"
@@ -157,6 +160,7 @@ public enum ConditionKind {
       Severity.INFO, "Give all nodes the same setting strict, and restart those that change."),
   STRICT_MODE(
       Severity.INFO, "No action is needed. docs/reference/strict-mode.md lists what changes."),
+  ERASURE_PENDING(Severity.INFO, "Wait: each node erases them automatically while it is running."),
   BLOBS_QUARANTINED(
       Severity.INFO,
       "No action is needed: they are deleted after lifecycle.quarantine has passed."),

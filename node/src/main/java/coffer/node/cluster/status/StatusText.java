@@ -48,6 +48,9 @@ final class StatusText {
     if (status.layout() != null) {
       text.append(status.layout().text());
     }
+    if (status.erasure() != null) {
+      text.append(ErasureReport.text(status.erasure()));
+    }
     status.backlogs().forEach(backlog -> text.append(backlog.text()));
     text.append(level(status.featureLevel(), places)).append(totals(status));
     if (status.canFail() != null) {

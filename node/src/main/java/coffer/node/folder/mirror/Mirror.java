@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.index.checkpoint.TableCopy;
 import coffer.node.index.log.standalone.LogMirror;
+import coffer.node.runtime.Folders;
 import coffer.node.storage.drive.DriveTimeouts;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -43,6 +44,11 @@ final class Mirror {
   private volatile @Nullable String failure;
   private @Nullable KeyFiles written;
   private final List<CompletableFuture<MirrorCheck>> checks = new CopyOnWriteArrayList<>();
+
+  /** The numbers of the last erasure that was asked of it, and of the last that it has finished. */
+  private volatile long erasureWanted;
+
+  private volatile long erasureDone;
 
   /** Whether the tables are those of an earlier run, and may be behind {@link Group#reached}. */
   private boolean inherited;
@@ -118,6 +124,15 @@ final class Mirror {
       endChecks();
     }
     return check;
+  }
+
+  /** Whether it has finished the erasure with this number; if not, it begins. Never blocks. */
+  boolean erase(long number) {
+    if (erasureWanted != number) {
+      erasureWanted = number;
+      worker.wake();
+    }
+    return erasureDone == number;
   }
 
   private void endChecks() {
@@ -204,6 +219,7 @@ final class Mirror {
     boolean all = verifies || (keysDue && !keys.hasCheckOf(folder.path()));
     boolean old = now - refreshedAt >= REFRESH.toNanos();
     try {
+      eraseIfWanted();
       for (var group : groups) {
         var rows = group.source.rows();
         if (all
@@ -247,6 +263,22 @@ final class Mirror {
       group.log.verify();
       new TableCopy(true, this::proceed).verify(folder.rows(group.source.name()));
     }
+  }
+
+  private void eraseIfWanted() throws IOException {
+    long number = erasureWanted;
+    if (number == erasureDone) {
+      return;
+    }
+    for (var group : groups) {
+      proceed();
+      group.log.closeSegment();
+      refresh(group, false);
+      group.log.erase(group.reached);
+    }
+    // A backup may have left its checkpoint here while the node ran from this folder.
+    Folders.delete(folder.path().resolve("backup"));
+    erasureDone = number;
   }
 
   private void refresh(Group group, boolean verifies) throws IOException {

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The mirrors of a running node, and the steps that bring them in line with its drives. A mirror
  * enters the roster after it is complete, and leaves it before it misses an entry. Used by one
- * thread, except for {@link #status} and {@link #sound}. Methods block, and throw if no roster can
- * be written.
+ * thread, except for {@link #status}, {@link #erase} and {@link #sound}. Methods block, and throw
+ * if no roster can be written.
  */
 final class MirrorSet {
   private static final Logger LOG = LoggerFactory.getLogger(MirrorSet.class);
@@ -48,7 +47,7 @@ final class MirrorSet {
   private final Map<Path, Mirror> discarded = new HashMap<>();
 
   /** Drives that are known to have nothing of an earlier mirror. */
-  private final Set<Path> clean = new HashSet<>();
+  private final Set<Path> clean = ConcurrentHashMap.newKeySet();
 
   MirrorSet(
       Rosters rosters,
@@ -249,6 +248,23 @@ final class MirrorSet {
       rosters.leaveOut(seat);
       var _ = seat.drive().ask(seat.drive()::erase);
     }
+  }
+
+  /**
+   * Whether each drive in service has either nothing of a mirror, or one that has finished the
+   * erasure with this number. Mirrors that have not, begin it. Never blocks.
+   */
+  boolean erase(long number, List<MirrorDrive> drives) {
+    boolean done = true;
+    for (var drive : drives) {
+      var mirror = mirrors.get(drive.path());
+      if (mirror != null) {
+        done &= mirror.erase(number);
+      } else if (drive.use() == Use.SERVING || drive.use() == Use.LEAVING) {
+        done &= drive.path().equals(home.seat().path()) || clean.contains(drive.path());
+      }
+    }
+    return done;
   }
 
   /** The drives whose mirrors have every acknowledged write. */

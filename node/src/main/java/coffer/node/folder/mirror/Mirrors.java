@@ -5,6 +5,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.index.checkpoint.MirroredGroup;
+import coffer.node.runtime.Waiter;
 import coffer.node.storage.drive.DriveTimeouts;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -64,6 +66,7 @@ public final class Mirrors implements AutoCloseable {
   private final Workers workers;
   private final Worker worker;
   private final CountDownLatch settled = new CountDownLatch(1);
+  private final AtomicLong erasures = new AtomicLong();
   private volatile Optional<MirrorSet> set = Optional.empty();
   private volatile boolean started;
   private volatile boolean woken;
@@ -256,6 +259,16 @@ public final class Mirrors implements AutoCloseable {
     var asked =
         set.stream().flatMap(mirrors -> mirrors.sound().stream()).map(Mirror::verify).toList();
     return asked.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Returns once no drive in service has older tables or log entries than the node has now. */
+  public void erase(Waiter waiter) throws IOException {
+    long number = erasures.incrementAndGet();
+    waiter.until(
+        "the mirrors of the index",
+        () ->
+            set.map(mirrors -> mirrors.erase(number, source.drives.get()))
+                .orElseGet(() -> !rosters.exist()));
   }
 
   /** Ends the mirrors, and with them the writes to the index. Blocks. */

@@ -10,6 +10,7 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.Waiter;
 import coffer.node.runtime.rocksdb.DatabaseState;
 import coffer.worker.Worker;
 import java.io.IOException;
@@ -352,6 +353,11 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   /** Turns the collection of garbage in RocksDB's blob files on or off; for a worker. */
   public void reviewGarbage() {
     Worker.survive(database::reviewGarbage);
+  }
+
+  /** Begins an erasure of deleted values from the present files. */
+  public TableErasure erasure(Waiter waiter) {
+    return new TableErasure(database, directory, health, waiter);
   }
 
   /** The live SST files. */

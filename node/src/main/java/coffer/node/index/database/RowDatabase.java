@@ -10,8 +10,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -25,6 +27,11 @@ final class RowDatabase implements AutoCloseable {
   private final Path directory;
   private final RowOptions options;
   final BlobCollector collector;
+  private final CompactRangeOptions compaction =
+      new CompactRangeOptions()
+          .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
+          .setExclusiveManualCompaction(false)
+          .setCanceled(false);
 
   static {
     RocksDB.loadLibrary();
@@ -114,6 +121,22 @@ final class RowDatabase implements AutoCloseable {
     }
   }
 
+  /** Rewrites the tables of a range without their deleted and replaced rows; null is no bound. */
+  void compact(byte @Nullable [] from, byte @Nullable [] to) throws RocksDBException {
+    flush();
+    rocks.compactRange(rocks.getDefaultColumnFamily(), from, to, compaction);
+  }
+
+  /**
+   * While this is set, {@link #compact} fails soon, which can otherwise take hours. Safe after the
+   * close.
+   */
+  synchronized void cancelCompactions(boolean cancelled) {
+    if (compaction.isOwningHandle()) {
+      compaction.setCanceled(cancelled);
+    }
+  }
+
   /** Flushes the memtable, so that everything written is durable. */
   void flush() throws RocksDBException {
     try (var flush = new FlushOptions().setWaitForFlush(true)) {
@@ -130,8 +153,9 @@ final class RowDatabase implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     rocks.close();
+    compaction.close();
     options.close();
   }
 }

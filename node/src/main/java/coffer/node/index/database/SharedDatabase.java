@@ -24,7 +24,7 @@ final class SharedDatabase implements AutoCloseable {
   private final Cache cache;
 
   /** Replaced by that of another replica. */
-  private RowDatabase database;
+  private volatile RowDatabase database;
 
   private boolean closed;
 
@@ -75,7 +75,7 @@ final class SharedDatabase implements AutoCloseable {
 
   /** Exclusive use; waits until all others are done. */
   Use useAlone() {
-    lock.writeLock().lock();
+    lockAlone();
     return opened(lock.writeLock());
   }
 
@@ -98,6 +98,13 @@ final class SharedDatabase implements AutoCloseable {
         use.database().collector.check();
       }
     }
+  }
+
+  private void lockAlone() {
+    var present = database;
+    present.cancelCompactions(true);
+    lock.writeLock().lock();
+    present.cancelCompactions(false);
   }
 
   private Use opened(Lock held) {
@@ -130,7 +137,7 @@ final class SharedDatabase implements AutoCloseable {
 
   @Override
   public void close() {
-    lock.writeLock().lock();
+    lockAlone();
     try {
       if (closed) {
         return;

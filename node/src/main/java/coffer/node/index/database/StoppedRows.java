@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.BinaryOperator;
 import java.util.function.LongConsumer;
-import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
@@ -107,8 +105,7 @@ public final class StoppedRows implements AutoCloseable {
   public void replace(byte kind, RowBinding binding, BinaryOperator<byte[]> change)
       throws IOException {
     var prefix = RowKeys.kind(kind);
-    try (var compaction =
-        new CompactRangeOptions().setBottommostLevelCompaction(BottommostLevelCompaction.kForce)) {
+    try {
       try (var cursor = database.rocks.newIterator()) {
         for (cursor.seek(prefix); cursor.isValid() && cursor.key()[0] == kind; cursor.next()) {
           var key = cursor.key();
@@ -120,9 +117,7 @@ public final class StoppedRows implements AutoCloseable {
         }
         cursor.status();
       }
-      database.flush();
-      database.rocks.compactRange(
-          database.rocks.getDefaultColumnFamily(), prefix, RowKeys.prefixEnd(prefix), compaction);
+      database.compact(prefix, RowKeys.prefixEnd(prefix));
       RowInstallation.dropLeftovers(directory);
       Folders.delete(FolderSwap.transfers(directory));
       database.eraseEarlierValues(kind);

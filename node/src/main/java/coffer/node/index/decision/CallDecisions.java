@@ -93,7 +93,8 @@ public final class CallDecisions {
           GarbageDecisions.replaceBlob(view, extent, before, after, now).map(IndexReply.Flag::new);
       case IndexCall.Collected(var blobIds) -> done(GarbageDecisions.collected(view, blobIds));
       case IndexCall.WriteKeyRing(var writes) ->
-          KeyRingDecisions.write(view, ringWrites(writes)).map(IndexReply.Flag::new);
+          KeyRingDecisions.write(view, KeyDeletions.completed(view, ringWrites(writes), now))
+              .map(IndexReply.Flag::new);
       case IndexCall.WriteJobRows(var writes) ->
           JobDecisions.write(view, ringWrites(writes)).map(IndexReply.Flag::new);
       case IndexCall.Announce(var member, var level) ->

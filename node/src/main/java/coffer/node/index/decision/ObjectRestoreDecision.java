@@ -60,7 +60,7 @@ final class ObjectRestoreDecision {
     }
     var key = item.key();
     switch (placements.of(item)) {
-      case THERE, KEPT, UNVERSIONED -> {}
+      case THERE, KEPT, KEY_UNUSABLE, UNVERSIONED -> {}
       case CURRENT -> makeCurrent(key, object.orElseThrow());
       case ON_TOP ->
           makeCurrent(key, asNewest(key, object.orElseThrow()).with(ReplicationState.NONE));

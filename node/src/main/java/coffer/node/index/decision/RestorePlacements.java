@@ -9,6 +9,7 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
 import coffer.store.bucket.Bucket;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The place of a backup's objects in a bucket that is in use. A key that has an object keeps it
@@ -20,6 +21,17 @@ record RestorePlacements(IndexView view, Bucket bucket, boolean overwrite) {
       case Item.Current(var key, var row) -> ofCurrent(key, row);
       case Item.Older(var key, var row) -> ofOlder(key, row);
     };
+  }
+
+  /** As {@link #of(Item)}, but an object that nobody could read does not take another's place. */
+  RestorePlacement of(Item item, Predicate<String> enabled) {
+    var placement = of(item);
+    boolean makesUnreadable =
+        (placement == RestorePlacement.CURRENT || placement == RestorePlacement.ON_TOP)
+            && item instanceof Item.Current(var key, var row)
+            && !row.info().encryption().kmsKeyArn().stream().allMatch(enabled)
+            && ObjectDecisions.row(view, bucket, key).isPresent();
+    return makesUnreadable ? RestorePlacement.KEY_UNUSABLE : placement;
   }
 
   private RestorePlacement ofCurrent(String key, ObjectRow row) {

@@ -14,6 +14,7 @@ import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Objects of a backup for a bucket that is in use: the second form of what a call to restore
@@ -59,10 +60,14 @@ public record RestoredObjects(
     return decoded;
   }
 
-  /** What would become of each object and version, in the order of their rows. */
-  public List<RestorePlacement> plan(IndexView view) {
+  /**
+   * What would become of each object and version, in the order of their rows.
+   *
+   * @param enabled whether the KMS key with an ARN exists and is enabled
+   */
+  public List<RestorePlacement> plan(IndexView view, Predicate<String> enabled) {
     var placements = new RestorePlacements(view, bucketIn(view), overwrite);
-    return items().stream().map(placements::of).toList();
+    return items().stream().map(item -> placements.of(item, enabled)).toList();
   }
 
   /** The bucket as it is now; fails with NoSuchBucket. */

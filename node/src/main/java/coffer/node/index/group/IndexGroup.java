@@ -1,5 +1,6 @@
 package coffer.node.index.group;
 
+import coffer.kms.key.KeyStates;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.CallId;
 import coffer.node.index.call.GroupReplica;
@@ -9,6 +10,7 @@ import coffer.node.index.call.NotLeadingException;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.PartialRead;
 import coffer.node.index.decision.CallDecisions;
+import coffer.node.index.decision.CommitKeys;
 import coffer.node.index.decision.Decision;
 import coffer.node.index.decision.RestoreDecision;
 import coffer.node.index.group.BatchDecision.Request;
@@ -29,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -49,6 +52,7 @@ import org.apache.pekko.pattern.Patterns;
 public final class IndexGroup implements GroupReplica {
   static final int WAITING_MAX = 2048;
   private static final String DISPATCHER = "coffer.index-dispatcher";
+  private static final long KEY_REFRESH_MS = 2000;
   private static final AtomicLong NUMBERS = new AtomicLong();
 
   private final IndexRows rows;
@@ -64,6 +68,8 @@ public final class IndexGroup implements GroupReplica {
   private final Executor reader;
   private final AtomicInteger writing = new AtomicInteger();
   private final ReadLimiter reads = new ReadLimiter(WAITING_MAX);
+  private final CommitKeys keys;
+  private volatile Optional<Supplier<CompletionStage<Void>>> keyRefresh = Optional.empty();
   private volatile boolean closed;
 
   /**
@@ -79,7 +85,9 @@ public final class IndexGroup implements GroupReplica {
       InstantSource clock,
       Supplier<Optional<Instant>> trusted,
       BooleanSupplier room,
-      boolean alone) {
+      boolean alone,
+      KeyStates keys) {
+    this.keys = new CommitKeys(keys);
     this.rows = rows;
     this.quotas = new GroupQuotas(rows.counters());
     this.log = log;
@@ -96,6 +104,14 @@ public final class IndexGroup implements GroupReplica {
                 new IndexGroupActor.Parts(rows, quotas, log, arrivals, clock, alone, answers)),
             "index-" + name + "-" + NUMBERS.incrementAndGet(),
             Props.empty().withDispatcherFromConfig(DISPATCHER));
+  }
+
+  /**
+   * For a group whose leader may have an older key ring than a gateway: it refuses a write for the
+   * state of its key only after it has tried to bring the key ring up to date.
+   */
+  public void refreshKeysWith(Supplier<CompletionStage<Void>> refresh) {
+    keyRefresh = Optional.of(refresh);
   }
 
   /** Whether the log accepts writes; see {@link ReplicatedLog#writable}. */
@@ -142,7 +158,8 @@ public final class IndexGroup implements GroupReplica {
           // Wait until a majority knows the commit, since their copies of the key ring are read
           // without a barrier.
           write(ring, id).thenCompose(reply -> passed(log.spread()).thenApply(passed -> reply));
-      case IndexCall.Write write -> write(write, id);
+      case IndexCall.Write write ->
+          keyRefresh.isEmpty() ? write(write, id) : writeWithFreshKeys(write, id);
       case IndexCall.Read read -> read(read);
     };
   }
@@ -174,6 +191,26 @@ public final class IndexGroup implements GroupReplica {
     return counted;
   }
 
+  private CompletionStage<IndexReply> writeWithFreshKeys(
+      IndexCall.Write call, Optional<CallId> id) {
+    return write(call, id)
+        .exceptionallyCompose(
+            failure ->
+                CommitKeys.refused(failure)
+                    ? refreshKeys().thenCompose(_ -> write(call, id))
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  /** Never fails: a zone that is cut off goes by the keys that it has. */
+  private CompletionStage<Boolean> refreshKeys() {
+    return keyRefresh
+        .orElseThrow()
+        .get()
+        .handle((_, failure) -> failure == null)
+        .toCompletableFuture()
+        .completeOnTimeout(false, KEY_REFRESH_MS, TimeUnit.MILLISECONDS);
+  }
+
   /** A store is restored as it was, also where a bucket held more than its quota. */
   private static boolean restoresStore(IndexCall.Write call) {
     return call instanceof IndexCall.Restore(var saved) && !RestoreDecision.isOfObjects(saved);
@@ -186,10 +223,12 @@ public final class IndexGroup implements GroupReplica {
         call,
         now,
         trusted,
-        write ->
-            alone
-                ? ForgedRowDiscard.decide(view, write, now, trusted)
-                : CallDecisions.decide(view, write, now, trusted));
+        write -> {
+          keys.check(view, write);
+          return alone
+              ? ForgedRowDiscard.decide(view, write, now, trusted)
+              : CallDecisions.decide(view, write, now, trusted);
+        });
   }
 
   /** When the log refuses, another replica may lead by now. */

@@ -1,5 +1,6 @@
 package coffer.node.index.log;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,27 @@ public interface ReplicatedLog {
   default LogTail tail(LogPosition applied) {
     var voters = members().voters().stream().map(LogPeer::id).toList();
     return new LogTail(leadership().term(), applied, List.of(), List.of(voters));
+  }
+
+  /**
+   * Lets this replica's next entry begin a new file, so that {@link #erase} can delete all entries
+   * so far. Blocks.
+   *
+   * @return the index of the last entry so far
+   */
+  long closeSegment() throws IOException;
+
+  /**
+   * Deletes this replica's files whose entries are all at or before {@code index}, and keeps none
+   * for reuse. The state machine must durably have a later entry. Blocks.
+   *
+   * @return false if the call has to be repeated, since the files are not gone yet
+   */
+  boolean erase(long index) throws IOException;
+
+  /** False while this replica leads, and another may still need it to send this entry. */
+  default boolean followersHave(long index) throws IOException {
+    return true;
   }
 
   /** The replicas of the log, as far as this one knows. */

@@ -6,6 +6,8 @@ public enum RestorePlacement {
   THERE,
   /** The bucket has something else in its place, which stays. */
   KEPT,
+  /** It would replace an object, which stays, because its own KMS key is missing or not enabled. */
+  KEY_UNUSABLE,
   /** It is an older version, and the bucket has no versioning. */
   UNVERSIONED,
   /** It becomes the object of its key, with the version id that it had. */
@@ -20,7 +22,7 @@ public enum RestorePlacement {
   /** Whether it is written. */
   public boolean isWritten() {
     return switch (this) {
-      case THERE, KEPT, UNVERSIONED -> false;
+      case THERE, KEPT, KEY_UNUSABLE, UNVERSIONED -> false;
       case CURRENT, ON_TOP, OLDER, MENDED -> true;
     };
   }

@@ -114,6 +114,16 @@ public final class ExtentCodec {
     }
   }
 
+  /** Decodes only the sealed key; empty if the extent has that of its object or upload. */
+  public static Optional<SealedKey> ownSealedKey(byte[] row) {
+    var reader = new RowReader(row, VERSION);
+    blob(reader);
+    reader.count();
+    reader.number();
+    reader.skip(RowKeys.ID_BYTES);
+    return reader.optional(() -> SharedCodecs.sealedKey(reader));
+  }
+
   /** Decodes only the length of the plaintext. */
   static long plainLength(byte[] row) {
     var reader = new RowReader(row, VERSION);

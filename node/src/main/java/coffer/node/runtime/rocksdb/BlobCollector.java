@@ -25,6 +25,7 @@ public final class BlobCollector {
   private final Path folder;
   private final long garbageBytesMin;
   private int percent;
+  private boolean forced;
 
   /**
    * @param garbageBytesMin less garbage than this is not worth any work
@@ -35,6 +36,15 @@ public final class BlobCollector {
     this.garbageBytesMin = garbageBytesMin;
   }
 
+  /**
+   * While this is on, a compaction moves all values that it meets into new files. Returns {@link
+   * #check}.
+   */
+  public synchronized boolean force(boolean on) throws RocksDBException {
+    forced = on;
+    return check();
+  }
+
   /** Turns the collection on or off, as the garbage is now; returns whether it is on. */
   public synchronized boolean check() throws RocksDBException {
     long bytes = rocks.getLongProperty("rocksdb.live-blob-file-size");
@@ -42,12 +52,16 @@ public final class BlobCollector {
     boolean due =
         garbage >= garbageBytesMin && garbage > bytes * (percent > 0 ? END_RATIO : BEGIN_RATIO);
     int wished = due ? percent(bytes, folder.toFile().getUsableSpace()) : 0;
+    if (forced) {
+      wished = 100;
+    }
     if (wished != percent) {
       rocks.setOptions(
           MutableColumnFamilyOptions.builder()
               .setEnableBlobGarbageCollection(wished > 0)
               .setBlobGarbageCollectionAgeCutoff(wished / 100.0)
-              .setBlobGarbageCollectionForceThreshold(0)
+              // With all files due, a threshold of 0 would start compactions without end.
+              .setBlobGarbageCollectionForceThreshold(forced ? 1 : 0)
               .build());
       percent = wished;
     }

@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -88,26 +90,46 @@ public final class BlobFile {
    */
   public static void erase(Path file, byte kind, Values present)
       throws IOException, RocksDBException {
-    var copy = file.resolveSibling(COPY);
-    Files.deleteIfExists(copy);
+    deleteCopy(file.resolveSibling(""));
+    var records = earlierValues(file, kind, present);
     if (Files.getAttribute(file, "unix:nlink").equals(1)) {
-      eraseIn(file, kind, present, true);
-    } else if (eraseIn(file, kind, present, false)) {
-      Files.copy(file, copy);
-      eraseIn(copy, kind, present, true);
-      Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
-      DurableFile.forceFolder(file.resolveSibling(""));
+      zero(file, records);
+    } else if (!records.isEmpty()) {
+      zeroInCopy(file, records);
     }
   }
 
+  /** Deletes what a crash has left of {@link #zeroInCopy} in a database's folder. */
+  public static void deleteCopy(Path folder) throws IOException {
+    Files.deleteIfExists(folder.resolve(COPY));
+  }
+
   /**
-   * @param write false to only look
-   * @return whether the file has had an earlier value that was not zeros yet
+   * Replaces a file, atomically and durably, by a copy in which some values are zeros. Readers and
+   * other hard links keep the old content.
+   *
+   * @param records from {@link #earlierValues}; no table may refer to them any more
    */
-  private static boolean eraseIn(Path file, byte kind, Values present, boolean write)
+  public static void zeroInCopy(Path file, List<Long> records) throws IOException {
+    var copy = file.resolveSibling(COPY);
+    try {
+      Files.copy(file, copy);
+      zero(copy, records);
+      Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(copy);
+    }
+    DurableFile.forceFolder(file.resolveSibling(""));
+  }
+
+  /**
+   * The offsets of the records whose key has a given first byte and no longer has that value,
+   * without those that are erased already.
+   */
+  public static List<Long> earlierValues(Path file, byte kind, Values present)
       throws IOException, RocksDBException {
-    boolean found = false;
-    try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+    var records = new ArrayList<Long>();
+    try (var channel = FileChannel.open(file)) {
       var in = Channels.newInputStream(channel);
       long end = channel.size() - FOOTER_BYTES;
       for (long at = HEADER_BYTES; at < end; ) {
@@ -122,28 +144,46 @@ public final class BlobFile {
           channel.position(at + RECORD_HEAD_BYTES);
           var key = read(in, keyBytes).array();
           var value = read(in, valueBytes).array();
-          if (!Arrays.equals(value, present.of(key))) {
-            found |= !Arrays.equals(value, new byte[valueBytes]);
-            if (write) {
-              writeZeros(channel.position(at + 28), key, valueBytes);
-            }
+          // A crash may have left the zeros without their checksum.
+          boolean erased =
+              Arrays.equals(value, new byte[valueBytes])
+                  && head.getInt(28) == checksumWithZeros(key, valueBytes);
+          if (!erased && !Arrays.equals(value, present.of(key))) {
+            records.add(at);
           }
         }
         at += RECORD_HEAD_BYTES + keyBytes + valueBytes;
       }
+    }
+    return records;
+  }
+
+  private static void zero(Path file, List<Long> records) throws IOException {
+    try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      var in = Channels.newInputStream(channel);
+      for (long at : records) {
+        channel.position(at);
+        var head = read(in, RECORD_HEAD_BYTES);
+        var key = read(in, Math.toIntExact(head.getLong(0))).array();
+        writeZeros(channel.position(at + 28), key, Math.toIntExact(head.getLong(8)));
+      }
       channel.force(false);
     }
-    return found;
+  }
+
+  private static int checksumWithZeros(byte[] key, int valueBytes) {
+    var crc = new CRC32C();
+    crc.update(Arrays.copyOf(key, key.length + valueBytes));
+    return masked(crc);
   }
 
   /** Writes a record from its second checksum on. */
   private static void writeZeros(FileChannel channel, byte[] key, int valueBytes)
       throws IOException {
     var rest = Arrays.copyOf(key, key.length + valueBytes);
-    var crc = new CRC32C();
-    crc.update(rest);
     var bytes = ByteBuffer.allocate(Integer.BYTES + rest.length).order(ByteOrder.LITTLE_ENDIAN);
-    Channels.newOutputStream(channel).write(bytes.putInt(masked(crc)).put(rest).array());
+    Channels.newOutputStream(channel)
+        .write(bytes.putInt(checksumWithZeros(key, valueBytes)).put(rest).array());
   }
 
   private static ByteBuffer read(InputStream in, int length) throws IOException {

@@ -93,7 +93,7 @@ class DecommissionRoutesTest {
     var blobs = new BlobCounts(0L, 0L, lost, 0L, 0L);
     return Remainder.of(
         new ClusterStatus(
-            "", false, 0, nodes, List.of(), conditions, blobs, null, null, List.of(), null),
+            "", false, 0, nodes, List.of(), conditions, blobs, null, null, List.of(), null, null),
         "leaving");
   }
 
@@ -118,6 +118,7 @@ class DecommissionRoutesTest {
             null,
             layout,
             List.of(),
+            null,
             null),
         "leaving");
   }

@@ -36,7 +36,11 @@ final class GroupCheckTest {
           };
       var check =
           new GroupCheck(
-              new GroupRows("region", rows), null, new Question.Check(null, false), left);
+              new GroupRows("region", rows),
+              null,
+              _ -> false,
+              new Question.Check(null, false),
+              left);
 
       assertThrows(AdminException.class, check::run);
       assertEquals(List.of(), logged.list);

@@ -25,6 +25,7 @@ final class HealthMetricsTest {
         null,
         null,
         List.of(),
+        null,
         null);
   }
 

@@ -71,7 +71,7 @@ final class ObjectRestoreDecisionTest {
 
   private RestorePlacement restore(RowChanges rows, boolean overwrite) {
     var call = new RestoredObjects("b", bucket.id(), overwrite, Samples.NOW, rows);
-    var plan = call.plan(view).getFirst();
+    var plan = call.plan(view, _ -> true).getFirst();
     view.apply(RestoreDecision.restore(view, call.encode()));
     return plan;
   }

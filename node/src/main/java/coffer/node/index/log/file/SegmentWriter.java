@@ -173,6 +173,34 @@ public final class SegmentWriter implements AutoCloseable {
     }
   }
 
+  /** Lets the next entry begin a new file; returns the index of the last entry. */
+  public synchronized long closeSegment() throws IOException {
+    if (next > segment.first()) {
+      dropSpares();
+      turnOver();
+      file.force(false);
+    }
+    return next - 1;
+  }
+
+  /**
+   * As {@link #drop}, and leaves nothing of purged files: neither spares nor the tail of a reused
+   * one.
+   */
+  public synchronized void erase(long durable) throws IOException {
+    drop(durable);
+    dropSpares();
+    file.truncate(end);
+    length = end;
+    file.force(true);
+    DurableFile.forceFolder(folder);
+  }
+
+  private void dropSpares() throws IOException {
+    spares.clear();
+    deleteSpares(folder);
+  }
+
   @Override
   public synchronized void close() throws IOException {
     try (var last = file) {

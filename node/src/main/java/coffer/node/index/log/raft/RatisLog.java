@@ -1,6 +1,7 @@
 package coffer.node.index.log.raft;
 
 import coffer.kms.stage.Timeouts;
+import coffer.node.index.log.CatchUp;
 import coffer.node.index.log.DiskFull;
 import coffer.node.index.log.Doubts;
 import coffer.node.index.log.LogGate;
@@ -61,7 +62,11 @@ public final class RatisLog implements ReplicatedLog {
 
   /** The parts that need the server. */
   private record Attached(
-      RaftServer server, RatisMembers members, MembershipChanges changes, LogGate gate) {}
+      RaftServer server,
+      RatisMembers members,
+      MembershipChanges changes,
+      LogGate gate,
+      CatchUp catchUp) {}
 
   public RatisLog(RaftGroupId group) {
     this(group, new FollowerProgress(), voter -> VoterTerms.NOBODY.ask("", voter));
@@ -84,7 +89,7 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /** Sets the server, which needs this log's callbacks before it is created. */
-  void attach(RaftServer server, LogGate gate) {
+  void attach(RaftServer server, LogGate gate, CatchUp catchUp) {
     var members = new RatisMembers(server, group);
     attached =
         new Attached(
@@ -92,7 +97,8 @@ public final class RatisLog implements ReplicatedLog {
             members,
             new MembershipChanges(
                 members, server, group, followers, client, calls::incrementAndGet),
-            gate);
+            gate,
+            catchUp);
     gate.attach(appliedMax -> members.standing(appliedMax, followers));
   }
 
@@ -348,6 +354,28 @@ public final class RatisLog implements ReplicatedLog {
   @Override
   public LogTail tail(LogPosition applied) {
     return membership().tail(applied);
+  }
+
+  @Override
+  public long closeSegment() throws IOException {
+    return erasure().closeSegment();
+  }
+
+  @Override
+  public boolean erase(long index) throws IOException {
+    return erasure().erase(index);
+  }
+
+  @Override
+  public boolean followersHave(long index) throws IOException {
+    return erasure().followersHave(index);
+  }
+
+  private LogErasure erasure() throws IOException {
+    if (!writable()) {
+      throw new IOException("the log has failed");
+    }
+    return new LogErasure(server().getDivision(group), attached().catchUp());
   }
 
   @Override

@@ -57,7 +57,7 @@ public final class RatisServer implements ReplicatedLogs {
 
     void attach(RaftServer server, RaftFolder folder) {
       replayAcknowledged(folder);
-      log.attach(server, group.gate());
+      log.attach(server, group.gate(), group.catchUp());
     }
 
     /** Ratis would wait for a leader's word, and let one with another history replace them. */

@@ -240,6 +240,16 @@ public final class LogMirror {
     join(submit(() -> writer().drop(durable)));
   }
 
+  /** As {@link StandaloneLog#closeSegment}; the node has applied all entries of the closed file. */
+  public void closeSegment() throws IOException {
+    join(log.betweenEntries(() -> submit(() -> writer().closeSegment())));
+  }
+
+  /** As {@link #purge}, and keeps no file for reuse. Blocks. */
+  public void erase(long durable) throws IOException {
+    join(submit(() -> writer().erase(durable)));
+  }
+
   private Future<?> submit(Step step) {
     try {
       return thread.submit(() -> run(step));

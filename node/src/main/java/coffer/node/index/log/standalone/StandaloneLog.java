@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
@@ -191,6 +192,35 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
   synchronized <T> T attach(LogMirror mirror, LongFunction<T> opening) {
     mirrors.add(mirror);
     return opening.apply(writer.next());
+  }
+
+  /** Calls {@code action}, which must not block, while all entries so far are applied. */
+  synchronized <T> T betweenEntries(Supplier<T> action) {
+    return action.get();
+  }
+
+  @Override
+  public synchronized long closeSegment() throws IOException {
+    requireWritable();
+    try {
+      return writer.closeSegment();
+    } catch (IOException e) {
+      failed(e);
+      throw e;
+    }
+  }
+
+  @Override
+  public synchronized boolean erase(long index) throws IOException {
+    requireWritable();
+    writer.erase(index);
+    return true;
+  }
+
+  private void requireWritable() throws IOException {
+    if (broken != null) {
+      throw new IOException("the log can no longer be written", broken);
+    }
   }
 
   void detach(LogMirror mirror) {
