@@ -66,7 +66,12 @@ public record ObjectEncryption(
     return new ObjectEncryption(algorithm, kmsKeyArn, false, userContext, customerKeySeal);
   }
 
-  /** Fails unless an object with this encryption can move to another key without being copied. */
+  /** Returns a copy with another KMS key. Only for SSE-KMS and DSSE-KMS. */
+  public ObjectEncryption withKey(String keyArn) {
+    return new ObjectEncryption(algorithm, Optional.of(keyArn), bucketKey, userContext);
+  }
+
+  /** Fails unless AWS's UpdateObjectEncryption supports an object with this encryption. */
   public void requireUpdatable() {
     switch (algorithm) {
       case AES256, AWS_KMS -> {}

@@ -198,6 +198,33 @@ public interface Objects {
   }
 
   /**
+   * Like {@link #reencrypt}, with a choice about locked versions.
+   *
+   * @param changed with DSSE-KMS if the object has that, and otherwise with SSE-KMS
+   * @param despiteLock whether a locked version may move from one KMS key to another
+   */
+  default CompletionStage<Optional<ObjectInfo>> rewrap(
+      Bucket bucket,
+      String key,
+      Optional<String> versionId,
+      ObjectEncryption changed,
+      Requester requester,
+      boolean despiteLock) {
+    return reencrypt(bucket, key, versionId, changed, requester);
+  }
+
+  /**
+   * Gives a version new data keys and new ciphertext, and changes nothing else that clients see but
+   * its KMS key. Blocks. Fails with InvalidRequest under SSE-C.
+   *
+   * @return false if the version does not exist, or no longer does
+   */
+  default boolean reencryptData(
+      Bucket bucket, String key, Optional<String> versionId, ReencryptionPlan plan) {
+    throw new StoreException(Failure.NOT_SUPPORTED, "This bucket does not support re-encryption");
+  }
+
+  /**
    * Replaces the ACL of an object and changes nothing else. Fails like {@link #find}, and with
    * ConditionalRequestConflict if the object has another owner by now; empty if it does not exist.
    */

@@ -1,5 +1,6 @@
 package coffer.kms.envelope;
 
+import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -31,5 +32,13 @@ public record SealedKey(Purpose purpose, String keyArn, Map<String, String> cont
 
   public SealedKey {
     context = Map.copyOf(context);
+  }
+
+  /** Compares by content, which {@code equals} does not do for the blob. */
+  public boolean sameAs(SealedKey other) {
+    return purpose == other.purpose
+        && keyArn.equals(other.keyArn)
+        && Arrays.equals(blob, other.blob)
+        && context.equals(other.context);
   }
 }

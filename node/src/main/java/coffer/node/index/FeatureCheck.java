@@ -63,6 +63,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Retired key material, under which leaders of earlier releases would still commit writes. */
   public static final String KEY_STATE = "key-state";
 
+  /** Re-encryption in place, whose calls and jobs earlier releases cannot read. */
+  static final String REENCRYPTION = "reencryption";
+
   /** Ended sessions, which earlier releases would go on accepting. */
   public static final String ENDED_SESSIONS = "ended-sessions";
 
@@ -93,6 +96,7 @@ public final class FeatureCheck implements PeerHandler {
           Map.entry(REPLICATION_GUARDS, FeatureLevel.JOBS),
           Map.entry(KEY_STATE, FeatureLevel.REVOCATION),
           Map.entry(JOBS, FeatureLevel.JOBS),
+          Map.entry(REENCRYPTION, FeatureLevel.REVOCATION),
           Map.entry(STAYING, FeatureLevel.JOBS),
           Map.entry(ENDED_SESSIONS, FeatureLevel.JOBS));
   private static final int NOT_FOUND = 404;

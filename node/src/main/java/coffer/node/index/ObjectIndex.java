@@ -5,7 +5,10 @@ import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
+import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.StreamOwner;
+import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
@@ -143,7 +146,20 @@ public interface ObjectIndex {
    * ConditionalRequestConflict if the streams have other keys by now.
    */
   CompletionStage<Optional<ObjectInfo>> reencrypt(
-      Bucket bucket, String key, Optional<String> versionId, NewKeys keys);
+      Bucket bucket, String key, Optional<String> versionId, NewKeys keys, boolean despiteLock);
+
+  /**
+   * Returns the streams after a part number, or nothing if their owner does not exist. Fails with
+   * NotImplemented until all nodes support re-encryption.
+   */
+  CompletionStage<Optional<StreamPage>> streams(StreamOwner owner, int afterNumber);
+
+  /**
+   * Commits streams that were encrypted anew, and returns whether their owner has the new
+   * encryption now. Fails with ConditionalRequestConflict if it has changed since the streams were
+   * read.
+   */
+  CompletionStage<Boolean> replaceStreams(StreamOwner owner, NewStreams streams);
 
   /** As {@code Objects.setAcl}. */
   CompletionStage<Optional<ObjectInfo>> setAcl(

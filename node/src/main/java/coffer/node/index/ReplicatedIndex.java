@@ -10,7 +10,10 @@ import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
+import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.StreamOwner;
+import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -294,8 +297,9 @@ record ReplicatedIndex(
   /** A leader of an earlier release refuses the call; then the answer says so. */
   @Override
   public CompletionStage<Optional<ObjectInfo>> reencrypt(
-      Bucket bucket, String key, Optional<String> versionId, NewKeys keys) {
-    return info(bucket, new IndexCall.Reencrypt(bucket, key, versionId, keys))
+      Bucket bucket, String key, Optional<String> versionId, NewKeys keys, boolean despiteLock) {
+    return info(
+            bucket, new IndexCall.Reencrypt(bucket, key, versionId, keys, Optional.of(despiteLock)))
         .exceptionallyCompose(
             failure ->
                 StageFailure.cause(failure) instanceof StoreException refused
@@ -304,6 +308,21 @@ record ReplicatedIndex(
                         .apply(FeatureCheck.BUCKET_DOCUMENTS)
                         .thenCompose(all -> CompletableFuture.failedFuture(refused))
                     : CompletableFuture.failedFuture(failure));
+  }
+
+  @Override
+  public CompletionStage<Optional<StreamPage>> streams(StreamOwner owner, int afterNumber) {
+    var list = new IndexCall.ListStreams(owner, afterNumber);
+    return features
+        .apply(FeatureCheck.REENCRYPTION)
+        .thenCompose(_ -> call(owner.bucket(), list, IndexReply.Streams.class))
+        .thenApply(IndexReply.Streams::page);
+  }
+
+  @Override
+  public CompletionStage<Boolean> replaceStreams(StreamOwner owner, NewStreams streams) {
+    return call(owner.bucket(), new IndexCall.ReplaceStreams(owner, streams), IndexReply.Flag.class)
+        .thenApply(IndexReply.Flag::value);
   }
 
   @Override

@@ -4,6 +4,7 @@ import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Appends;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.StreamOwner;
 import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
@@ -15,6 +16,7 @@ import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Plaintext;
 import coffer.store.object.Provenance;
+import coffer.store.object.ReencryptionPlan;
 import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.Requester;
 import coffer.store.object.TagSet;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +40,18 @@ public final class StoredObjects implements Objects {
   private final ObjectIndex index;
   private final StoredStreams streams;
   private final EarlyQuotaCheck room;
+  private final BooleanSupplier dataKeysLeaked;
 
   public StoredObjects(ObjectIndex index, StoredStreams streams) {
+    this(index, streams, () -> false);
+  }
+
+  /**
+   * @param dataKeysLeaked while it is true, a change of an object's KMS key encrypts the data anew;
+   *     it must not block
+   */
+  public StoredObjects(ObjectIndex index, StoredStreams streams, BooleanSupplier dataKeysLeaked) {
+    this.dataKeysLeaked = dataKeysLeaked;
     this.index = index;
     this.streams = streams;
     this.room = new EarlyQuotaCheck(index);
@@ -46,7 +59,7 @@ public final class StoredObjects implements Objects {
 
   @Override
   public Objects by(Origin origin) {
-    return new StoredObjects(index.by(origin), streams);
+    return new StoredObjects(index.by(origin), streams, dataKeysLeaked);
   }
 
   @Override
@@ -245,7 +258,27 @@ public final class StoredObjects implements Objects {
       Optional<String> versionId,
       ObjectEncryption changed,
       Requester requester) {
-    return new Reencryption(index, streams, bucket, key, changed, requester).run(versionId);
+    return rewrap(bucket, key, versionId, changed, requester, /* despiteLock= */ false);
+  }
+
+  @Override
+  public CompletionStage<Optional<ObjectInfo>> rewrap(
+      Bucket bucket,
+      String key,
+      Optional<String> versionId,
+      ObjectEncryption changed,
+      Requester requester,
+      boolean despiteLock) {
+    return new Rewrapping(
+            index, streams, bucket, key, changed, requester, despiteLock, dataKeysLeaked)
+        .run(versionId);
+  }
+
+  @Override
+  public boolean reencryptData(
+      Bucket bucket, String key, Optional<String> versionId, ReencryptionPlan plan) {
+    var owner = StreamOwner.object(bucket, key, versionId);
+    return new Reencryptor(index, streams).reencrypt(owner, plan) != Reencryptor.Outcome.GONE;
   }
 
   @Override

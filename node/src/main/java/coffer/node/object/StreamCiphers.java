@@ -25,6 +25,7 @@ import coffer.store.object.Requester;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -136,19 +137,26 @@ final class StreamCiphers {
     };
   }
 
-  /**
-   * Wraps the data key of a stream with one layer under another sealed key; the stream stays as it
-   * is.
-   */
+  /** Wraps the data keys of a stream under another sealed key; the stream stays as it is. */
   CompletionStage<byte[]> rewrap(
       Bucket bucket, Extent extent, SealedKey under, Requester requester) {
     var binding = new KeyBinding(StreamOrigin.bucketId(extent, bucket.id()), extent.streamId());
     var caller = requester.principal();
-    return keys.open(extent.sealedKey(), extent.wrappedKey(), binding, caller)
-        .thenCompose(
-            key ->
-                keys.wrap(under, key, binding, caller)
-                    .whenComplete((wrapped, failure) -> key.close()));
+    Function<byte[], CompletionStage<byte[]>> rewrap =
+        layer ->
+            keys.open(extent.sealedKey(), layer, binding, caller)
+                .thenCompose(
+                    key ->
+                        keys.wrap(under, key, binding, caller).whenComplete((_, _) -> key.close()));
+    var wrapped = extent.wrappedKey();
+    if (extent.sealedKey().purpose() != SealedKey.Purpose.DUAL_LAYER_KEY) {
+      return rewrap.apply(wrapped);
+    }
+    int half = wrapped.length / 2;
+    return rewrap
+        .apply(Arrays.copyOf(wrapped, half))
+        .thenCombine(
+            rewrap.apply(Arrays.copyOfRange(wrapped, half, wrapped.length)), StreamCiphers::joined);
   }
 
   private static StreamDecryptor once(Extent extent, DataKey opened, KeyBinding binding) {

@@ -5,6 +5,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.wire.Headers;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
+import coffer.store.encryption.PartKeys;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ImportSource;
 import coffer.store.object.Provenance;
@@ -84,6 +85,7 @@ public final class ObjectHeaders {
     kept.remove(ImportSource.HEADER);
     kept.remove(ReplicationState.HEADER);
     kept.remove(Revision.HEADER);
+    kept.remove(PartKeys.HEADER);
     kept.keySet().removeIf(name -> name.startsWith(ObjectLock.PREFIX));
     keepRedirect(kept, headers);
     StorageClasses.requested(bucket, headers)

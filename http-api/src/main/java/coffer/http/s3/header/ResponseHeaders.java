@@ -9,6 +9,7 @@ import coffer.http.wire.Headers;
 import coffer.http.wire.Query;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
+import coffer.store.encryption.PartKeys;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ImportSource;
 import coffer.store.object.ObjectInfo;
@@ -49,6 +50,7 @@ public final class ResponseHeaders {
                   && !name.equals(Acl.HEADER)
                   && !name.equals(ReplicationState.HEADER)
                   && !name.equals(Revision.HEADER)
+                  && !name.equals(PartKeys.HEADER)
                   && !name.equals(ImportSource.HEADER)
                   && !name.startsWith(ObjectLock.PREFIX)) {
                 headers.put(WIRE_NAMES.getOrDefault(name, name), encoded(name, value));

@@ -5,7 +5,9 @@ import coffer.node.index.log.VoterTerm;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
+import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.Sighting;
@@ -61,6 +63,7 @@ public sealed interface IndexCall {
         case FindBucket find -> true;
         case Find find -> true;
         case FindUpload find -> true;
+        case ListStreams list -> true;
         case Barrier barrier -> true;
         case CheckRoom check -> true;
         case CountUse count -> count.bucket().isPresent();
@@ -131,9 +134,25 @@ public sealed interface IndexCall {
   record Lock(Bucket bucket, String key, Optional<String> versionId, LockChange change)
       implements Write {}
 
-  /** Replaces the keys of an object's streams. Earlier versions refuse it. */
-  record Reencrypt(Bucket bucket, String key, Optional<String> versionId, NewKeys keys)
+  /**
+   * Replaces the keys of an object's streams. Earlier versions refuse it.
+   *
+   * @param despiteLock as in {@link Objects#rewrap}; releases before 0.5.0 ignore it, and refuse a
+   *     locked version
+   */
+  record Reencrypt(
+      Bucket bucket,
+      String key,
+      Optional<String> versionId,
+      NewKeys keys,
+      Optional<Boolean> despiteLock)
       implements Write {}
+
+  /** Commits streams that were encrypted anew. Releases before 0.5.0 refuse it. */
+  record ReplaceStreams(StreamOwner owner, NewStreams streams) implements Write {}
+
+  /** Reads a page of streams. Releases before 0.5.0 refuse it. */
+  record ListStreams(StreamOwner owner, int afterNumber) implements Read {}
 
   /** Adds a delete marker of another store. Earlier versions refuse it. */
   record ImportMarker(Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial)

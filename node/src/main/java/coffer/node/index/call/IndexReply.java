@@ -3,6 +3,7 @@ package coffer.node.index.call;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -52,6 +53,8 @@ public sealed interface IndexReply {
    * @param uses by the name of the bucket, or by account; empty while they are being counted
    */
   record Uses(Optional<Map<String, QuotaUse>> uses) implements IndexReply {}
+
+  record Streams(Optional<StreamPage> page) implements IndexReply {}
 
   record JobRows(List<KeyRing.Row> rows) implements IndexReply {}
 

@@ -68,9 +68,12 @@ public final class CallDecisions {
       case IndexCall.Lock(var bucket, var key, var versionId, var change) ->
           LockDecisions.change(view, bucket, key, versionId, change, trusted)
               .map(IndexReply.Found::new);
-      case IndexCall.Reencrypt(var bucket, var key, var versionId, var keys) ->
-          KeyDecisions.reencrypt(view, bucket, key, versionId, keys, trusted)
+      case IndexCall.Reencrypt(var bucket, var key, var versionId, var keys, var despiteLock) ->
+          KeyDecisions.reencrypt(
+                  view, bucket, key, versionId, keys, despiteLock.orElse(false), trusted)
               .map(IndexReply.Found::new);
+      case IndexCall.ReplaceStreams(var owner, var streams) ->
+          StreamDecisions.replace(view, owner, streams, now).map(IndexReply.Flag::new);
       case IndexCall.ImportMarker(var bucket, var key, var marker, var denial) ->
           done(ImportDecisions.marker(view, bucket, key, marker, denial, now));
       case IndexCall.NoteReplication(var bucket, var outcome) ->
@@ -139,6 +142,8 @@ public final class CallDecisions {
           new IndexReply.OneUpload(UploadDecisions.find(view, bucket, key, uploadId));
       case IndexCall.ListParts(var bucket, var upload, var afterNumber, var limit) ->
           new IndexReply.Parts(UploadDecisions.parts(view, bucket, upload, afterNumber, limit));
+      case IndexCall.ListStreams(var owner, var afterNumber) ->
+          new IndexReply.Streams(StreamDecisions.page(view, owner, afterNumber));
       case IndexCall.ListUploads(var query) ->
           new IndexReply.UploadListing(Listings.uploads(view, query));
       case IndexCall.OldestGarbage(var limit, var from) ->

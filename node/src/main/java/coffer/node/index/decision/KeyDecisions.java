@@ -11,6 +11,7 @@ import coffer.node.index.row.RowKeys;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
+import coffer.store.encryption.PartKeys;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +36,7 @@ final class KeyDecisions {
       String key,
       Optional<String> versionId,
       NewKeys keys,
+      boolean despiteLock,
       Supplier<Optional<Instant>> trusted) {
     var streams = new RowChanges();
     var decision =
@@ -44,7 +46,10 @@ final class KeyDecisions {
             key,
             versionId,
             row -> {
-              requireUnlocked(row, trusted);
+              // A locked version under SSE-S3 must not come to need a key that can be deleted.
+              if (!despiteLock || !row.info().encryption().algorithm().usesKms()) {
+                requireUnlocked(row, trusted);
+              }
               var extents = ObjectDecisions.extents(view, bucket, row);
               requireSame(extents, keys);
               for (int at = 0; at < extents.size(); at++) {
@@ -53,12 +58,12 @@ final class KeyDecisions {
                     RowKeys.extent(bucket.id(), row.group(), extent.partNumber()),
                     ExtentCodec.encode(extent, Optional.of(keys.sealedKey())));
               }
-              return row.under(keys.encryption(), keys.sealedKey());
+              return row.withHeader(PartKeys.HEADER, "").under(keys.encryption(), keys.sealedKey());
             });
     if (streams.bytes() > CHANGES_BYTES_MAX) {
       throw new StoreException(
           Failure.INVALID_REQUEST,
-          "The object has too many parts for UpdateObjectEncryption: copy it instead.");
+          "The object has too many parts for UpdateObjectEncryption: re-encrypt or copy it.");
     }
     decision.changes().addAll(streams);
     return decision;
@@ -68,10 +73,7 @@ final class KeyDecisions {
     try {
       LockDecisions.requireDeletable(Optional.of(row), false, trusted);
     } catch (StoreException locked) {
-      throw new StoreException(
-          Failure.FORBIDDEN,
-          "The encryption type for the specified object can't be updated because that object is"
-              + " protected by S3 Object Lock.");
+      throw NewKeys.locked();
     }
   }
 

@@ -34,6 +34,13 @@ final class OtherChecksums {
     changes.put(key(bucketId, group, part), row.toBytes());
   }
 
+  /** Keeps the checksums of a part that gets another stream with the same plaintext. */
+  static void move(
+      IndexView view, RowChanges changes, String bucketId, String group, Extent from, Extent to) {
+    view.get(key(bucketId, group, from))
+        .ifPresent(row -> put(changes, bucketId, group, to, decode(row, from)));
+  }
+
   /** All checksums of a part. */
   static PartChecksums of(IndexView view, String bucketId, String group, Extent part) {
     var others = view.get(key(bucketId, group, part)).map(row -> decode(row, part));

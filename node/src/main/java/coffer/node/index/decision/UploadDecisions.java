@@ -64,6 +64,10 @@ final class UploadDecisions {
       }
       GarbageDecisions.drop(changes, row, replaced.get(), now);
     }
+    if (!part.sealedKey().keyArn().equals(upload.sealedKey().keyArn())) {
+      throw new StoreException(
+          Failure.UNAVAILABLE, "The upload has moved to another KMS key. Send the part again.");
+    }
     changes.put(row, ExtentCodec.encode(part, Optional.of(upload.sealedKey())));
     OtherChecksums.put(changes, bucket.id(), group, part, otherChecksums);
     return BucketDecisions.done(changes);

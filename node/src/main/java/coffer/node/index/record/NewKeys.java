@@ -1,6 +1,8 @@
 package coffer.node.index.record;
 
 import coffer.kms.envelope.SealedKey;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.encryption.ObjectEncryption;
 import java.util.List;
 
@@ -15,4 +17,12 @@ public record NewKeys(
     List<byte[]> before,
     ObjectEncryption encryption,
     SealedKey sealedKey,
-    List<byte[]> wrappedKeys) {}
+    List<byte[]> wrappedKeys) {
+  /** The refusal of new keys for a locked version. */
+  public static StoreException locked() {
+    return new StoreException(
+        Failure.FORBIDDEN,
+        "The encryption type for the specified object can't be updated because that object is"
+            + " protected by S3 Object Lock.");
+  }
+}

@@ -5,7 +5,6 @@ import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.encryption.SseAlgorithm;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -125,10 +124,6 @@ final class SharedCodecs {
 
   /** Needed since records compare arrays by identity. */
   static boolean same(SealedKey one, SealedKey other) {
-    return one == other
-        || (one.purpose() == other.purpose()
-            && one.keyArn().equals(other.keyArn())
-            && one.context().equals(other.context())
-            && Arrays.equals(one.blob(), other.blob()));
+    return one == other || one.sameAs(other);
   }
 }

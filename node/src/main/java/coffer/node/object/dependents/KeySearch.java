@@ -8,10 +8,12 @@ import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
+import coffer.store.encryption.PartKeys;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -132,6 +134,7 @@ final class KeySearch {
               for (var upload : page.uploads()) {
                 examine(
                     upload.encryption(),
+                    upload.headers(),
                     new Dependent(Kind.UPLOAD, bucket, upload.key(), upload.uploadId()));
               }
               return Optional.of(
@@ -152,16 +155,20 @@ final class KeySearch {
               for (var version : page.versions()) {
                 var dependent =
                     new Dependent(Kind.OBJECT, bucket, version.key(), version.versionId());
-                version.object().ifPresent(object -> examine(object.encryption(), dependent));
+                version
+                    .object()
+                    .ifPresent(object -> examine(object.encryption(), object.headers(), dependent));
               }
               return page.next()
                   .map(key -> new Cursor(bucket.id(), true, key, page.nextVersionId().orElse("")));
             });
   }
 
-  private void examine(ObjectEncryption encryption, Dependent ifUnderKey) {
+  private void examine(
+      ObjectEncryption encryption, Map<String, String> headers, Dependent ifUnderKey) {
     examined++;
-    if (encryption.kmsKeyArn().filter(keyArn::equals).isPresent()) {
+    if (encryption.kmsKeyArn().filter(keyArn::equals).isPresent()
+        || PartKeys.of(headers).contains(keyArn)) {
       found.add(ifUnderKey);
     }
   }

@@ -12,8 +12,11 @@ import coffer.node.index.log.VoterTerm;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
+import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
+import coffer.node.index.record.StreamOwner;
+import coffer.node.index.record.StreamPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.Sighting;
 import coffer.store.Failure;
@@ -135,7 +138,18 @@ final class IndexCodecTest {
                 List.of(new byte[] {1}),
                 ObjectEncryption.SSE_S3,
                 new SealedKey(SealedKey.Purpose.STORE, "arn", Map.of("a", "b"), new byte[] {2}),
-                List.of(new byte[] {3}))),
+                List.of(new byte[] {3})),
+            Optional.of(true)),
+        new IndexCall.ListStreams(StreamOwner.upload(bucket, "k", "u"), 3),
+        new IndexCall.ReplaceStreams(
+            StreamOwner.version(bucket, "k", "null"),
+            new NewStreams(
+                Samples.id(1),
+                Samples.SEALED,
+                ObjectEncryption.SSE_S3,
+                Samples.OTHER_SEALED,
+                List.of(new NewStreams.Replacement(Samples.id(2), object().extents().getFirst())),
+                true)),
         new IndexCall.Rename(
             new Objects.Rename(
                 bucket, "a", "b", condition, WriteCondition.NONE, Optional.of("token"))),
@@ -216,6 +230,15 @@ final class IndexCodecTest {
         new IndexReply.GarbageRuns(List.of(new Garbage(Samples.id(1), Samples.NOW))),
         new IndexReply.JobRows(List.of(new KeyRing.Row("open/1", 2, new byte[] {3}))),
         new IndexReply.Announced("n1"),
+        new IndexReply.Streams(
+            Optional.of(
+                new StreamPage(
+                    Samples.id(1),
+                    ObjectEncryption.SSE_S3,
+                    Samples.SEALED,
+                    false,
+                    object().extents(),
+                    true))),
         new IndexReply.Refused("NoSuchKey", "no", Map.of("Key", "k")));
   }
 

@@ -103,7 +103,7 @@ final class CommitKeysTest {
         new IndexCall.PutPart(bucket, "k", "u", extent(under), Optional.empty()),
         completion(under, under),
         completion(Samples.SEALED, under),
-        new IndexCall.Reencrypt(bucket, "k", Optional.empty(), rewrapped));
+        new IndexCall.Reencrypt(bucket, "k", Optional.empty(), rewrapped, Optional.empty()));
   }
 
   private void assertRefused(S3Error error, List<IndexCall.Write> writes) {

@@ -60,7 +60,8 @@ final class KeyDecisionsTest {
   private Optional<ObjectRecord> change(Optional<String> version, List<byte[]> before, int after) {
     var keys = new NewKeys(before, KMS, Samples.OTHER_SEALED, keys(after, before.size()));
     return view.apply(
-        KeyDecisions.reencrypt(view, BUCKET, "k", version, keys, () -> Optional.of(Samples.NOW)));
+        KeyDecisions.reencrypt(
+            view, BUCKET, "k", version, keys, true, () -> Optional.of(Samples.NOW)));
   }
 
   private ObjectRecord find(Optional<String> version) {
@@ -96,7 +97,7 @@ final class KeyDecisionsTest {
   }
 
   @Test
-  void lockedObjectKeepsItsKey() {
+  void lockedObjectUnderSseS3GetsNoKmsKey() {
     var plain = object(1, 1);
     var held = ObjectLock.NONE.withLegalHold(true).in(plain.info().headers());
     var id = put(new ObjectRecord(plain.info().withHeaders(held), plain.extents()));

@@ -6,29 +6,39 @@ import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.StreamOwner;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
+import coffer.store.encryption.SseAlgorithm;
+import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
+import coffer.store.object.ReencryptionPlan;
 import coffer.store.object.Requester;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /**
  * The change of an object's KMS key: the data keys of its streams are wrapped under a new sealed
  * key, and the index replaces all of them at once. Begins again if the object changes meanwhile.
+ *
+ * @param dataKeysLeaked whether the data must be encrypted anew instead. A data key that has leaked
+ *     would otherwise pass for a safe one under its new sealed key
  */
-record Reencryption(
+record Rewrapping(
     ObjectIndex index,
     StoredStreams streams,
     Bucket bucket,
     String key,
     ObjectEncryption changed,
-    Requester requester) {
+    Requester requester,
+    boolean despiteLock,
+    BooleanSupplier dataKeysLeaked) {
   private static final int ATTEMPTS = 5;
 
   /** Data keys that are wrapped at a time; an object may have 10,000. */
@@ -60,7 +70,10 @@ record Reencryption(
 
   private CompletionStage<Optional<ObjectInfo>> change(
       ObjectRecord object, Optional<String> versionId) {
-    object.info().encryption().requireUpdatable();
+    requireSameLayers(object.info().encryption());
+    if (dataKeysLeaked.getAsBoolean()) {
+      return reencrypt(object.info(), versionId);
+    }
     return streams
         .wrappingKeys()
         .choose(bucket, key, changed, requester.principal())
@@ -77,7 +90,39 @@ record Reencryption(
                                     object.extents().stream().map(Extent::wrappedKey).toList(),
                                     changed,
                                     under,
-                                    keys))));
+                                    keys),
+                                despiteLock)));
+  }
+
+  /** The caller chose the new encryption for an object that may have been replaced since. */
+  private void requireSameLayers(ObjectEncryption present) {
+    if (changed.algorithm() != SseAlgorithm.AWS_KMS_DSSE) {
+      present.requireUpdatable();
+    } else if (present.algorithm() != SseAlgorithm.AWS_KMS_DSSE) {
+      throw new StoreException(Failure.CONFLICT);
+    }
+  }
+
+  private CompletionStage<Optional<ObjectInfo>> reencrypt(
+      ObjectInfo object, Optional<String> versionId) {
+    if (ObjectLock.of(object.headers()).isInForce(streams.clock().instant())
+        && !(despiteLock && object.encryption().algorithm().usesKms())) {
+      throw NewKeys.locked();
+    }
+    var owner = StreamOwner.version(bucket, key, object.versionId().orElse("null"));
+    var plan =
+        new ReencryptionPlan(
+            present -> {
+              requireSameLayers(present);
+              return changed;
+            },
+            _ -> true,
+            requester,
+            ReencryptionPlan.Pacer.NONE);
+    return CompletableFuture.supplyAsync(
+            () -> new Reencryptor(index, streams).reencrypt(owner, plan),
+            task -> Thread.ofVirtual().name("coffer-reencryption").start(task))
+        .thenCompose(_ -> index.info(bucket, key, versionId));
   }
 
   private CompletionStage<List<byte[]>> wrapped(
