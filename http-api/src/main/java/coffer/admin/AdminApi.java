@@ -337,7 +337,10 @@ public final class AdminApi implements AutoCloseable {
               arrival.channel() == Channel.SOCKET);
       boolean stream = answer.isStream();
       var whole = new ArrayList<byte[]>();
-      Consumer<byte[]> out = stream ? call::send : whole::add;
+      Consumer<byte[]> out =
+          stream
+              ? call::send
+              : json -> whole.add(ObjectNames.redact(route, arrival.permissions(), json));
       if (stream) {
         record(null);
       }

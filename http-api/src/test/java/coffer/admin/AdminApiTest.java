@@ -94,6 +94,24 @@ final class AdminApiTest {
   }
 
   @Test
+  void monitoringSeesNoObjectNamesOnAnyNode() {
+    var route =
+        AdminRoute.get(
+            "replication", "GetBucketReplicationStatus", AdminRoute.None.class, Object.class);
+    var rule = Map.of("failed", 7, "lastRefusal", "salaries: no", "lastOutage", "PUT /salaries");
+    List.of(one, two).forEach(api -> api.add(route, (_, _) -> Map.of("rule", List.of(rule))));
+    AdminApi.Permissions monitoring =
+        action -> Optional.of("denied").filter(_ -> !action.matches("coffer:(Get|List).*"));
+    for (var target : List.of("replication", "replication?node=" + TWO.id())) {
+      var request = request("GET", target, "");
+      var redacted = new String(one.fromPort(request, monitoring).whole(), StandardCharsets.UTF_8);
+      assertTrue(redacted.contains("7") && !redacted.contains("salaries"), redacted);
+      var whole = new String(one.fromSocket(request).whole(), StandardCharsets.UTF_8);
+      assertTrue(whole.contains("salaries: no"), whole);
+    }
+  }
+
+  @Test
   void inputIsNeverIgnoredAndErrorsQuoteNoValue() {
     Map.of(
             "", "the parameter drive is missing",
