@@ -9,13 +9,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.UUID;
 
-/** A bucket with objects of 4 KiB, and the jobs that work on it. */
+/** A bucket with objects of one size, and the jobs that work on it. */
 record JobBucket(Server server, int objects) {
   static final String NAME = "objects";
   static final int CONNECTIONS = 16;
   static final String TAG = "<Key>by</Key><Value>bench</Value>";
   static final String TAGGING =
       "<S3PutObjectTagging><TagSet><member>" + TAG + "</member></TagSet></S3PutObjectTagging>";
+
+  static final String COPY =
+      "<S3PutObjectCopy><TargetResource>arn:aws:s3:::"
+          + NAME
+          + "</TargetResource><TargetKeyPrefix>copy</TargetKeyPrefix></S3PutObjectCopy>";
 
   private static final String ACCOUNT = "000000000000";
   private static final Duration POLL = Duration.ofMillis(100);
@@ -29,6 +34,9 @@ record JobBucket(Server server, int objects) {
       {"Statement": {"Effect": "Allow", "Action": ["s3:*", "kms:*"], "Resource": "*"}}
       """;
 
+  /** A job yields to clients until the node has had none for five seconds. */
+  private static final Duration PAUSE = Duration.ofSeconds(6);
+
   /** A request about one object. */
   interface Request {
     void send(Client client, String key) throws IOException;
@@ -40,7 +48,7 @@ record JobBucket(Server server, int objects) {
   }
 
   /** Creates the bucket, its objects and the role of its jobs. */
-  void fill() throws IOException, InterruptedException {
+  void fill(int objectBytes) throws IOException, InterruptedException {
     try (var client = server.client(NAME)) {
       client.createBucket();
       client.iam("Action=CreateRole&RoleName=job&AssumeRolePolicyDocument=" + Client.encode(TRUST));
@@ -48,7 +56,7 @@ record JobBucket(Server server, int objects) {
           "Action=PutRolePolicy&RoleName=job&PolicyName=all&PolicyDocument="
               + Client.encode(POLICY));
     }
-    var body = Body.ofLength(4096);
+    var body = Body.ofLength(objectBytes);
     forEach((client, key) -> client.put(key, body));
   }
 
@@ -109,5 +117,13 @@ record JobBucket(Server server, int objects) {
         throw new IOException("the job has not done all its tasks: " + job);
       }
     }
+  }
+
+  /** Returns the objects per second of work on all of them, which begins on an idle node. */
+  double rate(Step work) throws IOException, InterruptedException {
+    Thread.sleep(PAUSE);
+    long start = System.nanoTime();
+    work.take();
+    return objects * 1e9 / (double) (System.nanoTime() - start);
   }
 }

@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.util.List;
 
 /** The live heap of a node from the manifest of a job to its report, for two lengths of job. */
-public record JobHeap(int objects, int tasks, PrintStream out) {
+public record JobHeap(int objects, int objectBytes, int tasks, PrintStream out) {
 
   /** Prints the peaks for a tenth of the tasks and for all, each on a new node. */
   public void run(Servers servers) throws IOException, InterruptedException {
@@ -15,7 +15,7 @@ public record JobHeap(int objects, int tasks, PrintStream out) {
       var heap = new LiveHeap(servers.folder().resolve(length + ".gc.log"));
       var server = servers.coffer("tasks" + length, "-Xmx256m " + heap.jvmOption());
       var bucket = new JobBucket(server, objects);
-      bucket.fill();
+      bucket.fill(objectBytes);
       bucket.run(
           JobBucket.TAGGING, bucket.manifest(length), length, () -> heap.collect(server.process()));
       out.printf("%,10d tasks: live heap at most %d MiB%n", length, heap.peakSoFar());

@@ -4,14 +4,11 @@ import coffer.bench.event.Servers;
 import coffer.bench.turn.Spread;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Jobs in turns with a client that sends the same requests over 16 connections. */
-public record JobSpeed(int objects, int turns, PrintStream out) {
-  /** A job yields to clients until the node has had none for five seconds. */
-  private static final Duration PAUSE = Duration.ofSeconds(6);
+public record JobSpeed(int objects, int objectBytes, int turns, PrintStream out) {
 
   /** An operation, for a job and for a client. */
   private record Case(String name, String operation, JobBucket.Request request) {}
@@ -19,15 +16,15 @@ public record JobSpeed(int objects, int turns, PrintStream out) {
   /** Prints the rates of each operation. A first turn warms up. */
   public void run(Servers servers) throws IOException, InterruptedException {
     var bucket = new JobBucket(servers.coffer("coffer", ""), objects);
-    bucket.fill();
+    bucket.fill(objectBytes);
     var manifest = bucket.manifest(objects);
     for (var one : cases(bucket)) {
       var ofClient = new ArrayList<Double>();
       var ofJob = new ArrayList<Double>();
       var ratios = new ArrayList<Double>();
       for (int turn = 0; turn <= turns; turn++) {
-        double client = rate(() -> bucket.forEach(one.request()));
-        double job = rate(() -> bucket.run(one.operation(), manifest, objects, () -> {}));
+        double client = bucket.rate(() -> bucket.forEach(one.request()));
+        double job = bucket.rate(() -> bucket.run(one.operation(), manifest, objects, () -> {}));
         if (turn > 0) {
           ofClient.add(client);
           ofJob.add(job);
@@ -46,13 +43,6 @@ public record JobSpeed(int objects, int turns, PrintStream out) {
     }
   }
 
-  private double rate(JobBucket.Step work) throws IOException, InterruptedException {
-    Thread.sleep(PAUSE);
-    long start = System.nanoTime();
-    work.take();
-    return objects * 1e9 / (double) (System.nanoTime() - start);
-  }
-
   private static List<Case> cases(JobBucket bucket) throws IOException {
     var tags = "<Tagging><TagSet><Tag>" + JobBucket.TAG + "</Tag></TagSet></Tagging>";
     String encryption;
@@ -69,16 +59,9 @@ public record JobSpeed(int objects, int turns, PrintStream out) {
             "tag",
             JobBucket.TAGGING,
             (client, key) -> client.request("PUT", key, "tagging=", tags)),
+        new Case("copy", JobBucket.COPY, (client, key) -> client.copy(key, "copy/" + key)),
         new Case(
-            "copy",
-            """
-            <S3PutObjectCopy><TargetResource>arn:aws:s3:::%s</TargetResource>
-            <TargetKeyPrefix>copy</TargetKeyPrefix></S3PutObjectCopy>
-            """
-                .formatted(JobBucket.NAME),
-            (client, key) -> client.copy(key, "copy/" + key)),
-        new Case(
-            "re-encrypt",
+            "rewrap",
             "<S3UpdateObjectEncryption>" + encryption + "</S3UpdateObjectEncryption>",
             (client, key) -> client.request("PUT", key, "encryption=", encryption)));
   }
