@@ -14,6 +14,7 @@ import re
 import subprocess
 import unittest
 import urllib.parse
+from typing import Any
 
 import boto3
 import jobs
@@ -55,6 +56,10 @@ def suspended(source=None, operation=TAGGING, **more):
 
 def copy_to(bucket, **more):
     return {"S3PutObjectCopy": {"TargetResource": arn(bucket), **more}}
+
+
+def reencrypt(**arguments: str) -> dict[str, Any]:
+    return {"LambdaInvoke": {"FunctionArn": "coffer-reencrypt", **({"UserArguments": arguments} if arguments else {})}}
 
 
 def error(call, **named):
@@ -212,6 +217,8 @@ class Api(unittest.TestCase):
         directory = "a--zone1-az1--x-s3"
         for cause, more in {
             "NotImplemented.*LambdaInvoke": {"operation": {"LambdaInvoke": {"FunctionArn": "f"}}},
+            "InvalidRequest.*UserArguments": {"operation": reencrypt(KeyId="a")},
+            "InvalidRequest.*ARN of a KMS key": {"operation": reencrypt(KMSKeyArn="alias/a")},
             "NotImplemented.*S3ReplicateObject": {"operation": {"S3ReplicateObject": {}}},
             "NotImplemented.*GLACIER": {"operation": copy_to(HOME, StorageClass="GLACIER")},
             "InvalidRequest.*NewObjectTagging": {"operation": copy_to(directory, NewObjectTagging=[{"Key": "a", "Value": "b"}])},
@@ -333,6 +340,66 @@ class Permissions(unittest.TestCase):
         job = run(one_object())["JobId"]
         (record,) = events("CreateJob", responseElements=job)
         self.assertEqual((ROLE, "S3PutObjectTagging"), (record["requestParameters"]["roleArn"], record["requestParameters"]["operation"]))
+
+
+class Reencryption(unittest.TestCase):
+    @staticmethod
+    def seen(place: dict[str, str]) -> dict[str, str]:
+        """All that a client learns by reading a version."""
+        answer = S3.get_object(**place, ChecksumMode="ENABLED")
+        headers = answer["ResponseMetadata"]["HTTPHeaders"]
+        kept = {name: value for name, value in headers.items() if name not in ("date", "x-amz-request-id", "x-amz-id-2")}
+        return kept | {"content": hashlib.sha256(answer["Body"].read()).hexdigest()}
+
+    def test_locked_and_older_versions_change_only_their_key(self) -> None:
+        bucket, old, new = jobs.bucket(ObjectLockEnabledForBucket=True), new_key(), new_key()
+        place, kms = {"Bucket": bucket, "Key": "a"}, {"ServerSideEncryption": "aws:kms", "SSEKMSKeyId": old}
+        modes = [{}, kms, kms | {"BucketKeyEnabled": True}, kms | {"ServerSideEncryption": "aws:kms:dsse"}]
+        lock = {"ObjectLockMode": "COMPLIANCE", "ObjectLockRetainUntilDate": LATER}
+        written = [S3.put_object(**place, **mode, **lock, Body=os.urandom(size), Tagging="a=b")
+                   for mode in modes for size in (0, 100, 100_000, 1_200_000)]
+        upload = place | {"UploadId": S3.create_multipart_upload(**place, **kms)["UploadId"]}
+        parts = [{"PartNumber": number, "ETag": S3.upload_part(**upload, PartNumber=number, Body=os.urandom(size))["ETag"]}
+                 for number, size in ((1, 5 << 20), (3, 100_000))]
+        written.append(S3.complete_multipart_upload(**upload, MultipartUpload={"Parts": parts}))
+        S3.delete_object(**place)
+        versions = [place | {"VersionId": one["VersionId"]} for one in written]
+        before = [self.seen(version) for version in versions]
+
+        self.assertEqual((17, 17, 0), counts(run(jobs.generated(bucket), reencrypt())))
+        self.assertEqual(before, [self.seen(version) for version in versions])
+
+        moved = run(jobs.generated(bucket), reencrypt(KMSKeyArn=new))
+        self.assertEqual((17, 13, 4), counts(moved))
+        self.assertEqual(4, sum("keeps its mode" in row[-1] for row in rows(moved)))
+        KMS.disable_key(KeyId=old)
+        self.assertEqual(json.loads(json.dumps(before).replace(old, new)), [self.seen(version) for version in versions])
+
+    def test_directory_bucket_keeps_its_key(self) -> None:
+        place, key = {"Bucket": directory_bucket(), "Key": "log"}, new_key()
+        S3.put_bucket_encryption(Bucket=place["Bucket"], ServerSideEncryptionConfiguration={
+            "Rules": [{"ApplyServerSideEncryptionByDefault": {"SSEAlgorithm": "aws:kms", "KMSMasterKeyID": key}}]})
+        for part in range(40):
+            S3.put_object(**place, Body=os.urandom(10), WriteOffsetBytes=10 * part)
+        before, source = self.seen(place), jobs.generated(place["Bucket"])
+        KMS.rotate_key_on_demand(KeyId=key)
+        self.assertEqual((1, 1, 0), counts(run(source, reencrypt())))
+        self.assertIn("keeps its KMS key", rows(run(source, reencrypt(KMSKeyArn=new_key())))[0][-1])
+        self.assertEqual(before, self.seen(place))
+
+    def test_sse_c_and_missing_objects_are_failed_tasks(self) -> None:
+        bucket = jobs.bucket()
+        S3.put_object(Bucket=bucket, Key="secret", SSECustomerAlgorithm="AES256", SSECustomerKey="k" * 32)
+        self.assertRegex(str(rows(run(of(bucket, "secret", "missing"), reencrypt()))), "SSE-C.*NoSuchKey")
+
+    def test_reencryption_obeys_each_denial(self) -> None:
+        bucket, old = jobs.bucket(), new_key()
+        S3.put_object(Bucket=bucket, Key="a", Body=b"a", ServerSideEncryption="aws:kms", SSEKMSKeyId=old)
+        staying = dict.fromkeys(("s3:UpdateObjectEncryption", "s3:PutObject", "kms:Decrypt", "kms:GenerateDataKey"), reencrypt())
+        for action, operation in (staying | {"kms:ReEncryptFrom": reencrypt(KMSKeyArn=new_key())}).items():
+            with self.subTest(action):
+                role = jobs.role(statement("Allow", "*"), statement("Deny", action, [old, arn(bucket) + "/a"]))
+                self.assertIn(action, rows(run(of(bucket, "a"), operation, RoleArn=role))[0][-1])
 
 
 class Operations(unittest.TestCase):

@@ -234,6 +234,9 @@ TASKS = {
          METADATA: Proven("s3:PutInventoryConfiguration", "test_generated_manifest_is_filtered_and_saved"),
          WRITES: Proven("s3:PutObject", "test_job_fails_before_any_task_if_it_cannot_finish"),
          LOCKS: Proven("s3:PutObjectLegalHold", "test_locks")},
+    "http/s3/operation/object/ReencryptObject":
+        {WRITES: Proven("s3:UpdateObjectEncryption", "test_reencryption_obeys_each_denial"),
+         KEY: Proven("kms:Decrypt", "test_reencryption_obeys_each_denial")},
     "node/start/NodeJobs:expiry-of-jobs": {DELETES: Excepted("Lifecycle")},
     "node/index/outbox/ReplicatedOutboxes":
         {METADATA: REPORTS, WRITES: Proven("sqs:SendMessage", "test_policy_admits_a_foreign_bucket_and_shuts_it_out_again")},
@@ -254,7 +257,7 @@ TASKS = {
     # These work for a request, whose route has the effects.
     """kms/actor/KmsActor kms/key/CalculationThreads http/s3/operation/DigestThreads http/sqs/SqsEndpoint http/control/JobCalls
        node/replication/SiteTrial node/object/filesystem/FileThreads node/start/event/ForwardedMessages
-       node/start/ClientServices:review-of-listeners node/start/NodeHolds:*""": {},
+       node/object/Rewrapping node/start/ClientServices:review-of-listeners node/start/NodeHolds:*""": {},
     # These touch nothing of an account.
     """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:*
        node/start/NodeSupervisor node/start/StartupFutures

@@ -282,10 +282,8 @@ public final class Gateway {
   public JobGateway forJobs() {
     var shared = dependencies.services();
     return new JobGateway(
-        call -> {
-          var route = router.route(call.request(), "s3");
-          return admitted.withinLimits(call, paced -> operations.handle(route, paced));
-        },
+        call -> handleForJob(router.route(call.request(), "s3"), call),
+        handler -> call -> handleForJob(S3Operations.reencryption(handler), call),
         environment.access(),
         environment.roles(),
         environment.encryption(),
@@ -294,6 +292,10 @@ public final class Gateway {
         environment.objects(),
         shared.region(),
         shared.strictness());
+  }
+
+  private CompletionStage<S3Response> handleForJob(Route route, S3Call call) {
+    return admitted.withinLimits(call, paced -> operations.handle(route, paced));
   }
 
   /** Creates the listener for KMS calls, which updates the metrics and the audit log. */

@@ -75,6 +75,17 @@ public enum Leniency {
       "They are accepted in stores created by 0.3.0 or earlier.",
       "`403 AccessDenied`, unless you set `kms-parts-require-decrypt = false`."),
 
+  UPDATE_OF_DSSE(
+      Area.ENCRYPTION,
+      "UpdateObjectEncryption of a DSSE-KMS object",
+      "It moves to the new key and keeps both layers, without a bucket key.",
+      "`400 InvalidRequest`"),
+  UPDATE_OF_LOCKED_VERSION(
+      Area.ENCRYPTION,
+      "UpdateObjectEncryption of a locked version that is under a KMS key",
+      "It moves to the new key and keeps its lock.",
+      "`403 AccessDenied`"),
+
   // Other S3 requests
 
   ACL_WITHOUT_EFFECT(

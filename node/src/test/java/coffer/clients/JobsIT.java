@@ -1,11 +1,13 @@
 package coffer.clients;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +20,21 @@ final class JobsIT {
     try (var server = StartedServer.embeddedWithGuest(folder)) {
       var output = new PythonScript("test_jobs.py").run(server, server.endpoint(), 5);
       assertTrue(output.contains("Ran "), output);
+      operatorCancelsASuspendedJob("--data=" + server.data());
     }
+  }
+
+  /** The script leaves some jobs unconfirmed. */
+  private static void operatorCancelsASuspendedJob(String store) throws Exception {
+    var listed = Coffer.launch("job", "list", store);
+    var row = Pattern.compile("([-0-9a-f]{36}) +([0-9]{12}) .* Suspended ").matcher(listed);
+    assertTrue(row.find(), listed);
+    var id = row.group(1);
+    var cancelled = Coffer.run("job", "cancel", id, store);
+    assertTrue(cancelled.contains("is Cancelled"), cancelled);
+    assertFalse(Coffer.run("job", "list", store).contains(id));
+    assertTrue(Coffer.run("job", "list", "--account", row.group(2), store).contains(id));
+    assertTrue(Coffer.run("job", "cancel", id, store).contains("no unfinished job"));
   }
 
   @Test

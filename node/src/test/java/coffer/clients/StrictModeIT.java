@@ -327,6 +327,37 @@ final class StrictModeIT {
         200, asRoot(mode, "s3", "PUT", "/customer/k", CustomerKeys.headers(), "data").statusCode());
   }
 
+  @BothModes({Leniency.UPDATE_OF_DSSE, Leniency.UPDATE_OF_LOCKED_VERSION})
+  void dualLayerAndLockedVersionsMoveToAnotherKey(Strictness mode) throws Exception {
+    try (var s3 = server(mode).s3();
+        var kms = server(mode).kms()) {
+      s3.createBucket(create -> create.bucket("moved").objectLockEnabledForBucket(true));
+      var old = kms.createKey().keyMetadata().arn();
+      var next = kms.createKey().keyMetadata().arn();
+      var update =
+          "<ObjectEncryption><SSE-KMS><KMSKeyArn>%s</KMSKeyArn></SSE-KMS></ObjectEncryption>"
+              .formatted(next);
+      boolean strict = mode == Strictness.STRICT;
+      for (var algorithm : List.of("aws:kms", "aws:kms:dsse")) {
+        s3.putObject(
+            put ->
+                put.bucket("moved")
+                    .key("k")
+                    .serverSideEncryption(algorithm)
+                    .ssekmsKeyId(old)
+                    .objectLockLegalHoldStatus("ON"),
+            RequestBody.fromString("data"));
+        var answer = asRoot(mode, "s3", "PUT", "/moved/k?encryption", Map.of(), update);
+        int refusal = algorithm.equals("aws:kms") ? 403 : 400;
+        assertEquals(strict ? refusal : 200, answer.statusCode(), answer.body());
+        var read = s3.getObjectAsBytes(get -> get.bucket("moved").key("k"));
+        assertEquals("data", read.asUtf8String());
+        assertEquals(algorithm, read.response().serverSideEncryptionAsString());
+        assertEquals(strict ? old : next, read.response().ssekmsKeyId());
+      }
+    }
+  }
+
   @BothModes(Leniency.KMS_WITHOUT_TLS)
   void kmsObjectsNeedTlsExceptOnThisHost(Strictness mode) throws Exception {
     var plain = Map.of("X-Forwarded-For", "192.0.2.1", "X-Forwarded-Proto", "http");

@@ -113,9 +113,11 @@ record AssumedRole(JobGateway gateway, Transfers transfers, Job job, JobRequest 
   public void requireSource(String bucket) {
     var operation = request.operation();
     if (BucketNames.kindOf(bucket) == BucketKind.DIRECTORY
-        && !(operation instanceof JobOperation.Copy)) {
+        && !(operation instanceof JobOperation.Copy
+            || operation instanceof JobOperation.Reencrypt)) {
       throw new JobException(
-          S3Error.InvalidRequest.code(), "Directory buckets support only S3PutObjectCopy.");
+          S3Error.InvalidRequest.code(),
+          "Directory buckets support only S3PutObjectCopy and re-encryption.");
     }
     if (operation instanceof JobOperation.Change change && change.locks()) {
       var read = Request.of("GET", bucket, "").asking("object-lock", "");

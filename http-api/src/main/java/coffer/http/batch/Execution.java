@@ -39,6 +39,7 @@ final class Execution {
 
   private final JobResources shared;
   private final Jobs jobs;
+  private final String account;
   private final Role role;
   private final Optional<Report> report;
   private final Stop stop;
@@ -53,6 +54,7 @@ final class Execution {
     this.shared = shared;
     this.jobs = shared.jobs();
     this.job = job;
+    this.account = job.account();
     this.report = report;
     this.role = role;
     this.stop = stop;
@@ -107,7 +109,7 @@ final class Execution {
     try {
       var task = waiting.orElseGet(tasks::next);
       waiting = Optional.of(task);
-      if (shared.workers().tryAcquire(WAIT_MS, TimeUnit.MILLISECONDS) && !start(task)) {
+      if (shared.workers().tryAcquire(account, 1, Duration.ofMillis(WAIT_MS)) && !start(task)) {
         Thread.sleep(WAIT_MS);
       }
     } catch (JobException failed) {
@@ -123,7 +125,7 @@ final class Execution {
       work = role.admit(task);
     } finally {
       if (work.isEmpty()) {
-        shared.workers().release();
+        shared.workers().release(account, 1);
       }
     }
     work.ifPresent(this::fork);
@@ -135,7 +137,7 @@ final class Execution {
         new FutureTask<>(work) {
           @Override
           protected void done() {
-            shared.workers().release();
+            shared.workers().release(account, 1);
           }
         };
     waiting = Optional.empty();

@@ -13,10 +13,14 @@ import coffer.store.job.Jobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -41,6 +45,12 @@ public final class JobRunner implements AutoCloseable {
 
   /** The most steps at a time. Each may hold a window of tasks, or the files of a report. */
   static final int STEPS_MAX = 4;
+
+  /** The most steps of one account, so that its many jobs leave room for those of others. */
+  private static final int ACCOUNT_STEPS_MAX = 2;
+
+  /** So many steps give up their places while they wait for their last tasks, which may be slow. */
+  private static final int DRAINING_MAX = 28;
 
   /** The time that a step gets while others wait. */
   static final Duration TURN = Duration.ofSeconds(10);
@@ -78,6 +88,14 @@ public final class JobRunner implements AutoCloseable {
       this.due = due;
       this.failures = failures;
       this.thread = Thread.ofVirtual().name("coffer-job").unstarted(() -> take(this));
+    }
+
+    String account() {
+      return due.job().account();
+    }
+
+    boolean isDraining() {
+      return due.step() == Step.RUN && stop.isAsked();
     }
   }
 
@@ -135,12 +153,7 @@ public final class JobRunner implements AutoCloseable {
         .removeIf(of -> !of.getValue().thread.isAlive() && !byId.containsKey(of.getKey()));
     long now = nanoTime.getAsLong();
     var running = turns.values().stream().filter(turn -> turn.thread.isAlive()).toList();
-    var waiting =
-        due.stream()
-            .filter(one -> mayBegin(one, now))
-            .sorted(Comparator.comparingLong((Due one) -> sinceLastTurn(one, now)).reversed())
-            .toList();
-    int free = STEPS_MAX - running.size();
+    var mustYield = beginSteps(inOrderOfTurns(due, now), running);
     for (var turn : running) {
       var wanted = byId.get(turn.due.job().id());
       if (wanted != null && wanted.job().status() == JobStatus.Cancelling) {
@@ -149,11 +162,46 @@ public final class JobRunner implements AutoCloseable {
         }
       } else if (wanted == null
           || wanted.step() != turn.due.step()
-          || (waiting.size() > free && now - turn.begunAt >= TURN.toNanos())) {
+          || (mustYield.contains(turn.account()) && now - turn.begunAt >= TURN.toNanos())) {
         turn.stop.ask();
       }
     }
-    waiting.stream().limit(free).forEach(this::begin);
+  }
+
+  /** The steps that may begin: first by how long their account has waited, then their job. */
+  private List<Due> inOrderOfTurns(List<Due> due, long now) {
+    var waited =
+        turns.values().stream()
+            .collect(Collectors.toMap(Turn::account, turn -> now - turn.begunAt, Math::min));
+    return due.stream()
+        .filter(one -> mayBegin(one, now))
+        .sorted(
+            Comparator.comparingLong(
+                    (Due one) -> waited.getOrDefault(one.job().account(), Long.MAX_VALUE))
+                .thenComparingLong(one -> sinceLastTurn(one, now))
+                .reversed())
+        .toList();
+  }
+
+  /**
+   * Begins the steps for which there is room, and returns the accounts that keep the rest waiting.
+   */
+  private Set<String> beginSteps(List<Due> waiting, List<Turn> running) {
+    var accounts = new ArrayList<>(running.stream().map(Turn::account).toList());
+    long draining = running.stream().filter(Turn::isDraining).limit(DRAINING_MAX).count();
+    var mustYield = new HashSet<String>();
+    for (var due : waiting) {
+      var account = due.job().account();
+      if (Collections.frequency(accounts, account) >= ACCOUNT_STEPS_MAX) {
+        mustYield.add(account);
+      } else if (accounts.size() - draining >= STEPS_MAX) {
+        mustYield.addAll(accounts);
+      } else {
+        begin(due);
+        accounts.add(account);
+      }
+    }
+    return mustYield;
   }
 
   private boolean mayBegin(Due due, long now) {

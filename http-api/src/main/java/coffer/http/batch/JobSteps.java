@@ -11,6 +11,7 @@ import coffer.store.job.JobStatus;
 import coffer.store.job.Jobs;
 import coffer.store.job.Manifest;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -104,7 +105,6 @@ record JobSteps(JobResources shared, JobRequest request, Role role, Stop stop) {
     if (position.isEmpty()) {
       return Optional.of(begun);
     }
-    long room = TASKS_MAX - tasksOfOthers(begun);
     var job = Optional.of(begun);
     try (var source =
         Manifests.open(request.manifest(), position.filter(at -> !at.isEmpty()), role.objects())) {
@@ -118,12 +118,11 @@ record JobSteps(JobResources shared, JobRequest request, Role role, Stop stop) {
         if (before.total() == 0 && !page.tasks().isEmpty()) {
           role.requireSource(page.tasks().getFirst().bucket());
         }
-        if (before.total() + page.tasks().size() > room) {
-          throw new JobException(
-              "TooManyTasks",
-              "The unfinished jobs of an account can have " + TASKS_MAX + " tasks together.");
-        }
-        var after = before.listed(page.tasks().size(), page.next());
+        var rows = jobs().tasks(begun).append(before.total(), page.tasks());
+        long bytes =
+            rows.stream().mapToLong(row -> Objects.requireNonNull(row.value()).length).sum();
+        var after = before.listed(page.tasks().size(), bytes, page.next());
+        requireRoom(begun, after);
         job =
             jobs()
                 .change(
@@ -133,17 +132,28 @@ record JobSteps(JobResources shared, JobRequest request, Role role, Stop stop) {
                             .filter(
                                 _ ->
                                     stored.status().prepares() && stored.progress().equals(before)),
-                    jobs().tasks(begun).append(before.total(), page.tasks()));
+                    rows);
       }
     }
     return job;
   }
 
-  private long tasksOfOthers(Job job) {
-    return jobs().unfinished(job.account()).stream()
-        .filter(other -> !other.id().equals(job.id()))
-        .mapToLong(other -> other.progress().total())
-        .sum();
+  /** Is asked for each page, since another job of the account may be growing too. */
+  private void requireRoom(Job job, Job.Progress wanted) {
+    long tasks = wanted.total();
+    long bytes = wanted.countedBytes();
+    for (var other : jobs().unfinished(job.account())) {
+      if (!other.id().equals(job.id())) {
+        tasks += other.progress().total();
+        bytes += other.progress().countedBytes();
+      }
+    }
+    if (tasks > TASKS_MAX || bytes > shared.taskBytesMax()) {
+      throw new JobException(
+          "TooManyTasks",
+          "The unfinished jobs of an account can have %d tasks together, of %d MiB compressed."
+              .formatted(TASKS_MAX, shared.taskBytesMax() >> 20));
+    }
   }
 
   private Job.Progress withSavedManifest(Job job) {

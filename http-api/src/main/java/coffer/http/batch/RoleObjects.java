@@ -9,6 +9,7 @@ import coffer.http.s3.header.VersionIds;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.sse.EncryptionHeaders;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.encryption.SseAlgorithm;
 import coffer.store.job.Destination;
@@ -153,7 +154,11 @@ record RoleObjects(AssumedRole role, JobGateway gateway, Transfers transfers)
   /** Each page needs the permission anew. */
   @Override
   public Objects.VersionListing listVersions(Objects.VersionQuery query) {
-    listable(query.bucket().name(), Optional.of(query.bucket().account()));
+    var bucket = query.bucket();
+    // Directory buckets refuse the header with the expected owner.
+    listable(
+        bucket.name(),
+        Optional.of(bucket.account()).filter(_ -> bucket.kind() != BucketKind.DIRECTORY));
     return gateway.objects().listVersions(query).toCompletableFuture().join();
   }
 

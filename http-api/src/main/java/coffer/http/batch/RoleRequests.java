@@ -4,6 +4,7 @@ import coffer.http.auth.S3Call;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.header.VersionIds;
+import coffer.http.s3.operation.object.ReencryptObject;
 import coffer.http.wire.Entity;
 import coffer.http.wire.Headers;
 import coffer.http.wire.Query;
@@ -87,13 +88,28 @@ record RoleRequests(JobGateway gateway, Transfers transfers, Principal role, Sto
   }
 
   S3Response send(Request request, Consumer<ByteString> content) {
-    try (var transfer = transfers.begin(stop)) {
+    try (var transfer = transfers.begin(role.account(), stop)) {
       var response =
           call(request, call -> gateway.operations().handle(call.with(call.request(), transfer)));
       transfer.drain(response, content);
       return response;
     } catch (RuntimeException failed) {
       throw S3Errors.forClient(failed);
+    }
+  }
+
+  /** Re-encrypts a version. Its bytes count towards the account's limit like those of a copy. */
+  void reencrypt(Task task, Optional<String> keyArn) {
+    try (var transfer = transfers.begin(role.account(), stop)) {
+      var meter = gateway.admission().meter(role);
+      var operation =
+          new ReencryptObject(
+              gateway.access(),
+              gateway.encryption(),
+              gateway.objects(),
+              keyArn,
+              (length, read) -> transfer.nextPart(length, read).thenApply(meter::paced));
+      call(Request.of("PUT", task), gateway.reencryption().apply(operation)::handle);
     }
   }
 

@@ -35,6 +35,10 @@ record TaskRequests(RoleRequests requests, Task task) {
       case JobOperation.Copy copy -> sent(copy(copy));
       case JobOperation.Change change -> sent(change(change));
       case JobOperation.ComputeChecksum checksum -> checksum(checksum);
+      case JobOperation.Reencrypt(var keyArn) -> {
+        requests.reencrypt(task, keyArn);
+        yield SUCCESSFUL;
+      }
     };
   }
 

@@ -7,10 +7,10 @@ import coffer.http.wire.Turn;
 import coffer.kms.stage.RequestScope;
 import coffer.store.HeapShare;
 import coffer.store.object.Plaintext;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
@@ -29,14 +29,16 @@ final class Transfers {
   /** The bytes that are paid for at a time. */
   private static final int STEP_BYTES = 1 << 20;
 
+  /** How soon a transfer that waits for memory notices that its job is cancelled. */
+  private static final Duration CANCEL_CHECK = Duration.ofSeconds(1);
+
   private static final Executor WAITERS =
       task -> Thread.ofVirtual().name("coffer-job-transfer").start(task);
 
   private final Materializer streams;
   private final Pace pace;
-  private final Semaphore memoryKib =
-      new Semaphore(
-          Math.clamp(HeapShare.TRANSFERS.bytes() / 4 >> 10, TRANSFER_KIB_MAX, 1 << 20), true);
+  private final FairShare memoryKib =
+      new FairShare(Math.clamp(HeapShare.TRANSFERS.bytes() / 4 >> 10, TRANSFER_KIB_MAX, 1 << 20));
 
   Transfers(Materializer streams, Pace pace) {
     this.streams = streams;
@@ -44,8 +46,8 @@ final class Transfers {
   }
 
   /** The transfer of one request; closing it returns its memory. */
-  Transfer begin(Stop stop) {
-    return new Transfer(stop);
+  Transfer begin(String account, Stop stop) {
+    return new Transfer(account, stop);
   }
 
   /** Counts bytes that were not read through a transfer. */
@@ -60,12 +62,15 @@ final class Transfers {
 
   /** See {@link Transfers#begin}. */
   final class Transfer implements Turn, AutoCloseable {
+    private final String account;
     private final Stop stop;
     private volatile int heldKib;
     private long passed;
     private long paid;
+    private boolean hadPart;
 
-    private Transfer(Stop stop) {
+    private Transfer(String account, Stop stop) {
+      this.account = account;
       this.stop = stop;
     }
 
@@ -75,14 +80,34 @@ final class Transfers {
         return Turn.AT_ONCE.download(length);
       }
       int kib = (int) Math.min(2 * length >> 10, TRANSFER_KIB_MAX);
-      return RequestScope.keep(
-          CompletableFuture.runAsync(
-              () -> {
-                memoryKib.acquireUninterruptibly(kib);
-                heldKib = kib;
-                requireWanted();
-              },
-              WAITERS));
+      return RequestScope.keep(CompletableFuture.runAsync(() -> reserve(kib), WAITERS));
+    }
+
+    private void reserve(int kib) {
+      try {
+        while (!memoryKib.tryAcquire(account, kib, CANCEL_CHECK)) {
+          stop.requireWanted();
+        }
+      } catch (InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+        throw new S3Exception(S3Error.ServiceUnavailable);
+      }
+      heldKib = kib;
+      stop.requireWanted();
+    }
+
+    /** As {@link #copy}, for the parts of an object, one after another. Blocks. */
+    CompletionStage<Plaintext> nextPart(long length, Supplier<CompletionStage<Plaintext>> source) {
+      if (hadPart) {
+        close();
+        passed = 0;
+        paid = 0;
+        stop.requireWanted();
+        // A further part costs as much as a task, however small it is.
+        pay(0);
+      }
+      hadPart = true;
+      return copy(length, source);
     }
 
     @Override
@@ -108,34 +133,32 @@ final class Transfers {
     }
 
     private Source<ByteString, NotUsed> paced(Source<ByteString, NotUsed> bytes, long length) {
-      return bytes.mapAsync(
-          1,
-          piece -> {
-            passed += piece.size();
-            if (passed <= paid) {
-              return CompletableFuture.completedFuture(piece);
-            }
-            long due = Math.min(passed + STEP_BYTES, length) - paid;
-            paid += due;
-            return CompletableFuture.supplyAsync(
-                () -> {
-                  requireWanted();
-                  pay(due);
-                  return piece;
-                },
-                WAITERS);
-          });
-    }
-
-    private void requireWanted() {
-      if (stop.isCancelled()) {
-        throw new S3Exception(S3Error.InvalidRequest, "The job was cancelled during the transfer.");
-      }
+      return bytes
+          .mapAsync(
+              1,
+              piece -> {
+                passed += piece.size();
+                if (passed <= paid) {
+                  return CompletableFuture.completedFuture(piece);
+                }
+                long due = Math.min(passed + STEP_BYTES, length) - paid;
+                paid += due;
+                return CompletableFuture.supplyAsync(
+                    () -> {
+                      pay(due);
+                      return piece;
+                    },
+                    WAITERS);
+              })
+          .via(stop.untilCancelled());
     }
 
     @Override
     public void close() {
-      memoryKib.release(heldKib);
+      if (heldKib > 0) {
+        memoryKib.release(account, heldKib);
+        heldKib = 0;
+      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package coffer.http.control;
 
+import coffer.http.batch.request.JobOperation;
 import coffer.http.batch.request.JobRequest;
 import coffer.http.batch.request.JobSchema;
 import coffer.http.error.S3Error;
@@ -85,6 +86,9 @@ final class JobCalls {
         .filter(end -> !end.isAfter(clock.instant()))
         .isPresent()) {
       throw invalid("The retain until date must be in the future!");
+    }
+    if (request.operation() instanceof JobOperation.Reencrypt) {
+      jobs.requireReencryption();
     }
     if (jobs.unfinished(job.account()).size() >= Jobs.OPEN_MAX) {
       throw new S3Exception(

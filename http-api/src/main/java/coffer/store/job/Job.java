@@ -59,6 +59,7 @@ public record Job(
    * @param total the tasks that are stored
    * @param position where the reading of the manifest goes on: empty at its start, null after it
    * @param saved the generated manifest, once it is written
+   * @param taskBytes the size of the stored tasks; null in rows that release 0.4.0 has written
    */
   public record Progress(
       long total,
@@ -66,8 +67,9 @@ public record Job(
       @Nullable Saved saved,
       long succeeded,
       long failed,
-      long activeMillis) {
-    public static final Progress NONE = new Progress(0, "", null, 0, 0, 0);
+      long activeMillis,
+      @Nullable Long taskBytes) {
+    public static final Progress NONE = new Progress(0, "", null, 0, 0, 0, 0L);
 
     /** AWS's threshold applies from so many tasks on. */
     private static final int JUDGED_MIN = 1000;
@@ -81,16 +83,28 @@ public record Job(
       return done() >= JUDGED_MIN && failed > succeeded;
     }
 
-    /** With the next page of the manifest. */
-    public Progress listed(int tasks, Optional<String> next) {
-      return new Progress(total + tasks, next.orElse(null), saved, succeeded, failed, activeMillis);
+    /** The size of the stored tasks, as far as it has been counted. */
+    public long countedBytes() {
+      return taskBytes == null ? 0 : taskBytes;
+    }
+
+    /** With the next page of the manifest, which is stored in so many bytes. */
+    public Progress listed(int tasks, long bytes, Optional<String> next) {
+      return new Progress(
+          total + tasks,
+          next.orElse(null),
+          saved,
+          succeeded,
+          failed,
+          activeMillis,
+          countedBytes() + bytes);
     }
 
     public Progress with(Manifest.Location written) {
       var file =
           new Saved(
               written.bucket(), written.key(), written.versionId().orElse(null), written.etag());
-      return new Progress(total, position, file, succeeded, failed, activeMillis);
+      return new Progress(total, position, file, succeeded, failed, activeMillis, taskBytes);
     }
 
     /** With the results of the next tasks. */
@@ -102,7 +116,8 @@ public record Job(
           saved,
           succeeded + good,
           failed + results.size() - good,
-          activeMillis + millis);
+          activeMillis + millis,
+          taskBytes);
     }
   }
 

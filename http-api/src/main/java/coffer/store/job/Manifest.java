@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The origin of a job's tasks. Buckets are names of general purpose buckets. */
+/** The origin of a job's tasks. Only the source of a re-encryption can be a directory bucket. */
 public sealed interface Manifest {
 
   /**

@@ -269,6 +269,34 @@ final class JobRunnerTest {
   }
 
   @Test
+  void tasksThatHangInOtherAccountsDoNotKeepOneWaiting() {
+    startRunner();
+    for (int account = 1; account <= JobRunner.STEPS_MAX + 2; account++) {
+      var slow = role(create("%012d".formatted(account), 9, 100));
+      slow.hangs = _ -> true;
+      int expected = account == 1 ? JobResources.WORKERS : 1;
+      until(() -> slow.started.get() >= expected);
+    }
+    assertEnd(create(50), JobStatus.Complete, 50, 0);
+  }
+
+  @Test
+  void storedTasksOfAnAccountAreLimitedByTheirSize() {
+    var first = create(1000);
+    role(first).admittedMax = 0;
+    var shared =
+        new JobResources(
+            jobs, _ -> {}, InstantSource.system(), new FairShare(4), new TaskCounts(), 3000);
+    runners.add(new JobRunner(shared, (job, _, _) -> role(job), () -> leads, nanos::get));
+    until(() -> now(first).status() == JobStatus.Active);
+    assertEquals("TooManyTasks", ended(create(1000)).state().failures().getFirst().code());
+    assertEnd(create("111111111111", 1, 1000), JobStatus.Complete, 1000, 0);
+    role(first).admittedMax = 1000;
+    ended(first);
+    assertEnd(create(1000), JobStatus.Complete, 1000, 0);
+  }
+
+  @Test
   void jobFailsOnceMostOfAThousandTasksHave() {
     var few = create(999);
     var half = create(2000);

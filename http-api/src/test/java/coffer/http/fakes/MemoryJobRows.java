@@ -47,6 +47,11 @@ public final class MemoryJobRows implements JobRows {
   }
 
   @Override
+  public CompletionStage<Void> requireReencryption() {
+    return CompletableFuture.completedStage(null);
+  }
+
+  @Override
   public long revision() {
     return rows.revision();
   }

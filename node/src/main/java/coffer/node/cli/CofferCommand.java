@@ -65,6 +65,7 @@ public final class CofferCommand {
           "pace",
           "account",
           "quota",
+          "job",
           "key-dependents",
           "session",
           "target",
@@ -140,6 +141,7 @@ public final class CofferCommand {
       case "recover" -> Optional.of(new RecoverCommand());
       case "history" -> Optional.of(new HistoryCommand());
       case "clock" -> Optional.of(new ClockCommand());
+      case "job" -> Optional.of(new JobCommand());
       case "quarantine" -> Optional.of(new QuarantineCommand());
       case "pace" -> Optional.of(new PaceCommand());
       case "account" -> Optional.of(new AccountCommand());

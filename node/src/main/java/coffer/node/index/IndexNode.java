@@ -278,8 +278,7 @@ public final class IndexNode implements AutoCloseable {
 
   /** Opens the rows of batch jobs; call it once. */
   public JobRows jobRows() {
-    return new ReplicatedJobRows(
-        Objects.requireNonNull(rows.get(REGION)), calls, () -> require(FeatureCheck.JOBS));
+    return new ReplicatedJobRows(Objects.requireNonNull(rows.get(REGION)), calls, this::require);
   }
 
   /** Fails, with a sentence for the client, unless all nodes know access points. */

@@ -12,18 +12,19 @@ import coffer.store.job.JobRows;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** The rows of batch jobs in the region's group. */
 final class ReplicatedJobRows implements JobRows {
   private final IndexCalls calls;
-  private final Supplier<CompletionStage<Void>> supported;
+  private final Function<String, CompletionStage<Void>> supported;
   private final AtomicLong revision = new AtomicLong();
 
   /**
-   * @param supported fails, with a sentence for the client, unless all nodes know these rows
+   * @param supported fails, with a sentence for the client, unless all nodes know a feature
    */
-  ReplicatedJobRows(IndexRows stored, IndexCalls calls, Supplier<CompletionStage<Void>> supported) {
+  ReplicatedJobRows(
+      IndexRows stored, IndexCalls calls, Function<String, CompletionStage<Void>> supported) {
     this.calls = calls;
     this.supported = supported;
     stored.onApply(
@@ -48,7 +49,14 @@ final class ReplicatedJobRows implements JobRows {
   }
 
   private <R extends IndexReply> CompletionStage<R> call(IndexCall call, Class<R> reply) {
-    return supported.get().thenCompose(_ -> calls.call(BucketGroups.REGION, call, reply));
+    return supported
+        .apply(FeatureCheck.JOBS)
+        .thenCompose(_ -> calls.call(BucketGroups.REGION, call, reply));
+  }
+
+  @Override
+  public CompletionStage<Void> requireReencryption() {
+    return supported.apply(FeatureCheck.REENCRYPTION);
   }
 
   @Override

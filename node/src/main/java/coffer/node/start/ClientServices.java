@@ -18,6 +18,7 @@ import coffer.kms.stage.Reason;
 import coffer.metrics.Metrics;
 import coffer.node.admin.CredentialRoutes;
 import coffer.node.admin.EndpointRoutes;
+import coffer.node.admin.JobRoutes;
 import coffer.node.admin.StatusRoutes;
 import coffer.node.admin.WorkerRoutes;
 import coffer.node.bucket.ShardedBucketKeys;
@@ -252,6 +253,7 @@ final class ClientServices {
                 load,
                 jobs));
     gateway.serveAdminApi();
+    new JobRoutes(jobs, base.time().dates()).addTo(admin);
     NodeJobs.start(base, jobs, gateway, pacing, metrics, stopWith);
     replication.start(
         buckets,

@@ -7,8 +7,6 @@ import coffer.http.s3.header.HttpDates;
 import coffer.http.s3.header.ObjectHeaders;
 import coffer.http.s3.header.StorageClasses;
 import coffer.http.wire.sse.EncryptionHeaders;
-import coffer.store.bucket.BucketKind;
-import coffer.store.bucket.BucketNames;
 import coffer.store.encryption.SseAlgorithm;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.TagSet;
@@ -22,8 +20,7 @@ import java.util.regex.Pattern;
 
 /** The translation of {@code S3PutObjectCopy} into the headers of CopyObject. */
 final class CopyParameters {
-  private static final Pattern DIRECTORY_ARN =
-      Pattern.compile("arn:aws:s3express:[-a-z0-9]+:[0-9]{12}:bucket/(.+)");
+
   private static final Pattern HEADER_NAME = Pattern.compile("[-!#$%&'*+.^_`|~0-9A-Za-z]+");
   private static final Pattern GRANTEE = Pattern.compile("[^\",]+");
 
@@ -52,10 +49,9 @@ final class CopyParameters {
 
   static JobOperation.Copy read(Members copy) {
     var arn = copy.text("TargetResource").orElseThrow();
-    var ofDirectory = DIRECTORY_ARN.matcher(arn);
-    boolean directory =
-        ofDirectory.matches() && BucketNames.kindOf(ofDirectory.group(1)) == BucketKind.DIRECTORY;
-    var bucket = directory ? ofDirectory.group(1) : copy.bucket("TargetResource");
+    var ofDirectory = copy.directoryBucket("TargetResource");
+    boolean directory = ofDirectory.isPresent();
+    var bucket = ofDirectory.orElseGet(() -> copy.bucket("TargetResource"));
     var parameters = new CopyParameters(copy);
     if (directory) {
       parameters.requireFitForDirectory();

@@ -44,13 +44,36 @@ public sealed interface JobOperation {
   /** GetObject, with a checksum of the answer. */
   record ComputeChecksum(ChecksumAlgorithm algorithm, Checksum.Type type) implements JobOperation {}
 
+  /**
+   * Re-encryption in place. SDKs send only the operations of AWS, so it is a built-in function of
+   * {@code LambdaInvoke}.
+   *
+   * @param keyArn empty if each object stays under its key
+   */
+  record Reencrypt(Optional<String> keyArn) implements JobOperation {
+    static final String FUNCTION = "coffer-reencrypt";
+    private static final String KEY = "KMSKeyArn";
+
+    private static Reencrypt read(Members invocation) {
+
+      var arguments = invocation.list("UserArguments");
+      if (arguments.isEmpty()) {
+        return new Reencrypt(Optional.empty());
+      }
+      if (arguments.size() > 1 || !arguments.getFirst().text("key").orElseThrow().equals(KEY)) {
+        throw Members.invalid("The UserArguments of " + FUNCTION + " can have only " + KEY + ".");
+      }
+      return new Reencrypt(arguments.getFirst().keyArn("value"));
+    }
+  }
+
   /** The end of the retention that tasks set. */
   default Optional<Instant> retainUntil() {
     return switch (this) {
       case Copy copy ->
           Optional.ofNullable(copy.headers().get(ObjectLock.RETAIN_UNTIL)).map(Instant::parse);
       case Change change -> change.until();
-      case ComputeChecksum _ -> Optional.empty();
+      case ComputeChecksum _, Reencrypt _ -> Optional.empty();
     };
   }
 
@@ -79,6 +102,7 @@ public sealed interface JobOperation {
         yield put("encryption", document(encryption));
       }
       case "S3ComputeObjectChecksum" -> checksum(members);
+      case "LambdaInvoke" -> Reencrypt.read(members);
       default -> throw JobSchema.unsupported(element.name());
     };
   }

@@ -44,13 +44,10 @@ public record JobRequest(
     if (request.has("Manifest") == request.has("ManifestGenerator")) {
       throw Members.invalid("A job needs either a Manifest or a ManifestGenerator.");
     }
-    // Copies of several versions would overwrite each other in any order.
     var manifest =
         request.has("Manifest")
             ? ManifestParameters.stored(request.get("Manifest"))
-            : ManifestParameters.generated(
-                request.list("ManifestGenerator").getFirst(),
-                !(operation instanceof JobOperation.Copy));
+            : ManifestParameters.generated(request.list("ManifestGenerator").getFirst(), operation);
     return new JobRequest(
         request.element(),
         operation,

@@ -26,7 +26,6 @@ public final class JobSchema {
   /** Elements of AWS's model whose features Coffer lacks. */
   private static final Set<String> UNSUPPORTED =
       Set.of(
-          "LambdaInvoke",
           "S3InitiateRestoreObject",
           "S3PutObjectAcl",
           "S3ReplicateObject",
@@ -110,6 +109,11 @@ public final class JobSchema {
       choice(
           "Operation",
           COPY,
+          element(
+              "LambdaInvoke",
+              text("FunctionArn", STRING),
+              maybe("InvocationSchemaVersion", oneOf("1.0", "2.0")),
+              list("UserArguments", element("entry", text("key", STRING), text("value", STRING)))),
           element("S3PutObjectTagging", tags("TagSet")),
           element("S3DeleteObjectTagging"),
           element("S3PutObjectLegalHold", element("LegalHold", text("Status", ON_OR_OFF))),
@@ -232,6 +236,11 @@ public final class JobSchema {
   private static void requireSupported(XmlElement element) {
     if (UNSUPPORTED.contains(element.name())) {
       throw unsupported(element.name());
+    }
+    var builtIn = JobOperation.Reencrypt.FUNCTION;
+    if (element.name().equals("LambdaInvoke")
+        && !element.childText("FunctionArn").orElse("").equals(builtIn)) {
+      throw unsupported("LambdaInvoke with another FunctionArn than " + builtIn);
     }
     element.children().forEach(JobSchema::requireSupported);
   }

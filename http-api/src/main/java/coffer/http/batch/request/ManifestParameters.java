@@ -48,14 +48,21 @@ final class ManifestParameters {
         EntityTags.bare(location.text("ETag", 1024).orElseThrow()));
   }
 
-  static Manifest generated(Members generator, boolean allVersions) {
+  static Manifest generated(Members generator, JobOperation operation) {
     var output = generator.child("ManifestOutputLocation").map(ManifestParameters::output);
     boolean saved = generator.isOn("EnableManifestOutput");
     if (saved && output.isEmpty()) {
       throw Members.invalid("EnableManifestOutput needs a ManifestOutputLocation.");
     }
+    // Copies of several versions would overwrite each other in any order.
+    boolean allVersions = !(operation instanceof JobOperation.Copy);
+    var source =
+        generator
+            .directoryBucket("SourceBucket")
+            .filter(_ -> operation instanceof JobOperation.Reencrypt)
+            .orElseGet(() -> generator.bucket("SourceBucket"));
     return new Manifest.Generated(
-        generator.bucket("SourceBucket"),
+        source,
         generator.account("ExpectedBucketOwner"),
         allVersions,
         filter(generator.child("Filter").orElse(NO_FILTER)),

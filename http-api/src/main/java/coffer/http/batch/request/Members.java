@@ -11,6 +11,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +22,8 @@ record Members(XmlElement element) {
   static final String BUCKET_ARN = "arn:aws:s3:::";
 
   private static final Pattern ACCOUNT = Pattern.compile("[0-9]{12}");
+  private static final Pattern DIRECTORY_ARN =
+      Pattern.compile("arn:aws:s3express:[-a-z0-9]+:[0-9]{12}:bucket/(.+)");
   private static final Pattern KEY_ARN =
       Pattern.compile("arn:aws[-a-z0-9]*:kms:[-a-z0-9]+:[0-9]{12}:key/[-a-zA-Z0-9]{1,256}");
 
@@ -102,6 +105,15 @@ record Members(XmlElement element) {
   /** The name in the ARN of a general purpose bucket. */
   String bucket(String name) {
     return generalPurpose(name, text(name).orElse(""));
+  }
+
+  /** The name in the ARN of a directory bucket; empty if the member has anything else. */
+  Optional<String> directoryBucket(String name) {
+    return text(name)
+        .map(DIRECTORY_ARN::matcher)
+        .filter(Matcher::matches)
+        .map(arn -> arn.group(1))
+        .filter(bucket -> BucketNames.kindOf(bucket) == BucketKind.DIRECTORY);
   }
 
   static String generalPurpose(String member, String arn) {

@@ -100,7 +100,7 @@ public final class EncryptionDecider {
    * to decrypt under the present key and to encrypt under the new one.
    *
    * @param asked with the new key
-   * @return the new encryption; an encryption context of the client's own is not kept
+   * @return the new encryption
    */
   public CompletionStage<ObjectEncryption> forUpdate(
       Bucket bucket,
@@ -124,7 +124,7 @@ public final class EncryptionDecider {
                     caller,
                     Set.of(GENERATE, DECRYPT, "kms:Encrypt", "kms:ReEncryptTo"),
                     EncryptionContexts.of(bucket, key, asked)))
-        .thenApply(arn -> ObjectEncryption.kms(arn, asked.bucketKey()));
+        .thenApply(asked::withKey);
   }
 
   /**

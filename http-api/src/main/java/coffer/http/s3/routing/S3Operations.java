@@ -8,6 +8,7 @@ import static coffer.http.s3.routing.Route.Target.OBJECT;
 import static coffer.http.s3.routing.Route.Target.SERVICE;
 
 import coffer.http.s3.form.PostObject;
+import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.bucket.CreateBucket;
 import coffer.http.s3.operation.bucket.CreateSession;
 import coffer.http.s3.operation.bucket.DeleteBucket;
@@ -37,6 +38,7 @@ import coffer.http.s3.operation.object.ObjectRead;
 import coffer.http.s3.operation.object.PutObject;
 import coffer.http.s3.operation.object.PutObjectAcl;
 import coffer.http.s3.operation.object.PutObjectTagging;
+import coffer.http.s3.operation.object.ReencryptObject;
 import coffer.http.s3.operation.object.RenameObject;
 import coffer.http.s3.operation.object.UpdateObjectEncryption;
 import coffer.http.s3.operation.object.UpdateReplica;
@@ -75,6 +77,20 @@ public final class S3Operations {
     table.sessions();
     table.refused();
     return List.copyOf(table.routes);
+  }
+
+  /** The operation that only jobs can call, and that is therefore not in the table. */
+  public static Route reencryption(S3Operation handler) {
+    return new Route(
+        ReencryptObject.NAME,
+        "PUT",
+        OBJECT,
+        "",
+        Route.Variant.PLAIN,
+        Kinds.ALL,
+        "UpdateObjectEncryption, PutObject",
+        DATA,
+        handler);
   }
 
   private void buckets() {

@@ -29,6 +29,8 @@ public final class S3Parameters {
           "ListObjects",
           "UpdateReplica",
           "PutObject",
+          "ReencryptObject",
+          "UpdateObjectEncryption",
           "ImportMultipartUpload",
           "CreateMultipartUpload",
           "ListImportedVersions",

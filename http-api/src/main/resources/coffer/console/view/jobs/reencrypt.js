@@ -15,9 +15,9 @@ export function reencrypt(bucket) {
     content: (refresh) => {
       const {input, select, check} = fieldsOf(model, refresh);
       return html`<p>
-          Puts all versions of the objects under another KMS key, without copying their data. Locked versions fail. Objects
-          under DSSE-KMS or SSE-C and open uploads are left out. Change the bucket’s default encryption first, so that no new
-          objects get the old key.
+          Puts all versions of the objects under another KMS key, without copying their data. Their data keys stay the same,
+          so this does not help once those have leaked. Locked versions under SSE-S3 fail. Objects under DSSE-KMS or SSE-C and
+          open uploads are left out. Change the bucket’s default encryption first, so that no new objects get the old key.
         </p>
         <div class="columns">
           ${select('from', 'Objects that are under', [

@@ -6,6 +6,7 @@ import {html} from 'lit';
 const OPERATIONS = {
   S3PutObjectCopy: 'Copy',
   S3UpdateObjectEncryption: 'Re-encrypt',
+  LambdaInvoke: 'Re-encrypt data',
   S3PutObjectTagging: 'Replace tags',
   S3DeleteObjectTagging: 'Delete tags',
   S3PutObjectRetention: 'Set retention',

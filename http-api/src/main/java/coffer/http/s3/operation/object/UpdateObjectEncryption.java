@@ -13,6 +13,8 @@ import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.XmlBodies;
 import coffer.http.wire.sse.EncryptionHeaders;
+import coffer.kms.stage.RequestScope;
+import coffer.leniency.Leniency;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.encryption.SseAlgorithm;
@@ -20,6 +22,7 @@ import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
@@ -84,55 +87,89 @@ public final class UpdateObjectEncryption implements S3Operation {
       };
     }
 
-    void requireOwnedLike(Bucket bucket) {
-      var account = KEY_ARN.matcher(keyArn);
-      if (!account.matches() || !account.group(1).equals(bucket.account())) {
-        throw new S3Exception(
-            S3Error.AccessDenied, "The KMS key must be from the same account as the bucket");
+    /** The encryption that an object gets. One with two layers keeps them. */
+    ObjectEncryption appliedTo(ObjectEncryption present, S3Call call) {
+      if (present.algorithm() == SseAlgorithm.AWS_KMS_DSSE
+          && call.allows(Leniency.UPDATE_OF_DSSE)) {
+        return new ObjectEncryption(present.algorithm(), Optional.of(keyArn), false, Map.of());
       }
+      present.requireUpdatable();
+      return ObjectEncryption.kms(keyArn, bucketKey);
     }
+  }
 
-    /** The call as policies see it: with the headers of a write under this key. */
-    S3Call in(S3Call call) {
-      var headers =
-          call.request()
-              .headers()
-              .with(EncryptionHeaders.ALGORITHM, SseAlgorithm.AWS_KMS.wireName())
-              .with(EncryptionHeaders.KEY_ID, keyArn);
-      return call.with(call.request().with(headers));
+  /** Fails unless a key belongs to the account of the bucket. */
+  static void requireOwnKey(Bucket bucket, String keyArn) {
+    var account = KEY_ARN.matcher(keyArn);
+    if (!account.matches() || !account.group(1).equals(bucket.account())) {
+      throw new S3Exception(
+          S3Error.AccessDenied, "The KMS key must be from the same account as the bucket");
     }
+  }
+
+  /** Authorizes a change of encryption, which policies see as a write with the new one. */
+  static CompletionStage<Bucket> authorize(Access access, S3Call call, ObjectEncryption changed) {
+    var headers =
+        call.request().headers().with(EncryptionHeaders.ALGORITHM, changed.algorithm().wireName());
+    var withKey =
+        changed.kmsKeyArn().map(arn -> headers.with(EncryptionHeaders.KEY_ID, arn)).orElse(headers);
+    var write = call.with(call.request().with(withKey));
+    return access
+        .authorize(write, "s3:UpdateObjectEncryption", Need.WRITE)
+        .thenCompose(_ -> access.authorize(write, "s3:PutObject", Need.WRITE));
   }
 
   @Override
   public CompletionStage<S3Response> handle(S3Call call) {
     return access
         .authorizeKeysLater(call, Need.WRITE)
-        .thenCompose(unsure -> RequestBodies.collect(call, BODY_BYTES_MAX))
-        .thenApply(Update::parse)
         .thenCompose(
-            update ->
-                access
-                    .authorize(update.in(call), "s3:UpdateObjectEncryption", Need.WRITE)
+            unsure ->
+                RequestBodies.collect(call, BODY_BYTES_MAX)
+                    .thenApply(Update::parse)
                     .thenCompose(
-                        once -> access.authorize(update.in(call), "s3:PutObject", Need.WRITE))
-                    .thenCompose(bucket -> update(call, bucket, update)));
+                        update ->
+                            expected(call, unsure, update)
+                                .thenCompose(
+                                    asked ->
+                                        authorize(access, call, asked)
+                                            .thenCompose(
+                                                bucket -> update(call, bucket, update, asked)))));
   }
 
-  private CompletionStage<S3Response> update(S3Call call, Bucket bucket, Update update) {
+  /**
+   * The encryption to authorize, which depends on that of the object. The caller may have no
+   * permission at all, so errors about the object must wait.
+   */
+  private CompletionStage<ObjectEncryption> expected(S3Call call, Bucket bucket, Update update) {
+    var usual = ObjectEncryption.kms(update.keyArn(), update.bucketKey());
+    return CompletableFuture.completedFuture(call.request())
+        .thenCompose(
+            request ->
+                RequestScope.keep(
+                    objects.info(
+                        bucket,
+                        ObjectKeys.of(request),
+                        VersionIds.requested(bucket, request.query()))))
+        .thenApply(
+            found -> found.map(info -> update.appliedTo(info.encryption(), call)).orElse(usual))
+        .exceptionally(_ -> usual);
+  }
+
+  private CompletionStage<S3Response> update(
+      S3Call call, Bucket bucket, Update update, ObjectEncryption authorized) {
     call.requireSignatureFor(SseAlgorithm.AWS_KMS);
     var key = ObjectKeys.of(call.request());
     var version = VersionIds.requested(bucket, call.request().query());
     return require(call, bucket, key, version, objects.info(bucket, key, version))
         .thenCompose(
             present -> {
-              update.requireOwnedLike(bucket);
-              present.encryption().requireUpdatable();
+              requireOwnKey(bucket, update.keyArn());
+              if (!update.appliedTo(present.encryption(), call).equals(authorized)) {
+                throw new S3Exception(S3Error.ConditionalRequestConflict);
+              }
               return encryption.forUpdate(
-                  bucket,
-                  key,
-                  call.caller().principal(),
-                  present.encryption(),
-                  ObjectEncryption.kms(update.keyArn(), update.bucketKey()));
+                  bucket, key, call.caller().principal(), present.encryption(), authorized);
             })
         .thenCompose(
             changed ->
@@ -141,7 +178,13 @@ public final class UpdateObjectEncryption implements S3Operation {
                     bucket,
                     key,
                     version,
-                    objects.reencrypt(bucket, key, version, changed, call.requester())))
+                    objects.rewrap(
+                        bucket,
+                        key,
+                        version,
+                        changed,
+                        call.requester(),
+                        call.allows(Leniency.UPDATE_OF_LOCKED_VERSION))))
         .thenApply(
             info ->
                 S3Response.empty(200)
