@@ -126,7 +126,7 @@ tests:
               summary: The endpoint certificate of node c expires in 13d 0h 0m 0s
               description: >-
                 If "endpoint" is your own certificate, renew its files. Otherwise it should have been renewed automatically, like
-                "node": check the log. For "authority", see docs/operate/tls.md.
+                "node": check the log. For "authority", see docs/operate/authority.md.
 
   - name: On node a one drive is missing, one is nearly full and one had errors. The only drive of node b is nearly full.
     interval: 1m

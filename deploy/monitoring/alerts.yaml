@@ -197,7 +197,7 @@ groups:
           summary: The {{ $labels.certificate }} certificate of node {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: >-
             If "endpoint" is your own certificate, renew its files. Otherwise it should have been renewed automatically, like
-            "node": check the log. For "authority", see docs/operate/tls.md.
+            "node": check the log. For "authority", see docs/operate/authority.md.
 
       - alert: CofferDamagedData
         expr: >-

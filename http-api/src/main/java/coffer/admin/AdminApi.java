@@ -169,7 +169,7 @@ public final class AdminApi implements AutoCloseable {
     return operator;
   }
 
-  AdminNodes nodes() {
+  public AdminNodes nodes() {
     return nodes;
   }
 

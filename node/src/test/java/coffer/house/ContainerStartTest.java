@@ -64,6 +64,16 @@ final class ContainerStartTest {
   }
 
   @Test
+  void memberIsGivenTheTokenForAMissedRotation() throws Exception {
+    write("join/cluster", "OLD");
+    write("join/token", "token");
+    write("data/node/cluster", "place");
+    write("data/node/identity", "cluster=OLD\n");
+    var calls = start(0, "member");
+    assertTrue(calls.getLast().contains("--cluster-id OLD --join 127.0.0.1:"), calls::toString);
+  }
+
+  @Test
   void standaloneNodeIsToldItsStore() throws Exception {
     write("store/cluster", "OLD");
     assertEquals(List.of("serve --host 0.0.0.0 --cluster-id OLD"), start(0, "serve"));

@@ -54,7 +54,7 @@ final class ThreadsTest {
           """
           AdminApi JobCalls SqsEndpoint ForwardedMessages Webhooks SiteTrial BlobRead Feeds
           TraceRoutes MembershipHandler Greetings JoinServer CapacityCalls RecoveryHandler
-          OwnShare PeerSurvey GroupHistories MembershipChanges Rewrapping ReencryptObject\
+          RotationMember OwnShare PeerSurvey GroupHistories MembershipChanges Rewrapping ReencryptObject\
           """,
           "the parts of one run or transfer, side by side",
           """

@@ -72,6 +72,7 @@ public final class CofferCommand {
           "replication",
           "audit",
           "doctor",
+          "authority",
           "root-credentials",
           "root-key",
           "login",
@@ -152,6 +153,7 @@ public final class CofferCommand {
       case "replication" -> Optional.of(new ReplicationCommand());
       case "audit" -> Optional.of(new AuditCommand());
       case "doctor" -> Optional.of(new DoctorCommand());
+      case "authority" -> Optional.of(new AuthorityCommand());
       case "root-credentials" -> Optional.of(new RootCredentialsCommand());
       case "login" -> Optional.of(new LoginCommand());
       case "root-key" -> Optional.of(new RootKeyCommand());

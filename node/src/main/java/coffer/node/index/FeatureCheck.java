@@ -36,6 +36,11 @@ public final class FeatureCheck implements PeerHandler {
   /** Rotated root credentials, without which a node goes on accepting the old ones. */
   public static final String ROOT_CREDENTIALS = "root-credentials";
 
+  /**
+   * A rotated certificate authority, whose key file and join tokens earlier releases cannot read.
+   */
+  public static final String AUTHORITY_ROTATION = "authority-rotation";
+
   /** Imported access keys, whose policy and expiration earlier releases would ignore. */
   public static final String IMPORTED_KEYS = "imported-keys";
 
@@ -92,6 +97,7 @@ public final class FeatureCheck implements PeerHandler {
           Map.entry(IMPORTS, FeatureLevel.PARTITIONS),
           Map.entry(EVENTS, FeatureLevel.PARTITIONS),
           Map.entry(ROOT_CREDENTIALS, FeatureLevel.PARTITIONS),
+          Map.entry(AUTHORITY_ROTATION, FeatureLevel.REVOCATION),
           Map.entry(BUCKET_GUARDS, FeatureLevel.PARTITIONS),
           Map.entry(REPLICATION_GUARDS, FeatureLevel.JOBS),
           Map.entry(KEY_STATE, FeatureLevel.REVOCATION),

@@ -11,6 +11,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * A client connection to another node, for one exchange or {@link PeerStream} at a time. Blocks;
@@ -22,6 +23,9 @@ final class PeerConnection {
   private volatile long idleSince = dialled;
   private volatile boolean streams;
   private volatile TlsChannel secured;
+
+  /** False once the node has changed its certificate or its authorities since the handshake. */
+  private volatile BooleanSupplier current = () -> true;
 
   @SuppressWarnings("NullAway.Init") // TLS is there after the handshake
   private PeerConnection(SocketChannel channel) {
@@ -45,7 +49,9 @@ final class PeerConnection {
       throw new UnknownHostException("unknown host");
     }
     channel.socket().connect(address, timeoutMillis);
-    var engine = tls.context().createSSLEngine(to.host(), to.port());
+    var context = tls.context();
+    current = () -> tls.context().equals(context);
+    var engine = context.createSSLEngine(to.host(), to.port());
     engine.setUseClientMode(true);
     engine.setSSLParameters(NodeTls.clientParameters());
     secured = new TlsChannel(channel, engine);
@@ -92,7 +98,7 @@ final class PeerConnection {
 
   /** Whether a call may be sent before the previous one is answered. */
   boolean streams() {
-    return streams;
+    return streams && current.getAsBoolean();
   }
 
   /** Reads a body of known length. */
@@ -123,6 +129,7 @@ final class PeerConnection {
   boolean usable(long idleSecondsMax, long ageSecondsMax) {
     return fresh(idleSecondsMax)
         && System.nanoTime() - dialled < TimeUnit.SECONDS.toNanos(ageSecondsMax)
+        && current.getAsBoolean()
         && silent();
   }
 

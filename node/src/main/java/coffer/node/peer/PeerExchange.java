@@ -305,7 +305,11 @@ final class PeerExchange {
   }
 
   private String describe(Exception cause) {
-    return "node " + to.nodeId() + " at " + to.host() + ":" + to.port() + ": " + Reason.of(cause);
+    var reason = Reason.of(cause);
+    if (cause instanceof SSLException && reason.contains("Received fatal alert")) {
+      reason = "it refuses the TLS handshake, and its log says why (" + reason + ")";
+    }
+    return "node " + to.nodeId() + " at " + to.host() + ":" + to.port() + ": " + reason;
   }
 
   private void abort() {

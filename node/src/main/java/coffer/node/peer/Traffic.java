@@ -24,6 +24,7 @@ public enum Traffic {
       "/membership/",
       "/recover/",
       "/root-key",
+      "/authority",
       "/pace/"),
   INDEX(32, 512, "/index/"),
   CHUNKS(32, 512, "/chunks/"),

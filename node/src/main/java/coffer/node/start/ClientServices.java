@@ -129,6 +129,7 @@ final class ClientServices {
     var load = HttpServer.loadControl(base.system());
     var health = health(folder, quarantine, mirrors);
     health.watchBacklogs(events::backlogs);
+    health.watchTrust(() -> NodeAuthority.health(base, clock));
     health.watchOverload(
         () ->
             load.overload()
@@ -154,6 +155,7 @@ final class ClientServices {
     var admin = keys.dependencies().admin();
     IamDelegation.addTo(admin, keys.dependencies().iam());
     CredentialRoutes.addTo(admin, keys::rotateRootCredentials);
+    NodeAuthority.addTo(admin, settings, base, rootKey, mirrors);
     StatusRoutes.addTo(admin, health::status);
     WorkerRoutes.addTo(admin, base.workers());
     var trace = NodeTrace.addTo(admin, base, folder.nodeId());

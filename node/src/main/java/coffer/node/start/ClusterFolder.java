@@ -76,8 +76,7 @@ public final class ClusterFolder implements LocalCluster.Commands {
     try (var rootKey = RootKeys.open(settings.rootKey(), settings.data())) {
       var authority = ClusterAuthority.open(tls(settings.data()), rootKey, clock);
       return new ClusterToken(
-          cluster,
-          JoinTokens.make(rootKey, cluster, authority.certificate(), TOKEN_VALIDITY, clock));
+          cluster, JoinTokens.make(rootKey, cluster, authority, TOKEN_VALIDITY, clock));
     }
   }
 

@@ -192,7 +192,9 @@ final class ClusterServices implements AutoCloseable {
     events.onMembers(_ -> announcer.review());
     announcer.review();
     adopted.start(workers);
-    workers.every(RENEWAL_PAUSE, "renewing this node's certificate", this::renewCertificate);
+    var renewal =
+        workers.every(RENEWAL_PAUSE, "renewing this node's certificate", this::renewCertificate);
+    peering.tls().onInvalidCertificate(() -> renewal.wakeIn(Duration.ofSeconds(1)));
   }
 
   /** Completes when a crash would keep the region's rows as they are applied now. */

@@ -381,17 +381,20 @@ final class KeyServices {
         "last use of KMS keys",
         () -> kms.uses().store().toCompletableFuture().join());
     tls.ifPresent(
-        endpoint ->
-            housekeeping.every(
-                CERTIFICATE_INTERVAL,
-                "renewal of the certificate for clients",
-                () -> {
-                  if (endpoint.renewIfDue()) {
-                    LOG.info(
-                        "renewed the certificate for clients, valid until {}",
-                        endpoint.certificate().getNotAfter().toInstant());
-                  }
-                }));
+        endpoint -> {
+          var renewal =
+              housekeeping.every(
+                  CERTIFICATE_INTERVAL,
+                  "renewal of the certificate for clients",
+                  () -> {
+                    if (endpoint.renewIfDue()) {
+                      LOG.info(
+                          "renewed the certificate for clients, valid until {}",
+                          endpoint.certificate().getNotAfter().toInstant());
+                    }
+                  });
+          endpoint.onInvalidCertificate(() -> renewal.wakeIn(Duration.ofSeconds(1)));
+        });
     housekeeping
         .once(
             "review of key policies",

@@ -3,11 +3,13 @@ package coffer.node.start;
 import coffer.node.backup.service.GarbageHold;
 import coffer.node.cluster.join.JoinReply;
 import coffer.node.cluster.join.JoinServer;
+import coffer.node.cluster.join.MissedRotation;
 import coffer.node.cluster.join.RootKeyShare;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.cluster.recover.FenceWatch;
 import coffer.node.cluster.recover.RecoveryHandler;
 import coffer.node.cluster.rotation.RotationWatch;
+import coffer.node.config.ClusterSettings;
 import coffer.node.folder.part.Part;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
@@ -38,6 +40,11 @@ final class MemberStart {
     var clock = opened.clock();
     var restart = opened.restart();
     var authority = opened.authority();
+    opened
+        .settings()
+        .cluster()
+        .flatMap(ClusterSettings::join)
+        .ifPresent(join -> MissedRotation.catchUp(authority, join, clock));
     var system = LocalActorSystem.start(opened.settings().zone());
     stopWith.accept("actor system", () -> LocalActorSystem.stop(system));
     var peering =
@@ -88,6 +95,7 @@ final class MemberStart {
         new JoinServer(
             folder.clusterId(),
             opened.rootKey(),
+            authority,
             () -> joinReply(opened, authority, index),
             clock));
     peering.cluster().startBuckets(index.index(), clock);

@@ -59,7 +59,9 @@ record OpenedFolder(
   }
 
   ClusterAuthority authority() {
-    return ClusterAuthority.open(DataFolder.tls(folder.path()), rootKey, clock);
+    var authority = ClusterAuthority.open(DataFolder.tls(folder.path()), rootKey, clock);
+    authority.publish();
+    return authority;
   }
 
   /**

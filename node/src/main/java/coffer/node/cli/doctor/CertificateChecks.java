@@ -1,15 +1,29 @@
 package coffer.node.cli.doctor;
 
 import coffer.kms.stage.Reason;
+import coffer.node.peer.tls.AuthorityInfo;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.peer.tls.TlsException;
 import java.time.Instant;
 
-/** The check of the operator's certificate and key, as a start would read them. */
+/** The checks of the operator's certificate and key, and of the built-in authority. */
 final class CertificateChecks {
   private static final String SUBJECT = "certificate";
 
   private CertificateChecks() {}
+
+  static Finding ofAuthority(AuthorityInfo authority, Instant now) {
+    var subject = "certificate authority";
+    if (!authority.validAt(now)) {
+      return Finding.problem(
+          subject,
+          authority.validity()
+              + ": check the clock, or start the node and run coffer authority rotate --force");
+    }
+    return authority.expiresSoon(now)
+        ? Finding.warning(subject, authority.validity() + ": run coffer authority rotate")
+        : Finding.ok(subject, authority.validity());
+  }
 
   static Finding of(OperatorCertificate certificate, Instant now) {
     try {

@@ -7,6 +7,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.peer.tls.AuthorityInfo;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.TlsException;
 import coffer.node.start.ClusterFolder;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,10 +42,12 @@ final class FolderChecks {
       findings.add(rootKey(settings));
       ClusterAuthority.certificateIn(ClusterFolder.tls(data))
           .ifPresent(
-              authority ->
-                  findings.addAll(
-                      PeerChecks.of(
-                          folder.peers(), folder.nodeId(), folder.clusterId(), authority)));
+              authority -> {
+                findings.add(
+                    CertificateChecks.ofAuthority(AuthorityInfo.of(authority), Instant.now()));
+                findings.addAll(
+                    PeerChecks.of(folder.peers(), folder.nodeId(), folder.clusterId(), authority));
+              });
     } catch (StartException | TlsException unusable) {
       findings.add(Finding.problem(SUBJECT, Reason.of(unusable)));
     }

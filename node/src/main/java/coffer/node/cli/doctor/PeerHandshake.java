@@ -80,7 +80,7 @@ record PeerHandshake(NodeTrust trust, Duration timeout) {
     if (expired != null) {
       return "has a certificate that has expired ("
           + expired.getMessage()
-          + "): check the clocks of both machines, and restart that node";
+          + "): check the clocks of both machines";
     }
     if (cause(refused, CertificateNotYetValidException.class) != null) {
       return "has a certificate that is not valid yet: check the clocks of both machines";
@@ -88,7 +88,7 @@ record PeerHandshake(NodeTrust trust, Duration timeout) {
     if (untrusted != null) {
       return "has a certificate that nodes of this cluster do not trust ("
           + Reason.of(untrusted)
-          + "): it belongs to another cluster, or its --cluster-host has changed";
+          + ")";
     }
     return refused instanceof SSLException
         ? "does not answer as a node ("

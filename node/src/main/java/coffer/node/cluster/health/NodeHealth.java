@@ -17,6 +17,7 @@ import coffer.node.cluster.status.OverloadReport;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.Safeguards;
 import coffer.node.cluster.status.TargetBacklog;
+import coffer.node.cluster.status.TrustHealth;
 import coffer.node.config.NodeSettings;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.IndexNode;
@@ -58,6 +59,7 @@ public final class NodeHealth implements AutoCloseable {
   private final StoreCheck check;
   private final ClusterPace pace;
   private volatile Supplier<List<TargetBacklog>> backlogs = List::of;
+  private volatile Supplier<Optional<TrustHealth>> trust = Optional::empty;
 
   /**
    * The parts of the node that its health is taken from.
@@ -154,6 +156,11 @@ public final class NodeHealth implements AutoCloseable {
     backlogs = source;
   }
 
+  /** Adds the certificate authority and failed handshakes; the source must not block. */
+  public void watchTrust(Supplier<Optional<TrustHealth>> source) {
+    trust = source;
+  }
+
   /** Asks all nodes now; for those that take more than a moment, their last answers count. */
   public CompletionStage<ClusterStatus> status() {
     // An overloaded node is late enough with its answer.
@@ -173,6 +180,10 @@ public final class NodeHealth implements AutoCloseable {
     var erasure = parts.index().erasures().status();
     if (erasure.isPresent()) {
       status = status.with(erasure.get(), parts.time().dates().instant());
+    }
+    var trustHealth = trust.get();
+    if (trustHealth.isPresent()) {
+      status = status.with(trustHealth.get(), reports.members());
     }
     return mirrored.map(status::with).orElse(status).with(backlogs.get());
   }

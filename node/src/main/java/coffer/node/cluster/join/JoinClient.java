@@ -8,7 +8,11 @@ import coffer.node.peer.tls.TlsException;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
@@ -44,6 +48,9 @@ public final class JoinClient {
     } catch (PeerException refused) {
       throw new StartException(reason(where, refused));
     } catch (SSLException untrusted) {
+      if (isOutOfDate(untrusted)) {
+        throw new StartException("cannot join " + where + ": " + Reason.of(untrusted));
+      }
       throw new StartException(
           where
               + " does not belong to the cluster that issued the join token, or to cluster id "
@@ -64,6 +71,14 @@ public final class JoinClient {
     } finally {
       Arrays.fill(answer, (byte) 0);
     }
+  }
+
+  private static boolean isOutOfDate(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(
+            cause ->
+                cause instanceof CertificateExpiredException
+                    || cause instanceof CertificateNotYetValidException);
   }
 
   private static String reason(String where, PeerException refused) {

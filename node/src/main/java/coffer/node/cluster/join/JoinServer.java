@@ -4,6 +4,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.node.cluster.join.JoinTokens.Verdict;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.UnauthenticatedHandler;
+import coffer.node.peer.tls.ClusterAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Clock;
@@ -34,6 +35,7 @@ public final class JoinServer implements UnauthenticatedHandler {
 
   private final String clusterId;
   private final RootKey rootKey;
+  private final ClusterAuthority authority;
   private final Supplier<JoinReply> reply;
   private final Clock clock;
   private final FailedAttempts failures = new FailedAttempts();
@@ -41,9 +43,15 @@ public final class JoinServer implements UnauthenticatedHandler {
   /**
    * @param reply creates a new answer for each node, may block; it is cleared after encoding
    */
-  public JoinServer(String clusterId, RootKey rootKey, Supplier<JoinReply> reply, Clock clock) {
+  public JoinServer(
+      String clusterId,
+      RootKey rootKey,
+      ClusterAuthority authority,
+      Supplier<JoinReply> reply,
+      Clock clock) {
     this.clusterId = clusterId;
     this.rootKey = rootKey;
+    this.authority = authority;
     this.reply = reply;
     this.clock = clock;
   }
@@ -62,7 +70,7 @@ public final class JoinServer implements UnauthenticatedHandler {
       return refused(refusal);
     }
     LOG.info("a node at {} is joining", from.getHostAddress());
-    return CompletableFuture.supplyAsync(this::given, BLOCKING);
+    return CompletableFuture.supplyAsync(() -> given(body), BLOCKING);
   }
 
   /** Returns the status of a refusal, or 0. */
@@ -76,7 +84,7 @@ public final class JoinServer implements UnauthenticatedHandler {
     if (!request.clusterId().equals(clusterId)) {
       return OTHER_CLUSTER;
     }
-    Verdict verdict = JoinTokens.check(rootKey, clusterId, request.proof(), clock);
+    Verdict verdict = JoinTokens.check(rootKey, clusterId, authority, request.proof(), clock);
     return switch (verdict) {
       case GOOD -> 0;
       case WRONG -> WRONG_TOKEN;
@@ -84,10 +92,14 @@ public final class JoinServer implements UnauthenticatedHandler {
     };
   }
 
-  private Answer given() {
+  private Answer given(byte[] request) {
     var made = reply.get();
     try {
-      return new Answer.Whole(JoinRecords.encode(made));
+      // A token of the old authority must not get the key of one that has just replaced it.
+      int refusal = refusal(request);
+      return refusal == 0
+          ? new Answer.Whole(JoinRecords.encode(made))
+          : new Answer.Refused(refusal, "");
     } finally {
       made.clear();
     }

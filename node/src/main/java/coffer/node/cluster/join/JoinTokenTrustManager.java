@@ -28,7 +28,8 @@ final class JoinTokenTrustManager implements X509TrustManager {
       }
     }
     throw new CertificateException(
-        "the certificate does not belong to the cluster that issued the join token");
+        "the certificate does not belong to the cluster that issued the join token, or the token is"
+            + " from before a rotation of the certificate authority");
   }
 
   @Override

@@ -163,6 +163,11 @@ public record ClusterStatus(
     return with(MirrorConditions.of(mirrors), layout, backlogs);
   }
 
+  /** This status with the conditions of the certificate authority and of handshakes. */
+  public ClusterStatus with(TrustHealth trust, List<Member> members) {
+    return with(trust.conditions(members), layout, backlogs);
+  }
+
   /** This status with the backlogs of events, and the conditions that follow from them. */
   public ClusterStatus with(List<TargetBacklog> known) {
     return with(TargetBacklog.conditions(known), layout, known);

@@ -43,6 +43,9 @@ public enum ConditionKind {
   CERTIFICATE_EXPIRED(
       Severity.ERROR,
       "Renew it. The node reloads the files automatically; do not stop it before then."),
+  AUTHORITY_INVALID(
+      Severity.ERROR,
+      "Check the clock. If it is correct, run \"coffer authority rotate --force\"."),
   BACKLOG_FULL(
       Severity.ERROR,
       "Bring the target back, or raise its limit. \"coffer target list\" shows its last error."),
@@ -119,6 +122,14 @@ public enum ConditionKind {
   ERASURE_OVERDUE(
       Severity.WARNING,
       "Start or upgrade these nodes, or resolve what they wait for. Their logs name any failure."),
+  AUTHORITY_EXPIRING(Severity.WARNING, "Replace it with \"coffer authority rotate\"."),
+  AUTHORITY_ROTATING(
+      Severity.WARNING,
+      "Repeat \"coffer authority rotate\"; after --prepare, give clients tls/ca.pem and use"
+          + " --finish."),
+  HANDSHAKES_FAILING(
+      Severity.WARNING,
+      "Remove the cause. A node renews its certificate by itself once its clock is correct."),
   EVENTS_DROPPED(
       Severity.WARNING,
       "Bring the target back, raise its limit, or remove the rules that name a deleted one. A site"

@@ -63,6 +63,21 @@ final class HomeWatch {
     return keys;
   }
 
+  /** Runs a change of the authority's files, which {@link #failure} would else take for damage. */
+  void changeAuthority(Runnable change) throws IOException {
+    seat.drive()
+        .ask(
+            () -> {
+              try {
+                change.run();
+              } finally {
+                keys = keys.withAuthorityOf(seat.folder().path());
+              }
+              return keys;
+            })
+        .within(timeouts.home());
+  }
+
   /** Asks for a verification of the index. */
   void doubt() {
     doubted.set(true);

@@ -105,6 +105,15 @@ final class KeyFiles {
     return changed ? new KeyFiles(now) : this;
   }
 
+  /** These files with the certificate authority that the node itself has just written. */
+  KeyFiles withAuthorityOf(Path folder) throws IOException {
+    var now = new TreeMap<>(files);
+    for (var name : List.of("tls/ca.pem", "tls/ca.key")) {
+      now.put(name, PrivateFile.read(folder.resolve(name), BYTES_MAX));
+    }
+    return new KeyFiles(now);
+  }
+
   private static boolean isIntact(Path folder, String name) {
     try {
       if (name.equals(DRIVES)) {

@@ -42,7 +42,7 @@ final class Mirror {
   private volatile boolean built;
   private volatile boolean discarded;
   private volatile @Nullable String failure;
-  private @Nullable KeyFiles written;
+  private volatile @Nullable KeyFiles written;
   private final List<CompletableFuture<MirrorCheck>> checks = new CopyOnWriteArrayList<>();
 
   /** The numbers of the last erasure that was asked of it, and of the last that it has finished. */
@@ -147,6 +147,14 @@ final class Mirror {
   private void answer(List<CompletableFuture<MirrorCheck>> asked, MirrorCheck result) {
     asked.forEach(check -> check.complete(result));
     checks.removeIf(CompletableFuture::isDone);
+  }
+
+  /**
+   * Whether it has the root key's files and the authority of the folder that the node runs from.
+   */
+  boolean hasCurrentSecrets() {
+    var copied = written;
+    return copied != null && copied.secrets().equals(home.keys().secrets());
   }
 
   private Duration run(boolean resumes) {

@@ -10,6 +10,7 @@ import coffer.node.storage.drive.DriveTimeouts;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -37,6 +39,9 @@ public final class Mirrors implements AutoCloseable {
 
   /** A start waits this long for new mirrors; those of a large index follow in the background. */
   private static final Duration FIRST_MIRRORS = Duration.ofSeconds(10);
+
+  private static final Duration KEYS_COPIED_MAX = Duration.ofMinutes(1);
+  private static final Duration KEYS_COPIED_POLL = Duration.ofMillis(50);
 
   /**
    * The node around its mirrors. None of the functions may block.
@@ -67,6 +72,10 @@ public final class Mirrors implements AutoCloseable {
   private final Worker worker;
   private final CountDownLatch settled = new CountDownLatch(1);
   private final AtomicLong erasures = new AtomicLong();
+
+  /** Held while the key files are compared with their known content, or changed on purpose. */
+  private final Object keyFiles = new Object();
+
   private volatile Optional<MirrorSet> set = Optional.empty();
   private volatile boolean started;
   private volatile boolean woken;
@@ -141,7 +150,9 @@ public final class Mirrors implements AutoCloseable {
     if (!started || !isNeeded()) {
       return Worker.IDLE;
     }
-    look();
+    synchronized (keyFiles) {
+      look();
+    }
     if (left) {
       settled.countDown();
       return Worker.DONE;
@@ -252,6 +263,31 @@ public final class Mirrors implements AutoCloseable {
             .toList();
     return set.map(mirrors -> mirrors.status(wanted, out))
         .orElseGet(() -> new MirrorStatus(false, true, wanted, List.of()));
+  }
+
+  /**
+   * Runs a change of the certificate authority's files, and waits until the mirrors have it, so
+   * that no start from a mirror brings back the old authority.
+   */
+  public void changeAuthority(Runnable change) {
+    try {
+      synchronized (keyFiles) {
+        if (set.isEmpty()) {
+          change.run();
+          return;
+        }
+        set.get().home().changeAuthority(change);
+      }
+      long deadline = System.nanoTime() + KEYS_COPIED_MAX.toNanos();
+      while (!set.orElseThrow().sound().stream().allMatch(Mirror::hasCurrentSecrets)) {
+        if (System.nanoTime() - deadline > 0 || worker.isStopped()) {
+          throw new IOException("a mirror has not copied the certificate authority");
+        }
+        LockSupport.parkNanos(KEYS_COPIED_POLL.toNanos());
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   /** Reads all current mirrors, side by side. A damaged one is dropped and rebuilt. Blocks. */

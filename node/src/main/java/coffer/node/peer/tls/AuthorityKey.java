@@ -24,6 +24,18 @@ final class AuthorityKey {
     try {
       var key =
           KeyFactory.getInstance("EC", "SunEC").generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+      if (belongsTo(certificate, key)) {
+        return key;
+      }
+    } catch (GeneralSecurityException malformed) {
+      // Reported in the same way.
+    }
+    throw new TlsException("the authority's key does not belong to its certificate");
+  }
+
+  /** Whether the certificate verifies what the key signs. */
+  static boolean belongsTo(X509Certificate certificate, PrivateKey key) {
+    try {
       var probe = new byte[PROBE_BYTES];
       new SecureRandom().nextBytes(probe);
       var signing = Signature.getInstance("SHA256withECDSA", "SunEC");
@@ -32,12 +44,9 @@ final class AuthorityKey {
       var signature = signing.sign();
       signing.initVerify(certificate.getPublicKey());
       signing.update(probe);
-      if (signing.verify(signature)) {
-        return key;
-      }
-    } catch (GeneralSecurityException malformed) {
-      // Reported in the same way.
+      return signing.verify(signature);
+    } catch (GeneralSecurityException ofAnotherKind) {
+      return false;
     }
-    throw new TlsException("the authority's key does not belong to its certificate");
   }
 }

@@ -50,6 +50,15 @@ public final class EndpointTls {
     } catch (GeneralSecurityException e) {
       throw new TlsException("cannot make a TLS context", e);
     }
+    authority.onChange(this::renewIfDue);
+  }
+
+  /**
+   * Sets what runs when a handshake finds the certificate expired or not yet valid, as after the
+   * clock was corrected. It must not block, and should have {@link #renewIfDue} called soon.
+   */
+  public void onInvalidCertificate(Runnable listener) {
+    key.onInvalid(listener);
   }
 
   /** Always the same object. */

@@ -5,6 +5,7 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -34,6 +35,7 @@ public final class NodeTls {
   private final List<String> hosts;
   private final ReloadingKeyManager key;
   private final NodeTrust trust;
+  private final HandshakeFailures failures = new HandshakeFailures();
   private volatile SSLContext context;
 
   /**
@@ -46,8 +48,17 @@ public final class NodeTls {
     this.name = name;
     this.hosts = List.copyOf(hosts);
     this.key = new ReloadingKeyManager(authority.node(name, hosts));
-    this.trust = new NodeTrust(authority.certificate(), name.cluster());
+    this.trust = new NodeTrust(authority::trusted, name.cluster(), failures);
     this.context = newContext();
+    authority.onChange(this::followAuthority);
+  }
+
+  private synchronized void followAuthority() {
+    if (authority.state().phase() != AuthorityState.Phase.PREPARED) {
+      // A new context resumes none of the sessions that began with the old certificates.
+      context = newContext();
+      renewIfDue();
+    }
   }
 
   private SSLContext newContext() {
@@ -60,6 +71,33 @@ public final class NodeTls {
     } catch (GeneralSecurityException e) {
       throw new TlsException("cannot make a TLS context", e);
     }
+  }
+
+  /**
+   * Returns a test of whether the authority that has certified the other end is still trusted. It
+   * is cheap enough for each TLS record, and always true for a client without a certificate.
+   */
+  public BooleanSupplier trustIn(SSLSession session) {
+    try {
+      var issuer =
+          NodeTrust.issuerOf(
+              (X509Certificate) session.getPeerCertificates()[0], authority.trusted());
+      return () -> issuer.isPresent() && authority.trusted().contains(issuer.get());
+    } catch (SSLPeerUnverifiedException stranger) {
+      return () -> true;
+    }
+  }
+
+  /**
+   * Sets what runs when a handshake finds the certificate expired or not yet valid, as after the
+   * clock was corrected. It must not block, and should have {@link #renewIfDue} called soon.
+   */
+  public void onInvalidCertificate(Runnable listener) {
+    key.onInvalid(listener);
+  }
+
+  public HandshakeFailures failures() {
+    return failures;
   }
 
   /** The identity of this node. */

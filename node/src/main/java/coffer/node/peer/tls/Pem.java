@@ -19,13 +19,17 @@ final class Pem {
   static String certificates(List<X509Certificate> chain) {
     StringBuilder out = new StringBuilder();
     for (X509Certificate certificate : chain) {
-      try {
-        out.append(block(certificate.getEncoded()));
-      } catch (CertificateEncodingException e) {
-        throw new TlsException("cannot encode a certificate", e);
-      }
+      out.append(block(der(certificate)));
     }
     return out.toString();
+  }
+
+  static byte[] der(X509Certificate certificate) {
+    try {
+      return certificate.getEncoded();
+    } catch (CertificateEncodingException e) {
+      throw new TlsException("cannot encode a certificate", e);
+    }
   }
 
   static List<X509Certificate> readCertificates(byte[] pem) throws CertificateException {

@@ -3,6 +3,7 @@ package coffer.node.peer.tls;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -19,6 +20,7 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
   private final String name;
   private volatile Held held;
+  private volatile Runnable onInvalid = () -> {};
 
   ReloadingKeyManager(TlsIdentity identity) {
     this("node", identity);
@@ -34,6 +36,11 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
   TlsIdentity newest() {
     return held.newest.identity;
+  }
+
+  /** Sets what runs when a handshake uses a certificate whose dates do not fit the system clock. */
+  void onInvalid(Runnable listener) {
+    onInvalid = listener;
   }
 
   synchronized void exchange(TlsIdentity identity) {
@@ -52,6 +59,11 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
   /** OpenSSL's adapter for Java passes pairs of key types, such as EC_EC. */
   private @Nullable String aliasFor(String... keyTypes) {
     var newest = held.newest;
+    try {
+      newest.identity.certificate().checkValidity();
+    } catch (CertificateException outOfDate) {
+      onInvalid.run();
+    }
     var algorithm = newest.identity.certificate().getPublicKey().getAlgorithm();
     for (var type : keyTypes) {
       if (type.equals(algorithm) || type.startsWith(algorithm + "_")) {

@@ -26,12 +26,12 @@ public record TlsIdentity(PrivateKey key, List<X509Certificate> chain) {
     return chain.getFirst();
   }
 
-  /** Whether less than a third of its life is left, so that it should be renewed. */
+  /** Whether less than a third of its life is left, or a clock that was ahead has dated it. */
   public boolean renewalDue(Instant now) {
     Instant from = certificate().getNotBefore().toInstant();
     Instant until = certificate().getNotAfter().toInstant();
     Duration lastThird = Duration.between(from, until).dividedBy(RENEWAL_DIVISOR);
-    return now.isAfter(until.minus(lastThird));
+    return now.isBefore(from) || now.isAfter(until.minus(lastThird));
   }
 
   @Override

@@ -66,7 +66,7 @@ final class JoinTest {
     node = new PeerNode(authority, "n1");
     node.server()
         .registerUnauthenticated(
-            JoinServer.PATH, new JoinServer(CLUSTER, rootKey, this::reply, CLOCK));
+            JoinServer.PATH, new JoinServer(CLUSTER, rootKey, authority, this::reply, CLOCK));
   }
 
   @AfterEach
@@ -84,7 +84,7 @@ final class JoinTest {
   }
 
   private String token(Duration validity) {
-    return JoinTokens.make(rootKey, CLUSTER, authority.certificate(), validity, CLOCK);
+    return JoinTokens.make(rootKey, CLUSTER, authority, validity, CLOCK);
   }
 
   private JoinReply join(String clusterId, String token) {
@@ -94,6 +94,24 @@ final class JoinTest {
   private String refusal(String clusterId, String token) {
     var refused = assertThrows(StartException.class, () -> join(clusterId, token));
     return String.valueOf(refused.getMessage());
+  }
+
+  @Test
+  void rootKeyAndOldAuthorityMakeNoTokenAfterARotation(@TempDir Path tls) {
+    var rotated = PeerNode.authority(tls);
+    for (int rotation = 0; rotation < 2; rotation++) {
+      var proof =
+          JoinToken.parse(JoinTokens.make(rootKey, CLUSTER, rotated, Duration.ofHours(1), CLOCK))
+              .proof();
+      assertEquals(
+          JoinTokens.Verdict.GOOD, JoinTokens.check(rootKey, CLUSTER, rotated, proof, CLOCK));
+      rotated.createSuccessor();
+      var next = rotated.state().newest().fingerprint();
+      rotated.switchTo(next);
+      assertEquals(
+          JoinTokens.Verdict.WRONG, JoinTokens.check(rootKey, CLUSTER, rotated, proof, CLOCK));
+      rotated.retireBefore(next);
+    }
   }
 
   @Test
@@ -128,8 +146,7 @@ final class JoinTest {
   void invalidTokenIsRejectedWithReason() {
     assertTrue(refusal(CLUSTER, token(Duration.ofSeconds(-1))).contains("expired"));
     try (var other = RootKey.copyOf(new byte[RootKey.BYTES])) {
-      var forged =
-          JoinTokens.make(other, CLUSTER, authority.certificate(), Duration.ofHours(1), CLOCK);
+      var forged = JoinTokens.make(other, CLUSTER, authority, Duration.ofHours(1), CLOCK);
       assertTrue(refusal(CLUSTER, forged).contains("does not know the join token"));
     }
     assertTrue(refusal(CLUSTER, "nonsense").contains("malformed"));
@@ -140,7 +157,7 @@ final class JoinTest {
   @Test
   void nodeOfOtherAuthorityIsNotContacted() {
     var theirs = PeerNode.authority(folder.resolve("theirs"));
-    var token = JoinTokens.make(rootKey, CLUSTER, theirs.certificate(), Duration.ofHours(1), CLOCK);
+    var token = JoinTokens.make(rootKey, CLUSTER, theirs, Duration.ofHours(1), CLOCK);
     assertTrue(refusal(CLUSTER, token).contains("does not belong to the cluster"));
   }
 
@@ -161,7 +178,8 @@ final class JoinTest {
     for (int index = 0; index < JoinToken.PROOF_BYTES; index++) {
       var changed = token.proof().clone();
       changed[index] ^= 1;
-      assertEquals(JoinTokens.Verdict.WRONG, JoinTokens.check(rootKey, CLUSTER, changed, CLOCK));
+      assertEquals(
+          JoinTokens.Verdict.WRONG, JoinTokens.check(rootKey, CLUSTER, authority, changed, CLOCK));
     }
     assertFalse(token.toString().contains(token.text()));
   }

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -22,10 +23,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the certificates that the authority issues, renews and rejects. */
 final class ClusterAuthorityTest {
@@ -129,13 +133,71 @@ final class ClusterAuthorityTest {
   }
 
   @Test
-  void certificatesExpireBeforeAuthority() {
-    X509Certificate authority = authorityAt(START).certificate();
-    Instant late = authority.getNotAfter().toInstant().minus(Duration.ofDays(10));
-    X509Certificate issued = authorityAt(late).endpoint(List.of()).certificate();
-    assertEquals(authority.getNotAfter(), issued.getNotAfter());
-    Instant over = authority.getNotAfter().toInstant();
-    assertThrows(TlsException.class, () -> authorityAt(over));
+  void expiredAuthorityStillCertifiesNodesAndCanBeReplaced() throws GeneralSecurityException {
+    var now = Instant.now();
+    var random = new SecureRandom();
+    var keys = CertificateBuilder.newKeyPair(random);
+    var expired =
+        CertificateBuilder.authority("old", keys, Instant.EPOCH, now.minusSeconds(3600), random);
+    new IdentityFiles(folder, rootKey(1))
+        .write("ca", new TlsIdentity(keys.getPrivate(), List.of(expired)));
+
+    var authority = authorityAt(now);
+    var chain = authority.node(NODE, List.of("127.0.0.1")).chain().toArray(X509Certificate[]::new);
+    new NodeTrust(expired, NODE.cluster()).checkClientTrusted(chain, "EC");
+    assertFalse(authority.state().signing().validAt(now));
+    authority.createSuccessor();
+    assertTrue(authority.state().newest().validAt(now));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-20_000, -365, -1, 1, 365, 20_000})
+  void firstStartWithAWrongClockLeavesNothingInvalid(int days) throws GeneralSecurityException {
+    var wrong = authorityAt(START.plus(Duration.ofDays(days)));
+    wrong.node(NODE, List.of());
+    wrong.endpoint(List.of());
+
+    var corrected = authorityAt(START);
+    assertTrue(corrected.state().signing().validAt(START));
+    corrected.node(NODE, List.of()).certificate().checkValidity(Date.from(START));
+    corrected.endpoint(List.of()).certificate().checkValidity(Date.from(START));
+  }
+
+  @Test
+  void crashBetweenTheTwoFilesOfAStepOrARenewalIsRepaired()
+      throws IOException, GeneralSecurityException {
+    var authority = authorityAt(START);
+    authority.endpoint(List.of());
+    byte[] endpointPem = Files.readAllBytes(folder.resolve("endpoint.pem"));
+    byte[] authorityPem = Files.readAllBytes(authority.certificateFile());
+    authority.endpoint(List.of("a.example"));
+    authority.createSuccessor();
+    Files.write(folder.resolve("endpoint.pem"), endpointPem);
+    Files.write(authority.certificateFile(), authorityPem);
+
+    var restarted = authorityAt(START);
+    restarted.publish();
+    assertEquals(
+        authority.trusted(), Pem.readCertificates(Files.readAllBytes(restarted.certificateFile())));
+    var endpoint = restarted.endpoint(List.of());
+    assertTrue(AuthorityKey.belongsTo(endpoint.certificate(), endpoint.key()));
+  }
+
+  @Test
+  void stepsOutOfOrderAndTheWayBackAreRefused() {
+    var authority = authorityAt(START);
+    var old = authority.certificate();
+    byte[] oldKey = authority.exportKey();
+    byte[] oldWrapped = authority.exportNewest(authority.state().signing().fingerprint());
+    authority.createSuccessor();
+    var next = authority.state().newest().fingerprint();
+    assertThrows(TlsException.class, authority::createSuccessor);
+    assertThrows(TlsException.class, () -> authority.retireBefore(next));
+    assertThrows(TlsException.class, () -> authority.switchTo("another"));
+    authority.switchTo(next);
+    authority.retireBefore(next);
+    assertThrows(TlsException.class, () -> authority.prepare(oldWrapped));
+    assertThrows(TlsException.class, () -> authority.catchUp(old, oldKey));
   }
 
   @Test

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.service.MovableClock;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,12 +20,16 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests of the renewal of node certificates at run time, and of trust. */
 final class NodeTlsTest {
@@ -97,6 +102,27 @@ final class NodeTlsTest {
     var stranger = ClusterAuthority.open(folder.resolve("theirs"), rootKey(1), clock);
     var forged = stranger.node(TWO, HERE);
     assertThrows(CertificateException.class, () -> trust.checkClientTrusted(chain(forged), "EC"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"365, is not valid before", "-365, expired at"})
+  void wrongClockIsNamedAndItsCertificateRenewedAtOnce(int days, String cause) throws Exception {
+    var client = new NodeTls(authority, ONE, HERE);
+    clock.set(Instant.now().plus(Duration.ofDays(days)));
+    var server = new NodeTls(authority, TWO, HERE);
+    var renewalAsked = new AtomicBoolean();
+    server.onInvalidCertificate(() -> renewalAsked.set(true));
+    try (var listener = new Listener(server)) {
+      var refusal = Reason.of(assertThrows(IOException.class, () -> listener.connect(client)));
+      assertTrue(refusal.contains(cause) && refusal.contains("check the clocks"), refusal);
+      assertTrue(client.failures().recent().getOrDefault(TWO.node(), "").contains(cause));
+      assertTrue(renewalAsked.get());
+
+      clock.set(Instant.now());
+      assertTrue(server.renewIfDue());
+      listener.connect(client);
+      assertEquals(Map.of(), client.failures().recent());
+    }
   }
 
   @Test
