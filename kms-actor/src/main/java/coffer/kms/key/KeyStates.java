@@ -84,7 +84,7 @@ public final class KeyStates {
 
   /** Whether the material that sealed the key is retired. */
   public boolean isRetired(SealedKey sealed) {
-    return header(sealed).filter(blob -> isRetired(blob.materialId())).isPresent();
+    return materialId(sealed).filter(this::isRetired).isPresent();
   }
 
   /** Whether the material that sealed the key is the one that its KMS key encrypts with now. */
@@ -124,6 +124,11 @@ public final class KeyStates {
         .filter(id -> !id.equals(key.current().id()) && !isRetired(id))
         .map(id -> new KeyRing.Write(RETIRED + id, 0, row))
         .toList();
+  }
+
+  /** The ID of the material that sealed a key; empty for SSE-C. */
+  public static Optional<String> materialId(SealedKey sealed) {
+    return header(sealed).map(CiphertextBlob::materialId);
   }
 
   /** Empty for a key that the key service has not sealed. */

@@ -78,7 +78,7 @@ public final class KeyRestore {
   }
 
   /** What the operator must know about objects that come back under a saved key; may be empty. */
-  public static String warning(KeyStates keys, KeyRing.Row savedRow) {
+  public static String warning(KeyStates keys, KeyRing.Row savedRow, String materialId) {
     var saved = CODEC.decode(savedRow.value());
     var warnings = new ArrayList<String>();
     keys.key(saved.arn())
@@ -88,7 +88,7 @@ public final class KeyRestore {
                 warnings.add(
                     "the key %s is in the state %s: its objects cannot be read until its owner enables it"
                         .formatted(key.arn(), key.state().wireName())));
-    if (!saved.materials().isEmpty() && keys.isRetired(saved.current().id())) {
+    if (keys.isRetired(materialId)) {
       warnings.add(
           savedRow.id().equals(STORE_KEY)
               ? "SSE-S3 objects come back under retired key material: run coffer rekey afterwards"

@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.kms.key.KeyStates;
 import coffer.node.index.database.SavedRows;
 import coffer.node.index.record.Extent;
 import coffer.node.index.row.ExtentCodec;
@@ -8,6 +9,7 @@ import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
 import coffer.store.bucket.Bucket;
+import coffer.store.encryption.PartKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -63,6 +65,16 @@ public final class SavedVersion {
         .map(object -> object.info().encryption())
         .filter(encryption -> encryption.customerKeySeal().isEmpty())
         .map(encryption -> encryption.kmsKeyArn().orElse(""));
+  }
+
+  /** The ARNs of further keys that it needs, if it was saved while it moved to another key. */
+  public List<String> partKeyArns() {
+    return row.object().map(object -> PartKeys.of(object.info().headers())).orElse(List.of());
+  }
+
+  /** The ID of the material of {@link #keyArn} that it was written under; "" with SSE-C. */
+  public String materialId() {
+    return row.object().flatMap(ObjectRow::sealedKey).flatMap(KeyStates::materialId).orElse("");
   }
 
   /** The ids of the blobs that it consists of. */

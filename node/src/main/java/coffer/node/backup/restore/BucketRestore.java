@@ -33,8 +33,10 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -55,8 +57,10 @@ public final class BucketRestore {
   private final Consumer<String> report;
   private final Heartbeat heartbeat;
 
-  /** Whether the cluster has a key, by its ARN. */
-  private final Map<String, Boolean> keys = new HashMap<>();
+  /** Whether the cluster has a key, by its ARN and the ID of a material. */
+  private final Map<List<String>, Boolean> keys = new HashMap<>();
+
+  private final Set<String> reportedOfKeys = new HashSet<>();
 
   /** The versions to write, by their number in the order of the pages. */
   private final ScratchTable planned;
@@ -230,7 +234,7 @@ public final class BucketRestore {
     }
     var defaultKey = saved.bucket().encryption().pinnedKeyArn();
     if (bucket.created() && defaultKey.isPresent()) {
-      hasKey(defaultKey.get());
+      hasKey(defaultKey.get(), "");
     }
     var write = new NodeCall.WriteObjects(from, target(bucket), ids);
     forEachPlanned(
@@ -269,8 +273,8 @@ public final class BucketRestore {
   private void plan(List<SavedVersion> page, FoundBucket bucket, NewIds ids) throws IOException {
     if (request.overwrite && request.withKeys) {
       // The plan depends on the state in which the keys come back.
-      for (var arn : page.stream().flatMap(version -> version.keyArn().stream()).toList()) {
-        hasKey(arn);
+      for (var version : page) {
+        hasAllKeys(version);
       }
     }
     var placements =
@@ -310,8 +314,7 @@ public final class BucketRestore {
   }
 
   private boolean hasKey(SavedVersion version) throws IOException {
-    var arn = version.keyArn();
-    if (arn.isEmpty() || hasKey(arn.get())) {
+    if (hasAllKeys(version)) {
       return true;
     }
     leftOut++;
@@ -319,20 +322,36 @@ public final class BucketRestore {
     return false;
   }
 
-  private boolean hasKey(String arn) throws IOException {
-    var known = keys.get(arn);
+  private boolean hasAllKeys(SavedVersion version) throws IOException {
+    var own = version.keyArn();
+    boolean all = own.isEmpty() || hasKey(own.get(), version.materialId());
+    for (var arn : version.partKeyArns()) {
+      all &= hasKey(arn, "");
+    }
+    return all;
+  }
+
+  private void reportOnce(String sentence) {
+    if (reportedOfKeys.add(sentence)) {
+      report.accept(sentence);
+    }
+  }
+
+  private boolean hasKey(String arn, String materialId) throws IOException {
+    var known = keys.get(List.of(arn, materialId));
     if (known == null) {
       var row = region.keyRow(arn);
-      var call = new NodeCall.EnsureKey(manifest.unbound(), request.withKeys, manifest.created());
+      var call =
+          new NodeCall.EnsureKey(
+              manifest.unbound(), request.withKeys, manifest.created(), materialId);
       var answer = row.isPresent() ? node.call(call, row.get()) : new byte[] {0};
       known = answer[0] == 1;
-      keys.put(arn, known);
+      keys.put(List.of(arn, materialId), known);
       if (answer.length > 1) {
-        report.accept(
-            "warning: " + new String(answer, 1, answer.length - 1, StandardCharsets.UTF_8));
+        reportOnce("warning: " + new String(answer, 1, answer.length - 1, StandardCharsets.UTF_8));
       }
       if (!known) {
-        report.accept(
+        reportOnce(
             row.isPresent() && !request.withKeys
                 ? "the cluster does not have the key " + arn + ": --with-keys restores it"
                 : "the backup does not have the key " + arn);

@@ -129,8 +129,10 @@ public sealed interface NodeCall {
    *
    * @param restore whether to restore a KMS key that it lacks
    * @param savedAt the time of the backup; absent from earlier versions
+   * @param materialId that of the objects to restore; absent from earlier versions
    */
-  record EnsureKey(boolean unbound, boolean restore, @Nullable String savedAt)
+  record EnsureKey(
+      boolean unbound, boolean restore, @Nullable String savedAt, @Nullable String materialId)
       implements NodeCall {}
 
   /** Asks for the placement of each saved version whose row follows. */

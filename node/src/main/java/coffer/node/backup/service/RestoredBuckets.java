@@ -106,7 +106,10 @@ record RestoredBuckets(IndexNode index) {
     for (int attempt = 0; attempt < 2 && saved.isPresent(); attempt++) {
       var there = KeyRestore.ensure(index.keyRing(), saved.get(), call.restore(), savedAt);
       if (BackupCalls.done(there, "a key was not restored")) {
-        var warning = KeyRestore.warning(keys(), saved.get()).getBytes(StandardCharsets.UTF_8);
+        var warning =
+            KeyRestore.warning(
+                    keys(), saved.get(), Optional.ofNullable(call.materialId()).orElse(""))
+                .getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(1 + warning.length).put((byte) 1).put(warning).array();
       }
     }

@@ -5,6 +5,7 @@ import coffer.kms.key.KeyStates;
 import coffer.kms.key.KmsException;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.IndexCall;
+import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.RestorePlacement;
 import coffer.node.index.row.ExtentCodec;
@@ -32,6 +33,7 @@ public record CommitKeys(KeyStates keys) {
       case IndexCall.PutPart part -> requireWritable(part.part().sealedKey());
       case IndexCall.CompleteUpload call -> checkCompletion(view, call.complete());
       case IndexCall.Reencrypt rewrap -> requireWritable(rewrap.keys().sealedKey());
+      case IndexCall.ReplaceStreams replace -> checkReplacement(replace.streams());
       case IndexCall.Restore(var rows) when RestoreDecision.isOfObjects(rows) ->
           checkRestore(view, RestoredObjects.decode(rows));
       default -> {}
@@ -60,6 +62,15 @@ public record CommitKeys(KeyStates keys) {
       view.get(RowKeys.extent(complete.bucket().id(), group, part.number()))
           .flatMap(ExtentCodec::ownSealedKey)
           .ifPresent(this::requireWritable);
+    }
+  }
+
+  /** The operator renews the objects of a disabled key too, which gives it no new dependent. */
+  private void checkReplacement(NewStreams streams) {
+    if (streams.sealedKey().keyArn().equals(streams.before().keyArn())) {
+      requireNotRetired(streams.sealedKey());
+    } else {
+      requireWritable(streams.sealedKey());
     }
   }
 

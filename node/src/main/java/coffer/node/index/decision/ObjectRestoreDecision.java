@@ -8,6 +8,7 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
 import coffer.store.bucket.Bucket;
+import coffer.store.encryption.PartKeys;
 import coffer.store.lock.ObjectLock;
 import coffer.store.lock.ObjectLockConfiguration;
 import coffer.store.object.ObjectInfo;
@@ -119,10 +120,17 @@ final class ObjectRestoreDecision {
   private void mend(String key, Optional<String> versionId, ObjectRow saved) {
     var present = VersionDecisions.find(view, bucket, key, versionId);
     if (present.filter(row -> !row.group().equals(saved.group())).isPresent()) {
+      var partKeys = saved.info().headers().getOrDefault(PartKeys.HEADER, "");
       ObjectDecisions.dropDeletable(view, changes, bucket, present, restored.now());
       changes.addAll(
           VersionDecisions.change(
-                  view, bucket, key, versionId, row -> withData(row.info(), saved, row.version()))
+                  view,
+                  bucket,
+                  key,
+                  versionId,
+                  row ->
+                      withData(row.info(), saved, row.version())
+                          .withHeader(PartKeys.HEADER, partKeys))
               .changes());
       putExtents(saved);
     }

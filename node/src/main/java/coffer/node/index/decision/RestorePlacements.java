@@ -8,6 +8,7 @@ import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.VersionRow;
 import coffer.store.bucket.Bucket;
+import coffer.store.encryption.PartKeys;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -26,11 +27,26 @@ record RestorePlacements(IndexView view, Bucket bucket, boolean overwrite) {
   /** As {@link #of(Item)}, but an object that nobody could read does not take another's place. */
   RestorePlacement of(Item item, Predicate<String> enabled) {
     var placement = of(item);
+    var saved =
+        switch (item) {
+          case Item.Current current -> Optional.of(current.row());
+          case Item.Older older -> older.row().object();
+        };
+    if (saved.isEmpty()) {
+      return placement;
+    }
+    var info = saved.get().info();
+    boolean ownKeyUsable = info.encryption().kmsKeyArn().stream().allMatch(enabled);
+    boolean partKeysUsable = PartKeys.of(info.headers()).stream().allMatch(enabled);
     boolean makesUnreadable =
-        (placement == RestorePlacement.CURRENT || placement == RestorePlacement.ON_TOP)
-            && item instanceof Item.Current(var key, var row)
-            && !row.info().encryption().kmsKeyArn().stream().allMatch(enabled)
-            && ObjectDecisions.row(view, bucket, key).isPresent();
+        switch (placement) {
+          case CURRENT, ON_TOP ->
+              !(ownKeyUsable && partKeysUsable)
+                  && ObjectDecisions.row(view, bucket, item.key()).isPresent();
+          // The version that is mended has the same encryption, and so needs that key already.
+          case MENDED -> !partKeysUsable;
+          case THERE, KEPT, KEY_UNUSABLE, UNVERSIONED, OLDER -> false;
+        };
     return makesUnreadable ? RestorePlacement.KEY_UNUSABLE : placement;
   }
 

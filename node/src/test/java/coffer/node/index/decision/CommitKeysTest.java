@@ -1,5 +1,6 @@
 package coffer.node.index.decision;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,11 +15,17 @@ import coffer.kms.operation.KmsFixture;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.NewKeys;
+import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.Samples;
+import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.UploadRecord;
+import coffer.node.index.row.ObjectRow;
+import coffer.node.index.row.RowChanges;
+import coffer.node.index.row.RowKeys;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
+import coffer.store.encryption.PartKeys;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
 import java.lang.reflect.ParameterizedType;
@@ -92,6 +99,12 @@ final class CommitKeysTest {
         Samples.NOW);
   }
 
+  private IndexCall.Write replacement(SealedKey before, SealedKey after) {
+    return new IndexCall.ReplaceStreams(
+        StreamOwner.version(bucket, "k", "null"),
+        new NewStreams(Samples.id(1), before, ObjectEncryption.SSE_S3, after, List.of(), true));
+  }
+
   private List<IndexCall.Write> writes(SealedKey under) {
     var object = Samples.object("k", "e", extent(under));
     var rewrapped = new NewKeys(List.of(), ObjectEncryption.SSE_S3, under, List.of());
@@ -101,6 +114,7 @@ final class CommitKeysTest {
         new IndexCall.CreateUpload(
             bucket, new UploadRecord(Samples.upload("k", "u").upload(), under)),
         new IndexCall.PutPart(bucket, "k", "u", extent(under), Optional.empty()),
+        replacement(Samples.SEALED, under),
         completion(under, under),
         completion(Samples.SEALED, under),
         new IndexCall.Reencrypt(bucket, "k", Optional.empty(), rewrapped, Optional.empty()));
@@ -123,6 +137,7 @@ final class CommitKeysTest {
     writes.forEach(write -> keys.check(view, write));
     kms.disable(arn);
     assertRefused(S3Error.KmsDisabled, writes);
+    assertDoesNotThrow(() -> keys.check(view, replacement(sealed, sealed)));
     kms.scheduleDeletion(arn);
     assertRefused(S3Error.KmsInvalidState, writes);
     assertFalse(states.isGone(sealed));
@@ -148,6 +163,21 @@ final class CommitKeysTest {
     assertFalse(states.isCurrent(old));
     assertRefused(S3Error.ServiceUnavailable, writes(old));
     writes(seal(purpose)).forEach(write -> keys.check(view, write));
+  }
+
+  @Test
+  void restoreDoesNotCommitIfAKeyWasDisabledAfterItsPlan() {
+    var present = Samples.object("k", "e", extent(Samples.SEALED));
+    view.apply(ObjectDecisions.put(view, bucket, present, WriteCondition.NONE, Samples.NOW));
+    // The same object, saved while its parts were moving to the key.
+    var saved = ObjectRow.of(present).withHeader(PartKeys.HEADER, arn);
+    var rows = new RowChanges().put(RowKeys.object(bucket.id(), "k"), saved);
+    var restore =
+        new IndexCall.Restore(
+            new RestoredObjects("b", bucket.id(), true, Samples.NOW, rows).encode());
+    keys.check(view, restore);
+    kms.disable(arn);
+    assertRefused(S3Error.KmsInvalidState, List.of(restore));
   }
 
   @Test

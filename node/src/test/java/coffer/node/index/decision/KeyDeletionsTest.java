@@ -84,8 +84,10 @@ final class KeyDeletionsTest {
   @Test
   void restoreWarnsOfRetiredMaterial() {
     var saved = kms.ring.read(key.rowId()).orElseThrow();
-    assertEquals("", KeyRestore.warning(new KeyStates(table), saved));
+    assertEquals("", KeyRestore.warning(new KeyStates(table), saved, key.value().current().id()));
     kms.service.retirement().rotateAndRetire(arn).toCompletableFuture().join();
-    assertTrue(KeyRestore.warning(new KeyStates(table), saved).contains("retire-key " + arn));
+    assertTrue(
+        KeyRestore.warning(new KeyStates(table), saved, key.value().current().id())
+            .contains("retire-key " + arn));
   }
 }
