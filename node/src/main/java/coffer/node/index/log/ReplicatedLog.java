@@ -138,6 +138,14 @@ public interface ReplicatedLog {
   /** The time since each other replica was last heard from; empty unless this one leads. */
   Map<String, Duration> silences();
 
+  /**
+   * The time since this replica last heard from a leader: zero while it leads, and empty if it has
+   * heard from none since its start. Never blocks.
+   */
+  default Optional<Duration> leaderSilence() {
+    return Optional.of(Duration.ZERO);
+  }
+
   /** The replicas that went back in time or have another history. Never blocks. */
   default Doubts doubts() {
     return Doubts.NONE;

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -161,6 +162,10 @@ public final class TestCluster implements AutoCloseable {
         throw new IllegalStateException(name + " does not run");
       }
       return running.replicatedLog(GROUP);
+    }
+
+    LogDisk disk() throws IOException, ReflectiveOperationException {
+      return LogDisk.under(Objects.requireNonNull(server));
     }
 
     LogPeer peer() {

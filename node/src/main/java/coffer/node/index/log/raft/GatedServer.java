@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -28,12 +31,18 @@ final class GatedServer {
 
   private final Map<RaftGroupId, LogGroup> groups = new HashMap<>();
   private final Map<RaftGroupId, PausedLeader> leaders = new HashMap<>();
+  private final Map<RaftGroupId, FlushedAppends> appends = new ConcurrentHashMap<>();
   private final PeerAddresses addresses;
 
   GatedServer(Map<String, LogGroup> byName, PeerAddresses addresses) {
     this.addresses = addresses;
     byName.forEach((name, group) -> groups.put(RaftFolder.groupId(name), group));
     groups.keySet().forEach(id -> leaders.put(id, new PausedLeader(System::nanoTime)));
+  }
+
+  /** As {@link RatisLog#leaderSilence}, for a follower. */
+  Optional<Duration> leaderSilence(RaftGroupId group) {
+    return Objects.requireNonNull(leaders.get(group)).silence();
   }
 
   /** A proxy, since only three of the server's dozens of methods matter here. */
@@ -66,10 +75,15 @@ final class GatedServer {
   private CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer server, AppendEntriesRequestProto entries) throws IOException {
     var request = entries.getServerRequest();
-    var division = server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));
-    var appended = server.appendEntriesAsync(entries);
+    var id = RaftGroupId.valueOf(request.getRaftGroupId().getId());
+    var division = server.getDivision(id);
+    var log = ((RatisStateMachine) division.getStateMachine()).log();
+    var appended =
+        appends
+            .computeIfAbsent(id, _ -> new FlushedAppends(log::writable))
+            .append(server, division.getRaftLog(), entries);
     leader(request).heard(sender(request));
-    return appended.thenCompose(reply -> FlushedAppends.confirm(reply, division.getRaftLog()));
+    return appended;
   }
 
   private boolean admits(RequestVoteRequestProto vote) throws IOException {

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.ratis.util.NetUtils;
@@ -40,6 +41,12 @@ final class PausedLeader {
   /** Records entries or a heartbeat. */
   void heard(String leader) {
     last = new Heard(leader, nanoTime.getAsLong());
+  }
+
+  /** The time since the last entries or heartbeat; empty before the first. */
+  Optional<Duration> silence() {
+    return Optional.ofNullable(last)
+        .map(heard -> Duration.ofNanos(nanoTime.getAsLong() - heard.at));
   }
 
   /**

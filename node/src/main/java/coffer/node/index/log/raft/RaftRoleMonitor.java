@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -30,6 +31,7 @@ import org.slf4j.LoggerFactory;
  *   <li>a replica that closed because it is no longer a member is reopened, and waits to be added;
  *   <li>a replica whose log has failed is closed, since it would otherwise continue to lead or to
  *       receive entries;
+ *   <li>a leader whose disk has stalled resigns ({@link StalledLeader});
  *   <li>for a member that moved, connections use its new address ({@link PeerAddresses}).
  * </ul>
  */
@@ -51,15 +53,21 @@ final class RaftRoleMonitor implements AutoCloseable {
   /** The divisions whose elections are paused; a reopened replica is a new division. */
   private final Map<RaftGroupId, RaftServer.Division> paused = new HashMap<>();
 
+  private final Map<RaftGroupId, StalledLeader> stalls = new HashMap<>();
   private final Worker worker;
 
   private record Reopening(Duration pause, long notBefore) {}
 
   RaftRoleMonitor(
-      RaftServer server, Collection<RatisLog> logs, PeerAddresses addresses, Workers workers) {
+      RaftServer server,
+      Collection<RatisLog> logs,
+      PeerAddresses addresses,
+      FollowerProgress followers,
+      Workers workers) {
     this.server = server;
     this.logs = logs;
     this.addresses = addresses;
+    logs.forEach(log -> stalls.put(log.group(), new StalledLeader(server, followers, PAUSE)));
     worker = workers.add("keeping the roles of replicas", this::keepAll);
   }
 
@@ -96,6 +104,7 @@ final class RaftRoleMonitor implements AutoCloseable {
     log.check(division.getInfo());
     var state = division.getInfo().getLifeCycleState();
     if (state == LifeCycle.State.RUNNING) {
+      Objects.requireNonNull(stalls.get(log.group())).check(division);
       pauseElections(
           log,
           division,

@@ -66,7 +66,7 @@ public final class RatisLog implements ReplicatedLog {
       RatisMembers members,
       MembershipChanges changes,
       LogGate gate,
-      CatchUp catchUp) {}
+      CatchUp catchUp, GatedServer inbound) {}
 
   public RatisLog(RaftGroupId group) {
     this(group, new FollowerProgress(), voter -> VoterTerms.NOBODY.ask("", voter));
@@ -89,7 +89,7 @@ public final class RatisLog implements ReplicatedLog {
   }
 
   /** Sets the server, which needs this log's callbacks before it is created. */
-  void attach(RaftServer server, LogGate gate, CatchUp catchUp) {
+  void attach(RaftServer server, LogGate gate, CatchUp catchUp, GatedServer inbound) {
     var members = new RatisMembers(server, group);
     attached =
         new Attached(
@@ -98,7 +98,7 @@ public final class RatisLog implements ReplicatedLog {
             new MembershipChanges(
                 members, server, group, followers, client, calls::incrementAndGet),
             gate,
-            catchUp);
+catchUp, inbound);
     gate.attach(appliedMax -> members.standing(appliedMax, followers));
   }
 
@@ -339,6 +339,13 @@ public final class RatisLog implements ReplicatedLog {
   @Override
   public Optional<String> leader() {
     return membership().leader();
+  }
+
+  @Override
+  public Optional<Duration> leaderSilence() {
+    return leadership().leader()
+        ? Optional.of(Duration.ZERO)
+        : attached().inbound().leaderSilence(group);
   }
 
   @Override

@@ -55,9 +55,9 @@ public final class RatisServer implements ReplicatedLogs {
       return new RatisStateMachine(group, mark, log, snapshots);
     }
 
-    void attach(RaftServer server, RaftFolder folder) {
+    void attach(RaftServer server, RaftFolder folder, GatedServer inbound) {
       replayAcknowledged(folder);
-      log.attach(server, group.gate(), group.catchUp());
+      log.attach(server, group.gate(), group.catchUp(), inbound);
     }
 
     /** Ratis would wait for a leader's word, and let one with another history replace them. */
@@ -141,7 +141,8 @@ public final class RatisServer implements ReplicatedLogs {
       var properties = RatisSettings.properties(folder.directory(), transport);
       settings.accept(properties);
       var parameters = RatisSettings.parameters(transport, followers, addresses);
-      parameters.put(GatedServer.KEY, new GatedServer(groups, addresses), GatedServer.class);
+      var inbound = new GatedServer(groups, addresses);
+      parameters.put(GatedServer.KEY, inbound, GatedServer.class);
       var server =
           RaftServer.newBuilder()
               .setServerId(folder.peer())
@@ -158,12 +159,12 @@ public final class RatisServer implements ReplicatedLogs {
                   })
               .build();
       var logs = replicas.values().stream().map(Replica::log).toList();
-      replicas.values().forEach(replica -> replica.attach(server, folder));
+      replicas.values().forEach(replica -> replica.attach(server, folder, inbound));
       var opened =
           new RatisServer(
               server,
               List.copyOf(replicas.values()),
-              new RaftRoleMonitor(server, logs, addresses, workers));
+              new RaftRoleMonitor(server, logs, addresses, followers, workers));
       try {
         server.start();
         opened.form(folder, peer(folder.peer(), transport));

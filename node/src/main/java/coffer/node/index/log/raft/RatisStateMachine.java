@@ -91,6 +91,10 @@ final class RatisStateMachine extends BaseStateMachine {
     getLifeCycle().startAndTransition(() -> {});
   }
 
+  RatisLog log() {
+    return log;
+  }
+
   private void startAtDurable() {
     var durable = reported;
     if (durable.index() > 0) {
