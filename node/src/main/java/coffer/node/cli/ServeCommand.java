@@ -59,6 +59,7 @@ public final class ServeCommand implements Runnable {
     var systemd = SystemdNotifier.ofThisProcess();
     var running = new NodeSupervisor(configuration, OffsetClock.system());
     var started = start(running, settings);
+    BoundedWaitOutput.wrapStandardError();
     var drain = configuration.endpoint().drain().total();
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> stop(running, systemd, drain), "coffer-stop"));
